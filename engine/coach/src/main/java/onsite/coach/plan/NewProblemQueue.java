@@ -21,9 +21,8 @@ final class NewProblemQueue {
 
     /// @param problems in order
     /// @param begin the index of the first day to fill
-    /// @param isBroad whether [LongPlanProblemSelector] chose them; then hard ones begin halfway, not after 65% of
-    the
-    ///     days
+    /// @param isBroad whether [LongPlanProblemSelector] chose them; then hard ones begin halfway, not after
+    ///     65% of the days
     /// @param hasPlenty whether there is more time than problems; then they are spread evenly
     NewProblemQueue(List<Exercise> problems, StudyCalendar timeline, int begin, boolean isBroad, boolean hasPlenty) {
         problems.forEach(each -> (each.difficulty() == Difficulty.HARD ? hard : others).add(each));

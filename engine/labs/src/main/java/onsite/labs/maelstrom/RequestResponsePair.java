@@ -61,7 +61,8 @@ record RequestResponsePair(
         return value.asLong();
     }
 
-    /// Accepts null, which is how Go writes an empty slice.
+    /// Returns the value if it's a JSON array, or null, which is how Go writes an empty slice. Otherwise, aborts
+    /// the run.
     JsonNode list(JsonNode value) {
         require(value.isArray() || value.isNull(), value, "a list");
         return value;

@@ -42,7 +42,7 @@ final class ReplayRecorder {
         return on && fullAt == Fault.FOREVER;
     }
 
-    /// @return the number of the step, or -1
+    /// @return the step's index in the replay, or -1 if recording is off or the replay is full
     int called(int now, HandlerCall call, Cluster.Cause cause) {
         if (!takes(steps, now)) {
             return -1;
@@ -79,7 +79,7 @@ final class ReplayRecorder {
         }
     }
 
-    /// @return the number of the message, or -1
+    /// @return the message's index in the replay, or -1 if recording is off or the replay is full
     int sent(SimulatedServer from, int now, ServerAction message, boolean again) {
         if (!takes(messages, now)) {
             return -1;
