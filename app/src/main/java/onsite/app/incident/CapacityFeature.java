@@ -36,10 +36,10 @@ public final class CapacityFeature implements Feature {
     }
 
     /// Has no round type, because no real interview involves a running shop.
-    static Exercise exercise(CapacityExercise study) {
+    static Exercise exercise(CapacityExercise capacity) {
         return new Exercise(
-                        new ExerciseId(KIND, new Slug(study.id())),
-                        study.title(),
+                        new ExerciseId(KIND, new Slug(capacity.id())),
+                        capacity.title(),
                         List.of("capacity planning", "load test", "Little's law"),
                         Difficulty.MEDIUM,
                         "Capacity",
@@ -47,7 +47,7 @@ public final class CapacityFeature implements Feature {
                         List.of(),
                         EXPECTED,
                         Optional.empty(),
-                        study.task())
-                .with(new ExerciseTeaser(study.question(), ""));
+                        capacity.task())
+                .with(new ExerciseTeaser(capacity.question(), ""));
     }
 }

@@ -4,7 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
@@ -44,13 +44,13 @@ public final class CapacityPages implements Routes {
         routes.post(PATH, this::begin);
         routes.get(ATTEMPT, this::show);
         during(routes, "measure", (view, running, context) -> {
-            CapacityExercise.Field knob = view.study()
+            CapacityExercise.Field knob = view.exercise()
                     .knob()
                     .orElseThrow(() -> OnCallActions.refusal("Predict first. Onsite measures afterward."));
             measure(
                     running,
-                    List.of(view.study().trial(number(context, knob))),
-                    () -> running.add(ShiftEvent.Type.DONE, Map.of()));
+                    List.of(view.exercise().trial(number(context, knob))),
+                    () -> running.add(second -> new ShiftEvent.Done(second, Optional.empty())));
         });
         during(routes, "answer", this::answer);
         routes.post(ATTEMPT + "/end", context -> {
@@ -71,7 +71,7 @@ public final class CapacityPages implements Routes {
             IncidentAttemptLog.Attempt attempt = attempt(user, context);
             shops.of(user.person(), attempt).ifPresent(running -> {
                 synchronized (running) {
-                    var view = new CapacityView(study(user, context), attempt.address(), running.entries());
+                    var view = new CapacityView(capacity(user, context), attempt.address(), running.events());
                     if (view.isBusy()) {
                         throw new HttpErrorException(409, "One at a time", "Wait until this run is done.");
                     }
@@ -82,24 +82,24 @@ public final class CapacityPages implements Routes {
         });
     }
 
-    private static CapacityExercise study(UserContext user, Context context) {
+    private static CapacityExercise capacity(UserContext user, Context context) {
         Exercise exercise = user.practice().exercises().named(CapacityFeature.KIND, context.pathParam("slug"));
         return KebabCaseEnum.of(CapacityExercise.class, exercise.id().slug().text())
                 .orElseThrow();
     }
 
-    private IncidentAttemptLog logbook(UserContext user) {
+    private IncidentAttemptLog attempts(UserContext user) {
         return new IncidentAttemptLog(user.journal(), app.clock());
     }
 
     private IncidentAttemptLog.Attempt attempt(UserContext user, Context context) {
-        ExerciseId id = CapacityFeature.exercise(study(user, context)).id();
-        return shops.settled(user.person(), logbook(user), () -> logbook(user).find(id, context.pathParam("id")));
+        ExerciseId id = CapacityFeature.exercise(capacity(user, context)).id();
+        return shops.settled(user.person(), attempts(user), () -> attempts(user).find(id, context.pathParam("id")));
     }
 
     private void start(Context context) {
         UserContext user = app.user(context);
-        Exercise exercise = CapacityFeature.exercise(study(user, context));
+        Exercise exercise = CapacityFeature.exercise(capacity(user, context));
         app.show(
                 context,
                 "incident/start",
@@ -110,43 +110,43 @@ public final class CapacityPages implements Routes {
 
     private void begin(Context context) {
         UserContext user = app.user(context);
-        CapacityExercise study = study(user, context);
-        ExerciseId id = CapacityFeature.exercise(study).id();
-        IncidentAttemptLog logbook = logbook(user);
+        CapacityExercise capacity = capacity(user, context);
+        ExerciseId id = CapacityFeature.exercise(capacity).id();
+        IncidentAttemptLog attempts = attempts(user);
         RunningShopSession running = shops.of(user.person())
                 .filter(shop -> shop.attempt().exercise().equals(id.text()))
                 .orElseGet(() -> shops.start(
                         user.person(),
-                        logbook,
-                        () -> logbook.begin(SubmissionId.next(app.now(), app.random()), id, Map.of()),
-                        (all, folder) -> all.start(study.scenario(), folder),
+                        attempts,
+                        () -> attempts.begin(SubmissionId.next(app.now(), app.random()), id),
+                        (all, folder) -> all.start(capacity.scenario(), folder),
                         _ -> {}));
         context.redirect(running.attempt().address(), HttpStatus.SEE_OTHER);
     }
 
     private void show(Context context) {
         UserContext user = app.user(context);
-        CapacityExercise study = study(user, context);
-        ExerciseId id = CapacityFeature.exercise(study).id();
+        CapacityExercise capacity = capacity(user, context);
+        ExerciseId id = CapacityFeature.exercise(capacity).id();
         IncidentAttemptLog.Attempt attempt = attempt(user, context);
         shops.of(user.person(), attempt).ifPresent(running -> running.keepAlive(RunningShopSession.PAGE_IDLE_TIMEOUT));
-        var view = new CapacityView(study, attempt.address(), attempt.entries());
-        if (!attempt.has(ShiftEvent.Type.END)) {
-            app.show(context, "incident/capacity", study.title(), PageLayout.Section.PRACTICE, view);
-        } else if (attempt.has(ShiftEvent.Type.READY)) {
+        var view = new CapacityView(capacity, attempt.address(), attempt.events());
+        if (!attempt.has(ShiftEvent.End.class)) {
+            app.show(context, "incident/capacity", capacity.title(), PageLayout.Section.PRACTICE, view);
+        } else if (attempt.has(ShiftEvent.Ready.class)) {
             app.show(
                     context,
                     "incident/measured",
-                    study.title(),
+                    capacity.title(),
                     PageLayout.Section.PRACTICE,
                     new CapacityView.Result(view, ExerciseRegistry.address(id), user.next(id)));
         } else {
             app.show(
                     context,
                     "incident/failed",
-                    study.title(),
+                    capacity.title(),
                     PageLayout.Section.PRACTICE,
-                    ShopFailedView.of(study.title(), id, attempt.entries().getLast()));
+                    ShopFailedView.of(capacity.title(), id, attempt));
         }
     }
 
@@ -167,24 +167,24 @@ public final class CapacityPages implements Routes {
     }
 
     private void answer(CapacityView view, RunningShopSession running, Context context) {
-        CapacityExercise study = view.study();
+        CapacityExercise capacity = view.exercise();
         List<Integer> answer =
-                study.answers().stream().map(field -> number(context, field)).toList();
-        IncidentAttemptLog logbook = logbook(app.user(context));
-        running.add(
-                ShiftEvent.Type.GUESS,
-                Map.of("guess", answer.stream().map(String::valueOf).collect(Collectors.joining(" "))));
-        measure(running, study.checks(answer), () -> {
+                capacity.answers().stream().map(field -> number(context, field)).toList();
+        IncidentAttemptLog attempts = attempts(app.user(context));
+        String guess = answer.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        running.add(second -> new ShiftEvent.Guess(second, guess));
+        measure(running, capacity.checks(answer), () -> {
             IncidentAttemptLog.Attempt attempt = running.attempt();
-            CapacityAssessment assessment = new CapacityView(study, attempt.address(), attempt.entries()).assessment();
+            CapacityAssessment assessment =
+                    new CapacityView(capacity, attempt.address(), attempt.events()).assessment();
             assessment
                     .level()
-                    .ifPresent(level -> logbook.rate(
+                    .ifPresent(level -> attempts.rate(
                             attempt,
-                            CapacityFeature.exercise(study).id(),
+                            CapacityFeature.exercise(capacity).id(),
                             level,
                             assessment.headline() + ".",
-                            attempt.entries().getLast().second()));
+                            attempt.lastSecond()));
             running.end(ShiftEvent.Ending.HELD, "");
         });
     }
@@ -192,13 +192,12 @@ public final class CapacityPages implements Routes {
     /// Runs the load tests on a background thread, and returns immediately.
     private static void measure(RunningShopSession running, List<CapacityExercise.Setup> setups, Runnable then) {
         LiveShop shop = running.shop();
-        running.add(ShiftEvent.Type.ACTION, Map.of());
+        running.add(second -> new ShiftEvent.Action(second, Optional.empty()));
         Thread.ofPlatform().daemon().name("measuring").start(() -> {
             try {
                 for (CapacityExercise.Setup setup : setups) {
-                    running.add(
-                            ShiftEvent.Type.RUN,
-                            LoadTestResult.take(shop, setup).fields());
+                    LoadTestResult result = LoadTestResult.take(shop, setup);
+                    running.add(result::toEvent);
                 }
                 then.run();
             } catch (ShopException e) {

@@ -19,7 +19,7 @@ import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
 
 /// The view model of a capacity exercise in its current state.
-public record CapacityView(CapacityExercise study, String address, List<ShiftEvent> entries) {
+public record CapacityView(CapacityExercise exercise, String address, List<ShiftEvent> events) {
 
     /// The view model of `measured.jte`.
     public record Result(CapacityView runs, String start, Optional<Recommendation> next) {}
@@ -30,38 +30,35 @@ public record CapacityView(CapacityExercise study, String address, List<ShiftEve
     public record Simulated(LoadTestResult real, double throughput, String p99, String full) {}
 
     public CapacityView {
-        entries = List.copyOf(entries);
+        events = List.copyOf(events);
     }
 
     public boolean isReady() {
-        return entries.stream().anyMatch(entry -> entry.type() == ShiftEvent.Type.READY);
+        return events.stream().anyMatch(ShiftEvent.Ready.class::isInstance);
     }
 
     /// Whether a load test is running.
     public boolean isBusy() {
-        return entries.reversed().stream()
-                .map(ShiftEvent::type)
-                .filter(type -> type == ShiftEvent.Type.ACTION || type == ShiftEvent.Type.DONE)
-                .findFirst()
-                .equals(Optional.of(ShiftEvent.Type.ACTION));
+        return events.reversed().stream()
+                .takeWhile(event -> !(event instanceof ShiftEvent.Done))
+                .anyMatch(ShiftEvent.Action.class::isInstance);
     }
 
     /// Empty until the candidate has answered.
     public Optional<List<Integer>> answer() {
-        return entries.stream()
-                .filter(entry -> entry.type() == ShiftEvent.Type.GUESS)
+        return ShiftEvent.all(events, ShiftEvent.Guess.class).stream()
                 .findFirst()
-                .map(entry -> entry.words("guess").stream()
+                .map(event -> Stream.of(event.guess().split(" "))
                         .filter(word -> word.matches("\\d{1,4}"))
                         .map(Integer::valueOf)
                         .toList())
-                .filter(numbers -> numbers.size() == study.answers().size());
+                .filter(numbers -> numbers.size() == exercise.answers().size());
     }
 
     /// Such as `Smallest pool: 4.`; empty until the candidate has answered.
     public String answerInWords() {
         return answer().map(numbers -> IntStream.range(0, numbers.size())
-                        .mapToObj(at -> study.answers().get(at).label() + ": " + numbers.get(at) + ".")
+                        .mapToObj(at -> exercise.answers().get(at).label() + ": " + numbers.get(at) + ".")
                         .collect(Collectors.joining(" ")))
                 .orElse("");
     }
@@ -71,7 +68,7 @@ public record CapacityView(CapacityExercise study, String address, List<ShiftEve
             return "The shop is starting.";
         }
         if (answer().isPresent()) {
-            int runs = study.checks(answer().get()).size();
+            int runs = exercise.checks(answer().get()).size();
             return "Checking your answer: run "
                     + Math.min(runs, checks().size() + 1)
                     + " of "
@@ -82,23 +79,23 @@ public record CapacityView(CapacityExercise study, String address, List<ShiftEve
     }
 
     private static List<LoadTestResult> runs(Stream<ShiftEvent> some) {
-        return some.filter(entry -> entry.type() == ShiftEvent.Type.RUN)
+        return ShiftEvent.all(some.toList(), ShiftEvent.Run.class).stream()
                 .map(LoadTestResult::of)
                 .toList();
     }
 
     /// The candidate's own runs.
     public List<LoadTestResult> trials() {
-        return runs(entries.stream().takeWhile(entry -> entry.type() != ShiftEvent.Type.GUESS));
+        return runs(events.stream().takeWhile(event -> !(event instanceof ShiftEvent.Guess)));
     }
 
     /// The runs that check the answer.
     public List<LoadTestResult> checks() {
-        return runs(entries.stream().dropWhile(entry -> entry.type() != ShiftEvent.Type.GUESS));
+        return runs(events.stream().dropWhile(event -> !(event instanceof ShiftEvent.Guess)));
     }
 
     public CapacityAssessment assessment() {
-        return answer().map(answer -> CapacityAssessment.of(study, answer, checks()))
+        return answer().map(answer -> CapacityAssessment.of(exercise, answer, checks()))
                 .orElse(new CapacityAssessment(
                         "The shop stopped before you answered",
                         List.of("This attempt doesn't count."),
@@ -107,7 +104,7 @@ public record CapacityView(CapacityExercise study, String address, List<ShiftEve
 
     /// The same runs in the simulator.
     public List<Simulated> simulated() {
-        List<CapacityExercise.Setup> setups = answer().map(study::checks).orElse(List.of());
+        List<CapacityExercise.Setup> setups = answer().map(exercise::checks).orElse(List.of());
         return checks().stream()
                 .filter(run -> setups.contains(run.setup()))
                 .flatMap(run -> simulated(run).stream())
@@ -115,7 +112,7 @@ public record CapacityView(CapacityExercise study, String address, List<ShiftEve
     }
 
     private Optional<Simulated> simulated(LoadTestResult real) {
-        return ArchitectureFile.read(study.architecture(real.setup()), (_, _) -> {})
+        return ArchitectureFile.read(exercise.architecture(real.setup()), (_, _) -> {})
                 .map(architecture -> {
                     SimulationResult run = Simulation.run(architecture);
                     Bottleneck limit = Bottleneck.of(run);
@@ -135,7 +132,7 @@ public record CapacityView(CapacityExercise study, String address, List<ShiftEve
     public String name(LoadTestResult run) {
         CapacityExercise.Setup setup = run.setup();
         String servers = DebriefPhrases.count(setup.servers(), "server", "servers");
-        return switch (study) {
+        return switch (exercise) {
             case HOW_MANY_CUSTOMERS -> setup.load() + " a second";
             case THIRD_SERVER -> servers + ", " + setup.load() + " a second";
             case SMALLEST_POOL -> servers + ", pool of " + setup.connections();

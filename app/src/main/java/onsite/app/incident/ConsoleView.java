@@ -8,7 +8,6 @@ import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
 import onsite.incident.shift.DebriefPhrases;
-import onsite.incident.shift.IncidentTimeline;
 import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvent;
 
@@ -28,13 +27,13 @@ public record ConsoleView(
     /// An entry in the shift's event feed.
     public record Message(String who, String time, String text, boolean own) {}
 
-    static ConsoleView of(OnCallActions call) {
-        OnCallShift shift = call.shift();
-        String address = call.running().attempt().address();
+    static ConsoleView of(OnCallActions onCall) {
+        OnCallShift shift = onCall.shift();
+        String address = onCall.running().attempt().address();
         if (!shift.isReady()) {
             return new ConsoleView(shift, address, List.of(), List.of(), "");
         }
-        LiveShop shop = call.running().shop();
+        LiveShop shop = onCall.running().shop();
         return new ConsoleView(
                 shift,
                 address,
@@ -81,7 +80,7 @@ public record ConsoleView(
     public String state() {
         return shift.underway()
                 .map(_ -> "Working on it… The next action has to wait until this one is done.")
-                .or(() -> shift.calledOver()
+                .or(() -> shift.declaredOver()
                         .map(over -> "The shop keeps running for another "
                                 + DebriefPhrases.duration(Math.max(1, over + shift.lastMinute() - shift.now()))
                                 + ". Then you name the cause."))
@@ -92,26 +91,27 @@ public record ConsoleView(
         List<Message> messages = new ArrayList<>();
         messages.add(
                 new Message("Before your shift", "", shift.drill().handover().strip(), false));
-        for (ShiftEvent entry : shift.entries()) {
-            String time = shift.clock(entry.second());
-            switch (entry.type()) {
-                case READY ->
+        for (ShiftEvent event : shift.events()) {
+            String time = shift.clock(event.second());
+            switch (event) {
+                case ShiftEvent.Ready _ ->
                     messages.add(new Message("Shop", time, "The shop is open. Look around: what's normal?", false));
-                case PAGE, NOT_OVER -> messages.add(new Message("Pager", time, entry.text(), false));
-                case ACKNOWLEDGE -> messages.add(new Message("You", time, "I'm on it.", true));
-                case ACTION -> messages.add(new Message("You", time, HumanFormat.capitalize(entry.text()), true));
-                case DONE, REFUSED -> messages.add(new Message("Shop", time, entry.text(), false));
-                case TELL ->
-                    messages.add(new Message(
-                            "You, to customers",
-                            time,
-                            entry.text()
-                                    + IncidentTimeline.due(entry)
-                                            .map(due -> " More by " + shift.minute(due) + ".")
-                                            .orElse(""),
-                            true));
-                case NOTE -> messages.add(new Message("Your note", time, entry.text(), true));
-                case OVER -> messages.add(new Message("You", time, "It's over.", true));
+                case ShiftEvent.Page page -> messages.add(new Message("Pager", time, page.text(), false));
+                case ShiftEvent.NotOver notOver -> messages.add(new Message("Pager", time, notOver.text(), false));
+                case ShiftEvent.Acknowledge _ -> messages.add(new Message("You", time, "I'm on it.", true));
+                case ShiftEvent.Action action ->
+                    messages.add(new Message("You", time, HumanFormat.capitalize(action.command()), true));
+                case ShiftEvent.Done done ->
+                    messages.add(new Message("Shop", time, done.text().orElse(""), false));
+                case ShiftEvent.Refused refused -> messages.add(new Message("Shop", time, refused.text(), false));
+                case ShiftEvent.Tell tell -> {
+                    String promise = tell.due()
+                            .map(due -> " More by " + shift.minute(due) + ".")
+                            .orElse("");
+                    messages.add(new Message("You, to customers", time, tell.text() + promise, true));
+                }
+                case ShiftEvent.Note note -> messages.add(new Message("Your note", time, note.text(), true));
+                case ShiftEvent.Over _ -> messages.add(new Message("You", time, "It's over.", true));
                 default -> {}
             }
         }

@@ -38,12 +38,12 @@ final class DrillApi implements Routes {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RECENT = 10;
 
-    private final Function<Context, DrillService> desks;
-    private final SessionRunner<?, ?> talks;
+    private final Function<Context, DrillService> services;
+    private final SessionRunner<?, ?> conversations;
 
-    DrillApi(Function<Context, DrillService> desks, SessionRunner<?, ?> talks) {
-        this.talks = talks;
-        this.desks = desks;
+    DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> conversations) {
+        this.conversations = conversations;
+        this.services = services;
     }
 
     @Override
@@ -70,32 +70,37 @@ final class DrillApi implements Routes {
     }
 
     private OnCallActions onCall(Context context) {
-        OnCallActions call = desks.apply(context).onCall().orElseThrow(DrillApi::none);
-        call.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
-        return call;
+        OnCallActions onCall = services.apply(context).onCall().orElseThrow(DrillApi::none);
+        onCall.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
+        return onCall;
     }
 
     private void start(Context context) throws InterruptedException {
-        DrillService desk = desks.apply(context);
+        DrillService drills = services.apply(context);
         JsonNode body = body(context);
-        Drill drill = desk.drill(body.path("drill").asText());
+        Drill drill = drills.drill(body.path("drill").asText());
         if (body.path("talk").asBoolean()) {
-            Exercise exercise =
-                    desk.user().practice().exercises().find(DrillType.id(drill)).orElseThrow();
+            Exercise exercise = drills.user()
+                    .practice()
+                    .exercises()
+                    .find(DrillType.id(drill))
+                    .orElseThrow();
             JsonResponses.send(
                     context,
                     JsonResponses.object()
                             .put("drill", drill.slug().text())
                             .put("question", drill.question())
-                            .put("address", talks.begin(context, desk.user(), exercise)));
+                            .put("address", conversations.begin(context, drills.user(), exercise)));
             return;
         }
-        OnCallActions call = desk.start(drill);
-        call.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
-        call.running().awaitStart();
-        if (!call.shift().isReady()) {
-            String why =
-                    call.shift().last(ShiftEvent.Type.END).map(ShiftEvent::text).orElse("");
+        OnCallActions onCall = drills.start(drill);
+        onCall.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
+        onCall.running().awaitStart();
+        if (!onCall.shift().isReady()) {
+            String why = onCall.shift()
+                    .last(ShiftEvent.End.class)
+                    .flatMap(ShiftEvent.End::text)
+                    .orElse("");
             throw new HttpErrorException(
                     503,
                     "The shop didn't start",
@@ -103,20 +108,22 @@ final class DrillApi implements Routes {
                             .strip());
         }
         JsonResponses.send(
-                context, status(call).put("handover", drill.handover().strip()));
+                context, status(onCall).put("handover", drill.handover().strip()));
     }
 
-    private static ObjectNode status(OnCallActions call) {
-        OnCallShift shift = call.shift();
+    private static ObjectNode status(OnCallActions onCall) {
+        OnCallShift shift = onCall.shift();
         ObjectNode json = JsonResponses.object()
-                .put("drill", call.drill().slug().text())
-                .put("address", call.running().attempt().address())
-                .put("logs", shift.isReady() ? call.running().shop().folder().toString() : null)
+                .put("drill", onCall.drill().slug().text())
+                .put("address", onCall.running().attempt().address())
+                .put("logs", shift.isReady() ? onCall.running().shop().folder().toString() : null)
                 .put("now", shift.clock(shift.now()))
                 .put("page", shift.paged().map(shift::clock).orElse(null))
                 .put(
                         "pager",
-                        shift.last(ShiftEvent.Type.PAGE).map(ShiftEvent::text).orElse(null))
+                        shift.last(ShiftEvent.Page.class)
+                                .map(ShiftEvent.Page::text)
+                                .orElse(null))
                 .put("failed", shift.impact().suffered(0, shift.now()))
                 .put("customers", shift.impact().summary() + ".");
         ObjectNode failing = json.putObject("failing");
@@ -130,23 +137,23 @@ final class DrillApi implements Routes {
         }
         ArrayNode did = json.putArray("did");
         shift.completedActions()
-                .forEach(deed -> did.addObject()
-                        .put("at", shift.clock(deed.began()))
-                        .put("action", deed.action().words()));
+                .forEach(done -> did.addObject()
+                        .put("at", shift.clock(done.began()))
+                        .put("action", done.action().words()));
         ArrayNode pins = json.putArray("pins");
         shift.pins().forEach(pin -> pins.add(pin.text()));
         return json;
     }
 
     private void act(Context context) {
-        OnCallActions call = onCall(context);
+        OnCallActions onCall = onCall(context);
         OperatorAction action = OnCallActions.parse(body(context).path("action").asText());
         if (ShiftRoutes.onlyReads(action)) {
-            answer(context, call.query(action.target()).text());
+            answer(context, onCall.query(action.target()).text());
             return;
         }
-        ShiftEvent result = call.act(action).join();
-        if (result.type() == ShiftEvent.Type.REFUSED) {
+        OnCallActions.Outcome result = onCall.act(action).join();
+        if (result.refused()) {
             throw OnCallActions.refusal(result.text());
         }
         answer(context, result.text());
@@ -158,9 +165,9 @@ final class DrillApi implements Routes {
 
     /// Pins the evidence whose title contains the given text.
     private void pin(Context context) {
-        OnCallActions call = onCall(context);
+        OnCallActions onCall = onCall(context);
         String text = body(context).path("text").asText().strip().toLowerCase(Locale.ROOT);
-        ShopTelemetry telemetry = call.running().shop().telemetry();
+        ShopTelemetry telemetry = onCall.running().shop().telemetry();
         List<Evidence> found = Stream.of(Evidence.Kind.values())
                 .filter(kind -> kind != Evidence.Kind.TRACE)
                 .flatMap(kind -> telemetry.visible(kind).stream())
@@ -181,7 +188,7 @@ final class DrillApi implements Routes {
                                             .map(Evidence::title)
                                             .collect(Collectors.joining("; ")));
         }
-        call.pin(found.getFirst().key());
+        onCall.pin(found.getFirst().key());
         answer(context, "Pinned “" + found.getFirst().title() + "”.");
     }
 
@@ -197,20 +204,20 @@ final class DrillApi implements Routes {
 
     /// Stops the drill. The debrief gives the answer away, so it's only returned after the diagnosis.
     private void stop(Context context) {
-        DrillService desk = desks.apply(context);
+        DrillService drills = services.apply(context);
         JsonNode body = body(context);
-        IncidentAttemptLog.Attempt latest = desk.logbook().latest().stream()
-                .filter(it -> !it.isTalk() && desk.drill(it).isPresent())
+        IncidentAttemptLog.Attempt latest = drills.attempts().latest().stream()
+                .filter(it -> !it.isConversation() && drills.drill(it).isPresent())
                 .findFirst()
                 .orElseThrow(DrillApi::none);
-        Drill drill = desk.drill(latest).orElseThrow();
-        desk.onCall().ifPresent(call -> call.running().end(ShiftEvent.Ending.STOPPED, ""));
-        IncidentAttemptLog.Attempt attempt = desk.attempt(drill, latest.id().text());
+        Drill drill = drills.drill(latest).orElseThrow();
+        drills.onCall().ifPresent(onCall -> onCall.running().end(ShiftEvent.Ending.STOPPED, ""));
+        IncidentAttemptLog.Attempt attempt = drills.attempt(drill, latest.id().text());
         List<GradedDiagnosis.Question> questions = GradedDiagnosis.questions(drill);
         if (questions.stream().anyMatch(question -> body.hasNonNull(question.field()))) {
-            attempt = desk.conclude(drill, attempt, field -> body.path(field).asText("unknown"));
+            attempt = drills.conclude(drill, attempt, field -> body.path(field).asText("unknown"));
         }
-        var shift = new OnCallShift(drill, attempt.entries());
+        var shift = new OnCallShift(drill, attempt.events());
         ObjectNode json =
                 JsonResponses.object().put("drill", drill.slug().text()).put("address", attempt.address());
         if (ShiftRoutes.awaitsCause(shift)) {
@@ -226,22 +233,20 @@ final class DrillApi implements Routes {
     }
 
     private static void debrief(ShiftDebrief view, ObjectNode json) {
-        ShiftEvaluation findings = view.findings();
-        json.put("headline", findings.headline())
-                .put("customers", findings.lead())
-                .put("failed", view.shift().impact().suffered(0, view.shift().now()))
-                .put("rating", findings.counts() ? findings.standing().level().id() : null)
+        ShiftEvaluation evaluation = view.evaluation();
+        OnCallShift shift = view.shift();
+        json.put("headline", evaluation.headline())
+                .put("customers", evaluation.lead())
+                .put("failed", shift.impact().suffered(0, shift.now()))
+                .put("rating", evaluation.counts() ? evaluation.rating().level().id() : null)
                 .put("reason", view.rating())
                 .put(
                         "cause",
-                        view.shift()
-                                .paged()
-                                .map(_ -> view.drill().cause().says())
-                                .orElse(null));
+                        shift.paged().map(_ -> view.drill().cause().says()).orElse(null));
         ArrayNode steps = json.putArray("steps");
         view.steps()
                 .forEach(step -> steps.addObject()
-                        .put("at", view.shift().clock(step.second()))
+                        .put("at", shift.clock(step.second()))
                         .put("what", step.what())
                         .put("note", step.note()));
     }

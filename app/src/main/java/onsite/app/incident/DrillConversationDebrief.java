@@ -15,30 +15,30 @@ import onsite.incident.shift.DrillConversationScore;
 /// @param start the drill's URL
 /// @param onward the URL at which the mock interview continues
 public record DrillConversationDebrief(
-        DrillConversation talk, String start, Optional<String> onward, Optional<Recommendation> next) {
+        DrillConversation conversation, String start, Optional<String> onward, Optional<Recommendation> next) {
 
     static String subject(Drill drill) {
         return drill.name() + ", incident interview";
     }
 
     public DebriefView shared() {
-        var score = new DrillConversationScore(talk);
-        boolean flawless = talk.standing().level() == Rating.EASY;
+        var score = new DrillConversationScore(conversation);
+        boolean flawless = conversation.rating().level() == Rating.EASY;
         return new DebriefView(
-                subject(talk.drill()),
+                subject(conversation.drill()),
                 List.of(score.headline()),
-                talk.decisive(false).stream()
+                conversation.decisive(false).stream()
                         .findFirst()
                         .filter(_ -> !flawless)
                         .map(signal -> new DebriefView.Weakest(
                                 "", "", "Ask: “" + signal.asks().getFirst() + "” " + signal.says())),
                 DebriefView.result(score.points(), score.vote()),
                 score.withheld(),
-                DebriefView.guess(talk.guess()),
+                DebriefView.guess(conversation.guess()),
                 score.rows(),
                 List.of(new DebriefView.Link(
                         "Do it with a running shop",
                         start,
-                        HumanFormat.minutes(talk.drill().minutes()))));
+                        HumanFormat.minutes(conversation.drill().minutes()))));
     }
 }

@@ -41,14 +41,16 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
 
     @Override
     public SessionStore.Format<ShiftEvent, DrillConversation> format(Exercise exercise) {
-        return new SessionStore.Format<>(exercise.id(), JournalEntryKind.SHIFT, IncidentAttemptLog.CODEC, events -> {
-            ShiftEvent first = events.getFirst().event();
-            return first.get("exercise").equals(exercise.id().text())
-                            && !first.get("talk").isEmpty()
-                    ? Optional.of(
-                            new DrillConversation(drills.apply(exercise.id().slug()), events))
-                    : Optional.empty();
-        });
+        return new SessionStore.Format<>(
+                exercise.id(),
+                JournalEntryKind.SHIFT,
+                IncidentAttemptLog.CODEC,
+                events -> events.getFirst().event() instanceof ShiftEvent.Begin begin
+                                && begin.exercise().equals(exercise.id().text())
+                                && begin.talk().isPresent()
+                        ? Optional.of(
+                                new DrillConversation(drills.apply(exercise.id().slug()), events))
+                        : Optional.empty());
     }
 
     @Override
@@ -67,16 +69,15 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
             UserContext user,
             Exercise exercise,
             SessionStore<ShiftEvent, DrillConversation> sessions) {
-        return round -> List.of(new ShiftEvent(
-                ShiftEvent.Type.BEGIN, 0, Map.of("exercise", exercise.id().text(), "talk", "yes", "round", round)));
+        return round -> List.of(new ShiftEvent.Begin(0, exercise.id().text(), Optional.of("yes"), Optional.of(round)));
     }
 
     @Override
     public Optional<GuessStep<ShiftEvent, DrillConversation>> guessStep() {
         return Optional.of(new GuessStep<>(
                 "/talk/guess",
-                talk -> DrillConversationDebrief.subject(talk.drill()),
-                (session, guess) -> event(session, ShiftEvent.Type.GUESS, Map.of("guess", guess.id()))));
+                conversation -> DrillConversationDebrief.subject(conversation.drill()),
+                (session, guess) -> new ShiftEvent.Guess(second(session), guess.id())));
     }
 
     @Override
@@ -93,36 +94,29 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
                 "/talk/do",
                 (context, session) -> session.state().hasNamedCause()
                         ? ""
-                        : append(
-                                session,
-                                ShiftEvent.Type.ACTION,
-                                Map.of("text", ShiftRoutes.action(context).words())));
+                        : append(session, new ShiftEvent.Action(second(session), ShiftRoutes.action(context))));
         runner.post(
                 routes,
                 "/talk/cause",
-                (context, session) -> session.state().hasNamedCause()
-                        ? ""
-                        : append(
-                                session,
-                                ShiftEvent.Type.CAUSE,
-                                DrillService.cause(
-                                        session.state().drill(), field -> FormParams.field(context, field))));
+                (context, session) -> session.state().hasNamedCause() ? "" : nameCause(session, context));
         runner.post(
                 routes,
                 "/talk/end",
-                (_, session) -> append(session, ShiftEvent.Type.END, Map.of("why", ShiftEvent.Ending.STOPPED.id())));
+                (_, session) -> append(session, new ShiftEvent.End(second(session), ShiftEvent.Ending.STOPPED)));
     }
 
-    private ShiftEvent event(
-            Session<ShiftEvent, DrillConversation> session, ShiftEvent.Type type, Map<String, String> fields) {
-        return new ShiftEvent(
-                type, Math.clamp(Duration.between(session.began(), app.now()).toSeconds(), 0, 999_999), fields);
+    private int second(Session<ShiftEvent, DrillConversation> session) {
+        return Math.clamp(Duration.between(session.began(), app.now()).toSeconds(), 0, 999_999);
     }
 
-    private String append(
-            Session<ShiftEvent, DrillConversation> session, ShiftEvent.Type type, Map<String, String> fields) {
-        session.append(event(session, type, fields));
+    private static String append(Session<ShiftEvent, DrillConversation> session, ShiftEvent event) {
+        session.append(event);
         return "";
+    }
+
+    private String nameCause(Session<ShiftEvent, DrillConversation> session, Context context) {
+        Drill drill = session.state().drill();
+        return append(session, DrillService.cause(drill, second(session), field -> FormParams.field(context, field)));
     }
 
     /// Handles a chat message. Only an exact command runs an action; for a near match, the interviewer asks for
@@ -130,27 +124,25 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
     private String say(Session<ShiftEvent, DrillConversation> session, Context context) {
         String text = FormParams.text(context, "text", CHARACTERS_MAX);
         if (session.state().hasNamedCause()) {
-            return append(session, ShiftEvent.Type.SAY, Map.of("text", text));
+            return append(session, new ShiftEvent.Say(second(session), text, Optional.empty(), Optional.empty()));
         }
         String order = OPENING.matcher(text).replaceFirst("").replaceFirst("[.!]$", "");
-        Optional<OperatorAction> action = new ShiftEvent(ShiftEvent.Type.ACTION, 0, Map.of("text", order))
-                .action()
+        Optional<OperatorAction> action = OperatorAction.tryParse(order)
                 .filter(it -> it.verb() != ActionType.RUN
                         || it.target().matches("(?is)(create|update|delete|insert|alter|drop)\\b.*"));
         if (action.isPresent()) {
-            return append(
-                    session, ShiftEvent.Type.ACTION, Map.of("text", action.get().words()));
+            return append(session, new ShiftEvent.Action(second(session), action.get()));
         }
-        return append(session, ShiftEvent.Type.SAY, understood(session.state().drill(), text));
+        return append(session, understood(session.state().drill(), second(session), text));
     }
 
-    private Map<String, String> understood(Drill drill, String text) {
+    private ShiftEvent.Say understood(Drill drill, int second, String text) {
         List<IncidentSignal> signals = drill.signals();
         Optional<IncidentSignal> exact = signals.stream()
                 .filter(signal -> signal.asks().stream().anyMatch(text::equalsIgnoreCase))
                 .findFirst();
         if (exact.isPresent()) {
-            return Map.of("text", text, "signal", exact.get().id());
+            return new ShiftEvent.Say(second, text, exact.map(IncidentSignal::id), Optional.empty());
         }
         Map<Integer, InterviewerNotes.Question> known = new TreeMap<>();
         for (IncidentSignal signal : signals) {
@@ -170,21 +162,14 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
         }
         var meant = app.understanding().match(text, known);
         if (meant.sure() && meant.questions().getFirst() < signals.size()) {
-            return Map.of(
-                    "text",
-                    text,
-                    "signal",
-                    signals.get(meant.questions().getFirst()).id());
+            String signal = signals.get(meant.questions().getFirst()).id();
+            return new ShiftEvent.Say(second, text, Optional.of(signal), Optional.empty());
         }
-        return Map.of(
-                "text",
-                text,
-                "maybe",
-                meant.questions().stream()
-                        .map(number -> Objects.requireNonNull(known.get(number))
-                                .question()
-                                .replace('\n', ' '))
-                        .collect(Collectors.joining("\n")));
+        String maybe = meant.questions().stream()
+                .map(number ->
+                        Objects.requireNonNull(known.get(number)).question().replace('\n', ' '))
+                .collect(Collectors.joining("\n"));
+        return new ShiftEvent.Say(second, text, Optional.empty(), Optional.of(maybe));
     }
 
     @Override

@@ -49,22 +49,23 @@ public final class DrillPages implements Routes {
 
     private final AppContext app;
     private final RunningShopRegistry shops;
-    private final LazyContent<DrillCatalog> drills = new LazyContent<>(content -> DrillCatalog.read(content.root()));
-    private final ShiftRoutes shifts = new ShiftRoutes(this::desk);
-    private final SessionRunner<ShiftEvent, DrillConversation> talks;
+    private final LazyContent<DrillCatalog> catalog = new LazyContent<>(content -> DrillCatalog.read(content.root()));
+    private final ShiftRoutes shifts = new ShiftRoutes(this::drills);
+    private final SessionRunner<ShiftEvent, DrillConversation> conversations;
 
     public DrillPages(AppContext app, RunningShopRegistry shops) {
         this.app = app;
         this.shops = shops;
-        var conversations = new DrillConversationType(
+        var type = new DrillConversationType(
                 app,
-                slug -> Objects.requireNonNull(drills.of(app.content()).drills().get(slug)));
-        talks = new SessionRunner<>(app, ExerciseRegistry.DRILL, conversations);
+                slug -> Objects.requireNonNull(
+                        catalog.of(app.content()).drills().get(slug)));
+        conversations = new SessionRunner<>(app, ExerciseRegistry.DRILL, type);
     }
 
-    private DrillService desk(Context context) {
+    private DrillService drills(Context context) {
         return new DrillService(
-                app, app.user(context), shops, drills.of(app.content()).drills());
+                app, app.user(context), shops, catalog.of(app.content()).drills());
     }
 
     @Override
@@ -73,21 +74,21 @@ public final class DrillPages implements Routes {
         routes.post(PATH, this::begin);
         routes.get(ATTEMPT, this::show);
         shifts.addTo(routes);
-        talks.addTo(routes);
-        new DrillApi(this::desk, talks).addTo(routes);
+        conversations.addTo(routes);
+        new DrillApi(this::drills, conversations).addTo(routes);
     }
 
     private void start(Context context) {
-        DrillService desk = desk(context);
-        Drill drill = desk.drill(context.pathParam("slug"));
+        DrillService drills = drills(context);
+        Drill drill = drills.drill(context.pathParam("slug"));
         Exercise exercise =
-                desk.user().practice().exercises().find(DrillType.id(drill)).orElseThrow();
+                drills.user().practice().exercises().find(DrillType.id(drill)).orElseThrow();
         app.show(
                 context,
                 "incident/start",
                 drill.name(),
                 PageLayout.Section.PRACTICE,
-                start(app, desk.user(), shops, exercise, attempt -> name(drill, attempt)));
+                start(app, drills.user(), shops, exercise, attempt -> name(drill, attempt)));
     }
 
     /// @param name labels an attempt in the list
@@ -103,7 +104,7 @@ public final class DrillPages implements Routes {
                         .filter(attempt ->
                                 attempt.exercise().equals(exercise.id().text()))
                         .filter(attempt -> shops.of(user.person(), attempt).isEmpty()
-                                && (attempt.isTalk() || attempt.has(ShiftEvent.Type.READY)))
+                                && (attempt.isConversation() || attempt.has(ShiftEvent.Ready.class)))
                         .limit(PAST)
                         .map(attempt -> new Past(
                                 attempt.address(),
@@ -118,10 +119,10 @@ public final class DrillPages implements Routes {
     }
 
     private static String name(Drill drill, IncidentAttemptLog.Attempt attempt) {
-        if (attempt.isTalk()) {
-            return attempt.has(ShiftEvent.Type.END) ? "A conversation" : "Continue the conversation";
+        if (attempt.isConversation()) {
+            return attempt.has(ShiftEvent.End.class) ? "A conversation" : "Continue the conversation";
         }
-        return ShiftRoutes.awaitsCause(new OnCallShift(drill, attempt.entries())) ? "Name the cause" : "The debrief";
+        return ShiftRoutes.awaitsCause(new OnCallShift(drill, attempt.events())) ? "Name the cause" : "The debrief";
     }
 
     /// Starts a drill. A mock round passes its id in the `round` query parameter, and gets the conversation
@@ -129,30 +130,30 @@ public final class DrillPages implements Routes {
     private void begin(Context context) {
         if (!Objects.requireNonNullElse(context.queryParam("round"), "").isEmpty()
                 || !FormParams.field(context, "talk").isEmpty()) {
-            talks.begin(context);
+            conversations.begin(context);
             return;
         }
-        DrillService desk = desk(context);
-        Drill drill = desk.drill(context.pathParam("slug"));
-        OnCallActions shift = desk.onCall()
-                .filter(call -> call.drill().slug().equals(drill.slug()))
-                .orElseGet(() -> desk.start(drill));
+        DrillService drills = drills(context);
+        Drill drill = drills.drill(context.pathParam("slug"));
+        OnCallActions shift = drills.onCall()
+                .filter(onCall -> onCall.drill().slug().equals(drill.slug()))
+                .orElseGet(() -> drills.start(drill));
         context.redirect(shift.running().attempt().address(), HttpStatus.SEE_OTHER);
     }
 
     private void show(Context context) {
-        DrillService desk = desk(context);
-        Drill drill = desk.drill(context.pathParam("slug"));
-        Optional<OnCallActions> call = ShiftRoutes.onCall(desk, context);
-        if (call.isPresent()) {
-            shifts.console(context, desk, call.get());
+        DrillService drills = drills(context);
+        Drill drill = drills.drill(context.pathParam("slug"));
+        Optional<OnCallActions> onCall = ShiftRoutes.onCall(drills, context);
+        if (onCall.isPresent()) {
+            shifts.console(context, drills, onCall.get());
             return;
         }
-        IncidentAttemptLog.Attempt attempt = desk.attempt(drill, context.pathParam("id"));
-        if (attempt.isTalk()) {
-            talks.show(context);
+        IncidentAttemptLog.Attempt attempt = drills.attempt(drill, context.pathParam("id"));
+        if (attempt.isConversation()) {
+            conversations.show(context);
         } else {
-            shifts.afterward(context, desk, drill, attempt);
+            shifts.afterward(context, drills, drill, attempt);
         }
     }
 }

@@ -1,8 +1,6 @@
 package onsite.app.incident;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,6 +12,7 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.RootCause;
@@ -24,15 +23,15 @@ import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
 /// Starts, finds and concludes one user's drills.
-record DrillService(AppContext app, UserContext user, RunningShopRegistry shops, SortedMap<Slug, Drill> drills) {
+record DrillService(AppContext app, UserContext user, RunningShopRegistry shops, SortedMap<Slug, Drill> bySlug) {
 
-    IncidentAttemptLog logbook() {
+    IncidentAttemptLog attempts() {
         return new IncidentAttemptLog(user.journal(), app.clock());
     }
 
     /// @throws HttpErrorException if there's no such drill
     Drill drill(String slug) {
-        return Objects.requireNonNull(drills.get(user.practice()
+        return Objects.requireNonNull(bySlug.get(user.practice()
                 .exercises()
                 .named(ExerciseRegistry.DRILL, slug)
                 .id()
@@ -40,13 +39,13 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
     }
 
     Optional<Drill> drill(IncidentAttemptLog.Attempt attempt) {
-        return drills.values().stream()
+        return bySlug.values().stream()
                 .filter(drill -> DrillType.id(drill).text().equals(attempt.exercise()))
                 .findFirst();
     }
 
     IncidentAttemptLog.Attempt attempt(Drill drill, String id) {
-        return shops.settled(user.person(), logbook(), () -> logbook().find(DrillType.id(drill), id));
+        return shops.settled(user.person(), attempts(), () -> attempts().find(DrillType.id(drill), id));
     }
 
     /// The shift that's running.
@@ -61,53 +60,45 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                 drill,
                 shops.start(
                         user.person(),
-                        logbook(),
-                        () -> logbook().begin(id, DrillType.id(drill), Map.of()),
+                        attempts(),
+                        () -> attempts().begin(id, DrillType.id(drill)),
                         (all, folder) -> all.start(drill, folder),
                         running -> new OnCallActions(drill, running).tick()));
     }
 
-    /// Validates the candidate's diagnosis, and returns the fields of a `CAUSE` entry.
+    /// Validates the candidate's diagnosis.
     ///
     /// @param chosen maps each field name to a choice id, or `unknown`
-    static Map<String, String> cause(Drill drill, Function<String, String> chosen) {
-        Map<String, String> fields = new HashMap<>();
+    static ShiftEvent.Cause cause(Drill drill, int second, Function<String, String> chosen) {
         for (GradedDiagnosis.Question question : GradedDiagnosis.questions(drill)) {
             List<String> ids = Stream.concat(
                             question.choices().stream().map(RootCause.Choice::id), Stream.of("unknown"))
                     .toList();
-            String id = chosen.apply(question.field());
-            if (!ids.contains(id)) {
+            if (!ids.contains(chosen.apply(question.field()))) {
                 throw OnCallActions.refusal("For “" + question.field() + "”, choose " + ErrorText.either(ids) + ".");
             }
-            fields.put(question.field(), id);
         }
-        return fields;
+        return new ShiftEvent.Cause(second, chosen.apply("where"), chosen.apply("what"), chosen.apply("since"));
     }
 
     /// Stores the candidate's diagnosis for a finished shift, and its rating. Only the first answer counts.
     IncidentAttemptLog.Attempt conclude(
             Drill drill, IncidentAttemptLog.Attempt attempt, Function<String, String> chosen) {
-        if (!attempt.has(ShiftEvent.Type.END)) {
+        if (!attempt.has(ShiftEvent.End.class)) {
             throw new HttpErrorException(409, "Not yet", "End the drill first.");
         }
-        if (!attempt.has(ShiftEvent.Type.CAUSE)) {
-            var entry = new ShiftEvent(
-                    ShiftEvent.Type.CAUSE, attempt.entries().getLast().second(), cause(drill, chosen));
+        if (!attempt.has(ShiftEvent.Cause.class)) {
+            ShiftEvent.Cause event = cause(drill, attempt.lastSecond(), chosen);
+            ExerciseId exercise = DrillType.id(drill);
+            IncidentAttemptLog attempts = attempts();
             user.journal().inTransaction(() -> {
-                logbook().add(attempt, entry);
-                var findings = new ShiftEvaluation(new OnCallShift(
-                        drill,
-                        logbook().find(DrillType.id(drill), attempt.id().text()).entries()));
-                if (findings.counts()) {
-                    DrillRating standing = findings.standing();
-                    logbook()
-                            .rate(
-                                    attempt,
-                                    DrillType.id(drill),
-                                    standing.level(),
-                                    standing.reason(),
-                                    findings.shift().now());
+                attempts.add(attempt, event);
+                var shift = new OnCallShift(
+                        drill, attempts.find(exercise, attempt.id().text()).events());
+                var evaluation = new ShiftEvaluation(shift);
+                if (evaluation.counts()) {
+                    DrillRating rating = evaluation.rating();
+                    attempts.rate(attempt, exercise, rating.level(), rating.reason(), shift.now());
                 }
             });
         }

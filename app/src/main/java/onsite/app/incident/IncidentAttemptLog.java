@@ -4,7 +4,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import onsite.app.session.EventCodec;
 import onsite.app.store.Journal;
@@ -21,27 +22,31 @@ import onsite.incident.shift.ShiftEvent;
 /// Stores and loads the event logs of one user's drills and capacity exercises.
 final class IncidentAttemptLog {
 
-    static final EventCodec<ShiftEvent> CODEC = EventCodec.of(ShiftEvent.class, "");
+    private static final String TAG = "type";
+    static final EventCodec<ShiftEvent> CODEC = EventCodec.of(ShiftEvent.class, TAG)
+            .with(Integer.class, text -> number(text).orElse(0), String::valueOf)
+            .with(OptionalInt.class, IncidentAttemptLog::number, it -> it.isEmpty() ? "" : "" + it.getAsInt());
+
     private static final int PAST = 200;
 
-    /// @param entries not empty
-    record Attempt(SubmissionId id, Instant at, List<ShiftEvent> entries) {
+    /// Stands in for an unreadable row, so that [#add] still knows the number of rows. It has no effect.
+    private static final ShiftEvent UNREADABLE = new ShiftEvent.Begin(0, "", Optional.empty(), Optional.empty());
 
-        /// Such as `drill:checkout-fails`.
-        String exercise() {
-            return entries.getFirst().get("exercise");
+    /// @param exercise such as `drill:checkout-fails`
+    /// @param events one for each stored row; not empty
+    record Attempt(SubmissionId id, Instant at, String exercise, boolean isConversation, List<ShiftEvent> events) {
+
+        boolean has(Class<? extends ShiftEvent> type) {
+            return events.stream().anyMatch(type::isInstance);
         }
 
-        boolean isTalk() {
-            return !entries.getFirst().get("talk").isEmpty();
-        }
-
-        boolean has(ShiftEvent.Type type) {
-            return entries.stream().anyMatch(entry -> entry.type() == type);
+        /// The second of the last event.
+        int lastSecond() {
+            return events.getLast().second();
         }
 
         String address() {
-            return "/" + exercise().replace(':', '/') + "/" + id.text();
+            return "/" + exercise.replace(':', '/') + "/" + id.text();
         }
     }
 
@@ -55,26 +60,26 @@ final class IncidentAttemptLog {
         this.clock = clock;
     }
 
-    Attempt begin(SubmissionId id, ExerciseId exercise, Map<String, String> more) {
-        var fields = new HashMap<>(more);
-        fields.put("exercise", exercise.text());
-        var entry = new ShiftEvent(ShiftEvent.Type.BEGIN, 0, fields);
-        SessionEventLog.StoredEvent said = said(entry);
-        log.begin(new SessionEventLog.StoredSession(id, List.of(said)));
-        return new Attempt(id, said.at(), List.of(entry));
+    Attempt begin(SubmissionId id, ExerciseId exercise) {
+        var begin = new ShiftEvent.Begin(0, exercise.text(), Optional.empty(), Optional.empty());
+        var session = new SessionEventLog.StoredSession(id, List.of(stored(begin)));
+        log.begin(session);
+        return attempt(session);
     }
 
-    /// Appends an entry, unless another was appended since the attempt was read, as after a double click.
-    Attempt add(Attempt attempt, ShiftEvent entry) {
-        log.appendAt(attempt.id(), attempt.entries().size(), said(entry));
+    /// Appends an event, unless another was appended since the attempt was read, as after a double click.
+    Attempt add(Attempt attempt, ShiftEvent event) {
+        log.appendAt(attempt.id(), attempt.events().size(), stored(event));
         return new Attempt(
                 attempt.id(),
                 attempt.at(),
-                Stream.concat(attempt.entries().stream(), Stream.of(entry)).toList());
+                attempt.exercise(),
+                attempt.isConversation(),
+                Stream.concat(attempt.events().stream(), Stream.of(event)).toList());
     }
 
-    private SessionEventLog.StoredEvent said(ShiftEvent entry) {
-        return new SessionEventLog.StoredEvent(CODEC.write(entry), clock.instant());
+    private SessionEventLog.StoredEvent stored(ShiftEvent event) {
+        return new SessionEventLog.StoredEvent(CODEC.write(event), clock.instant());
     }
 
     /// @throws HttpErrorException if the exercise has no attempt with this id
@@ -91,16 +96,21 @@ final class IncidentAttemptLog {
         return log.latest(PAST).stream().map(IncidentAttemptLog::attempt).toList();
     }
 
-    private static Attempt attempt(SessionEventLog.StoredSession talk) {
+    private static Attempt attempt(SessionEventLog.StoredSession session) {
+        // The first row identifies the attempt even if its type is damaged.
+        var first = new HashMap<>(session.events().getFirst().fields());
+        first.put(TAG, "begin");
+        var begin = (ShiftEvent.Begin) CODEC.read(first).orElseThrow();
+        List<ShiftEvent> events = session.events().stream()
+                .map(row -> CODEC.read(row.fields()).orElse(UNREADABLE))
+                .toList();
         return new Attempt(
-                talk.id(),
-                talk.at(),
-                talk.events().stream().map(IncidentAttemptLog::entry).toList());
+                session.id(), session.at(), begin.exercise(), begin.talk().isPresent(), events);
     }
 
-    /// A corrupt entry becomes another `BEGIN`, which has no effect.
-    private static ShiftEvent entry(SessionEventLog.StoredEvent said) {
-        return CODEC.read(said.fields()).orElse(new ShiftEvent(ShiftEvent.Type.BEGIN, 0, said.fields()));
+    /// Empty if the text is missing or malformed.
+    static OptionalInt number(String text) {
+        return text.matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(text)) : OptionalInt.empty();
     }
 
     /// Records an attempt's rating for the study plan. Idempotent.

@@ -38,12 +38,13 @@ final class IncidentCharts {
 
     /// @param labeled whether to label the last action
     static List<TimeSeriesChart.Moment> actions(OnCallShift shift, boolean labeled) {
-        List<OnCallShift.CompletedAction> deeds = shift.completedActions();
-        return IntStream.range(0, deeds.size())
+        List<OnCallShift.CompletedAction> completed = shift.completedActions();
+        return IntStream.range(0, completed.size())
                 .mapToObj(at -> new TimeSeriesChart.Moment(
-                        deeds.get(at).began(),
-                        labeled && at == deeds.size() - 1
-                                ? "You " + DebriefPhrases.brief(deeds.get(at).action())
+                        completed.get(at).began(),
+                        labeled && at == completed.size() - 1
+                                ? "You "
+                                        + DebriefPhrases.brief(completed.get(at).action())
                                 : "",
                         false))
                 .toList();

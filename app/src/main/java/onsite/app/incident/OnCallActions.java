@@ -1,11 +1,10 @@
 package onsite.app.incident;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.web.HttpErrorException;
 import onsite.catalog.text.ErrorText;
@@ -29,8 +28,11 @@ record OnCallActions(Drill drill, RunningShopSession running) {
 
     private static final int NEXT_MINUTES_MAX = 120;
 
+    /// The shop's reply to an action.
+    record Outcome(boolean refused, String text) {}
+
     OnCallShift shift() {
-        return new OnCallShift(drill, running.entries());
+        return new OnCallShift(drill, running.events());
     }
 
     /// Called every second: records new pages, and monitors the last minute after the candidate declares the
@@ -39,14 +41,14 @@ record OnCallActions(Drill drill, RunningShopSession running) {
         synchronized (running) {
             List<AlertRule.Page> pages = running.shop().pages();
             for (AlertRule.Page page :
-                    pages.subList(shift().all(ShiftEvent.Type.PAGE).size(), pages.size())) {
-                running.add(ShiftEvent.Type.PAGE, Map.of("text", page.sentence()));
+                    pages.subList(shift().all(ShiftEvent.Page.class).size(), pages.size())) {
+                running.add(second -> new ShiftEvent.Page(second, page.sentence()));
             }
             OnCallShift shift = shift();
             Optional<String> objection = shift.objection();
             if (objection.isPresent()) {
-                running.add(ShiftEvent.Type.NOT_OVER, Map.of("text", objection.get()));
-            } else if (shift.calledOver()
+                running.add(second -> new ShiftEvent.NotOver(second, objection.get()));
+            } else if (shift.declaredOver()
                     .filter(over -> shift.now() >= over + shift.lastMinute())
                     .isPresent()) {
                 running.end(ShiftEvent.Ending.HELD, "");
@@ -69,45 +71,43 @@ record OnCallActions(Drill drill, RunningShopSession running) {
     void acknowledge() {
         OnCallShift shift = shift();
         if (shift.paged().isPresent() && shift.acknowledged().isEmpty()) {
-            running.add(ShiftEvent.Type.ACKNOWLEDGE, Map.of());
+            running.add(ShiftEvent.Acknowledge::new);
         }
     }
 
     /// Actions take seconds, and run one at a time.
-    ///
-    /// @return completes with the `DONE` or `REFUSED` entry
-    CompletableFuture<ShiftEvent> act(OperatorAction action) {
+    CompletableFuture<Outcome> act(OperatorAction action) {
         LiveShop shop = running.shop();
         synchronized (running) {
-            Optional<ShiftEvent> underway = shift().underway();
+            Optional<ShiftEvent.Action> underway = shift().underway();
             if (underway.isPresent()) {
                 throw new HttpErrorException(
                         409,
                         "One at a time",
-                        "That wasn't started. Wait until “" + underway.get().text() + "” is done.");
+                        "That wasn't started. Wait until “" + underway.get().command() + "” is done.");
             }
-            running.add(ShiftEvent.Type.ACTION, Map.of("text", action.words()));
+            running.add(second -> new ShiftEvent.Action(second, action));
         }
         return CompletableFuture.supplyAsync(
                 () -> carryOut(shop, action), Thread.ofPlatform().daemon().name("action")::start);
     }
 
-    private ShiftEvent carryOut(LiveShop shop, OperatorAction action) {
-        ShiftEvent.Type type = ShiftEvent.Type.DONE;
-        String text;
+    private Outcome carryOut(LiveShop shop, OperatorAction action) {
         try {
-            text = shop.act(action);
+            return finish(false, shop.act(action));
         } catch (ShopException e) {
             // Only a refusal guarantees that nothing has changed.
-            type = e.reason() == ShopException.Reason.REFUSED ? ShiftEvent.Type.REFUSED : ShiftEvent.Type.DONE;
-            text = e.sentence();
+            return finish(e.reason() == ShopException.Reason.REFUSED, e.sentence());
         } catch (InterruptedException _) {
-            type = ShiftEvent.Type.REFUSED;
-            text = "The shop has stopped.";
+            return finish(true, "The shop has stopped.");
         }
-        var fields = Map.of("text", text.substring(0, Math.min(text.length(), CHARACTERS_MAX)));
-        running.add(type, fields);
-        return new ShiftEvent(type, shop.now(), fields);
+    }
+
+    private Outcome finish(boolean refused, String reply) {
+        String text = reply.substring(0, Math.min(reply.length(), CHARACTERS_MAX));
+        running.add(second ->
+                refused ? new ShiftEvent.Refused(second, text) : new ShiftEvent.Done(second, Optional.of(text)));
+        return new Outcome(refused, text);
     }
 
     /// Runs a read-only SQL statement.
@@ -137,54 +137,40 @@ record OnCallActions(Drill drill, RunningShopSession running) {
         List<IncidentSignal> signals = drill.signals().stream()
                 .filter(signal -> seen.stream().anyMatch(signal::isShownBy))
                 .toList();
-        String visible = signals.stream()
+        OptionalInt visible = signals.stream()
                 .filter(IncidentSignal::decides)
                 .flatMap(signal -> signal.when().stream())
                 .filter(clue ->
                         seen.stream().anyMatch(each -> clue.foundIn(each).isPresent()))
                 .flatMap(clue -> shop.sighting(clue).stream())
-                .map(LiveShop.Sighting::second)
-                .min(Integer::compare)
-                .map(String::valueOf)
-                .orElse("");
-        String first = firstLogged(shop, key);
+                .mapToInt(LiveShop.Sighting::second)
+                .min();
+        OptionalInt first = firstLogged(shop, key);
         synchronized (running) {
-            List<ShiftEvent> pins = shift().pins();
-            if (pins.stream().anyMatch(pin -> pin.get("key").equals(key))) {
+            List<ShiftEvent.Pin> pins = shift().pins();
+            if (pins.stream().anyMatch(pin -> pin.key().equals(key))) {
                 return;
             }
             if (pins.size() >= OnCallShift.PINS_MAX) {
                 throw refusal("You can keep " + OnCallShift.PINS_MAX + " pins. Remove a weaker one first.");
             }
-            String ids = signals.stream().map(IncidentSignal::id).collect(Collectors.joining(" "));
+            List<String> ids = signals.stream().map(IncidentSignal::id).toList();
             running.add(
-                    ShiftEvent.Type.PIN,
-                    Map.of(
-                            "key",
-                            key,
-                            "text",
-                            seen.getFirst().title(),
-                            "signals",
-                            ids,
-                            "visible",
-                            visible,
-                            "first",
-                            first));
+                    second -> new ShiftEvent.Pin(second, key, seen.getFirst().title(), ids, visible, first));
         }
     }
 
     /// The second in which a log message first appeared; empty for other evidence.
-    private static String firstLogged(LiveShop shop, String key) {
+    private static OptionalInt firstLogged(LiveShop shop, String key) {
         return shop.telemetry().logs().stream()
                 .filter(group -> group.evidence().key().equals(key))
-                .findFirst()
-                .map(group -> String.valueOf(SignalDetailBuilder.first(group)))
-                .orElse("");
+                .mapToInt(SignalDetailBuilder::first)
+                .findFirst();
     }
 
     void unpin(String key) {
-        if (shift().pins().stream().anyMatch(pin -> pin.get("key").equals(key))) {
-            running.add(ShiftEvent.Type.UNPIN, Map.of("key", key));
+        if (shift().pins().stream().anyMatch(pin -> pin.key().equals(key))) {
+            running.add(second -> new ShiftEvent.Unpin(second, key));
         }
     }
 
@@ -204,12 +190,13 @@ record OnCallActions(Drill drill, RunningShopSession running) {
         if (!next.isEmpty() && !(minutes.matches("[1-9]\\d{0,2}") && Integer.parseInt(minutes) <= NEXT_MINUTES_MAX)) {
             throw refusal("Promise the next update in 1 to " + NEXT_MINUTES_MAX + " minutes, such as 10m.");
         }
-        running.add(
-                ShiftEvent.Type.TELL, Map.of("text", checked(text), "about", String.join(" ", about), "next", minutes));
+        String update = checked(text);
+        running.add(second -> new ShiftEvent.Tell(second, update, about, IncidentAttemptLog.number(minutes)));
     }
 
     void note(String text) {
-        running.add(ShiftEvent.Type.NOTE, Map.of("text", checked(text)));
+        String note = checked(text);
+        running.add(second -> new ShiftEvent.Note(second, note));
     }
 
     private static String checked(String text) {
@@ -220,7 +207,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
     }
 
     /// Declares the incident over, which starts the last minute of observation.
-    void callOver() {
+    void declareOver() {
         synchronized (running) {
             OnCallShift shift = shift();
             if (shift.paged().isEmpty()) {
@@ -229,8 +216,8 @@ record OnCallActions(Drill drill, RunningShopSession running) {
             if (shift.underway().isPresent()) {
                 throw refusal("Wait until your last action is done.");
             }
-            if (shift.calledOver().isEmpty()) {
-                running.add(ShiftEvent.Type.OVER, Map.of());
+            if (shift.declaredOver().isEmpty()) {
+                running.add(ShiftEvent.Over::new);
             }
         }
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// The registry of running shops: at most one per user. Thread-safe.
 public final class RunningShopRegistry implements AutoCloseable {
 
-    /// Longer than any running shift goes without an entry.
+    /// Longer than any running shift goes without an event.
     private static final Duration SILENCE_MAX = Duration.ofHours(2);
 
     private final SharedProgramRunner shared;
@@ -66,13 +66,13 @@ public final class RunningShopRegistry implements AutoCloseable {
         return of(person).filter(shop -> shop.attempt().id().equals(attempt.id()));
     }
 
-    /// Starts a shop asynchronously. The attempt gets a `READY` entry when the shop is up, or else an `END`.
+    /// Starts a shop asynchronously. The attempt gets a `Ready` event when the shop is up, or else an `End`.
     ///
     /// @param everySecond called while the shop runs
     /// @throws HttpErrorException if this user already has one
     RunningShopSession start(
             PersonId person,
-            IncidentAttemptLog logbook,
+            IncidentAttemptLog attempts,
             Supplier<IncidentAttemptLog.Attempt> begin,
             Opening opening,
             Consumer<RunningShopSession> everySecond) {
@@ -100,7 +100,7 @@ public final class RunningShopRegistry implements AutoCloseable {
             }
             discardOldLogs();
             IncidentAttemptLog.Attempt attempt = begin.get();
-            var shop = new RunningShopSession(logbook, attempt);
+            var shop = new RunningShopSession(attempts, attempt);
             latest.put(person, shop);
             shop.run(() -> opening.open(shops(), folder.resolve(attempt.id().text())), everySecond);
             return shop;
@@ -127,14 +127,14 @@ public final class RunningShopRegistry implements AutoCloseable {
         }
     }
 
-    /// Loads an attempt, and ends it if it has neither a shop nor an `END` entry, which means that Onsite was
+    /// Loads an attempt, and ends it if it has neither a shop nor an `End` event, which means that Onsite was
     /// killed.
     IncidentAttemptLog.Attempt settled(
-            PersonId person, IncidentAttemptLog logbook, Supplier<IncidentAttemptLog.Attempt> read) {
+            PersonId person, IncidentAttemptLog attempts, Supplier<IncidentAttemptLog.Attempt> read) {
         synchronized (latest) {
             IncidentAttemptLog.Attempt attempt = read.get();
-            if (attempt.isTalk()
-                    || attempt.has(ShiftEvent.Type.END)
+            if (attempt.isConversation()
+                    || attempt.has(ShiftEvent.End.class)
                     || of(person, attempt).isPresent()) {
                 return attempt;
             }
@@ -145,20 +145,15 @@ public final class RunningShopRegistry implements AutoCloseable {
                         "Another server of your group started it. Reload the page, or start again"
                                 + " if that server is gone.");
             }
-            // If the shop ended just now, its own entry wins and this one is dropped.
-            logbook.add(
-                    attempt,
-                    new ShiftEvent(
-                            ShiftEvent.Type.END,
-                            attempt.entries().getLast().second(),
-                            Map.of("why", ShiftEvent.Ending.INTERRUPTED.id())));
+            // If the shop ended just now, its own event wins and this one is dropped.
+            attempts.add(attempt, new ShiftEvent.End(attempt.lastSecond(), ShiftEvent.Ending.INTERRUPTED));
             return read.get();
         }
     }
 
     /// A shop that ran on this server would have left a log folder.
     private boolean mayRunElsewhere(IncidentAttemptLog.Attempt attempt, Clock clock) {
-        Instant last = attempt.at().plusSeconds(attempt.entries().getLast().second());
+        Instant last = attempt.at().plusSeconds(attempt.lastSecond());
         return !Files.exists(folder.resolve(attempt.id().text()))
                 && clock.instant().isBefore(last.plus(SILENCE_MAX));
     }

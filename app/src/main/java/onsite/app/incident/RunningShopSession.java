@@ -3,8 +3,11 @@ package onsite.app.incident;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import onsite.app.web.HttpErrorException;
 import onsite.incident.drill.Evidence;
@@ -30,7 +33,7 @@ final class RunningShopSession {
     private static final int SECONDS_MAX = 3600;
     private static final Logger log = LoggerFactory.getLogger(RunningShopSession.class);
 
-    private final IncidentAttemptLog logbook;
+    private final IncidentAttemptLog attempts;
     private final Map<String, Evidence> shown = new ConcurrentHashMap<>();
     private IncidentAttemptLog.Attempt attempt;
     private @Nullable LiveShop shop;
@@ -39,8 +42,8 @@ final class RunningShopSession {
     private boolean ended;
     private long deadline = System.nanoTime() + PAGE_IDLE_TIMEOUT.toNanos();
 
-    RunningShopSession(IncidentAttemptLog logbook, IncidentAttemptLog.Attempt attempt) {
-        this.logbook = logbook;
+    RunningShopSession(IncidentAttemptLog attempts, IncidentAttemptLog.Attempt attempt) {
+        this.attempts = attempts;
         this.attempt = attempt;
     }
 
@@ -75,9 +78,8 @@ final class RunningShopSession {
     private synchronized void ready(LiveShop opened) {
         starting = null;
         shop = opened;
-        add(
-                ShiftEvent.Type.READY,
-                Map.of("clock", String.valueOf(opened.clock(0).toSecondOfDay())));
+        add(second ->
+                new ShiftEvent.Ready(second, OptionalInt.of(opened.clock(0).toSecondOfDay())));
         notifyAll();
     }
 
@@ -105,25 +107,22 @@ final class RunningShopSession {
     }
 
     private ShiftEvent unstored(List<PerSecondTraffic> all) {
-        return new ShiftEvent(
-                ShiftEvent.Type.SECONDS,
-                all.size(),
-                Map.of("text", CustomerImpact.text(all.subList(stored, all.size()))));
+        return new ShiftEvent.Seconds(all.size(), CustomerImpact.text(all.subList(stored, all.size())));
     }
 
     private void storeSeconds() {
         List<PerSecondTraffic> all = shop == null || ended ? List.of() : shop.seconds();
         if (all.size() > stored) {
-            attempt = logbook.add(attempt, unstored(all));
+            attempt = attempts.add(attempt, unstored(all));
             stored = all.size();
         }
     }
 
-    /// Appends an entry. Does nothing after the end.
-    synchronized void add(ShiftEvent.Type type, Map<String, String> fields) {
+    /// Appends the event that `at` creates for the current second. Does nothing after the end.
+    synchronized void add(IntFunction<ShiftEvent> at) {
         if (!ended) {
             storeSeconds();
-            attempt = logbook.add(attempt, new ShiftEvent(type, stored, fields));
+            attempt = attempts.add(attempt, at.apply(stored));
         }
     }
 
@@ -131,11 +130,11 @@ final class RunningShopSession {
         return attempt;
     }
 
-    /// All entries, including the traffic that isn't stored yet.
-    synchronized List<ShiftEvent> entries() {
+    /// All events, including the traffic that isn't stored yet.
+    synchronized List<ShiftEvent> events() {
         return shop == null || ended
-                ? attempt.entries()
-                : Stream.concat(attempt.entries().stream(), Stream.of(unstored(shop.seconds())))
+                ? attempt.events()
+                : Stream.concat(attempt.events().stream(), Stream.of(unstored(shop.seconds())))
                         .toList();
     }
 
@@ -162,7 +161,7 @@ final class RunningShopSession {
 
     synchronized void end(ShiftEvent.Ending why, String text) {
         try {
-            add(ShiftEvent.Type.END, Map.of("why", why.id(), "text", text));
+            add(second -> new ShiftEvent.End(second, Optional.of(why), Optional.of(text)));
         } finally {
             ended = true;
             notifyAll();

@@ -14,13 +14,13 @@ import onsite.incident.live.ThreadDump;
 import onsite.incident.shift.OnCallShift;
 
 /// Builds the detail view of a server or the database: gauges, settings, thread dumps and heap histograms.
-record ServerDetailBuilder(OnCallShift shift, ShopTelemetry sights) {
+record ServerDetailBuilder(OnCallShift shift, ShopTelemetry telemetry) {
     static final String THREADS = "threads:";
     static final String HEAP = "heap:";
 
     List<SignalDetail> server(String name) {
         List<SignalDetail> parts = new ArrayList<>();
-        for (Gauge gauge : sights.gauges()) {
+        for (Gauge gauge : telemetry.gauges()) {
             if (gauge.server().equals(name)) {
                 parts.add(new SignalDetail(
                         gauge.label(),
@@ -42,24 +42,26 @@ record ServerDetailBuilder(OnCallShift shift, ShopTelemetry sights) {
             parts.add(parts.removeLast().with(EquivalentToolCommands.gauges(name)));
         }
         if (name.equals(ConsolePanels.DATABASE)) {
-            SignalDetailBuilder.table(sights::jobs).forEach(parts::add);
+            SignalDetailBuilder.table(telemetry::jobs).forEach(parts::add);
         }
         if (name.equals(ConsolePanels.DATABASE) || name.startsWith(ShopService.MAILER.word())) {
-            SignalDetailBuilder.table(sights::queue).forEach(parts::add);
+            SignalDetailBuilder.table(telemetry::queue).forEach(parts::add);
         }
-        sights.servers().stream().filter(server -> server.name().equals(name)).forEach(server -> {
-            String settings = server.settings().entrySet().stream()
-                    .map(each -> each.getKey().word() + " " + each.getValue())
-                    .collect(Collectors.joining(", "));
-            parts.add(new SignalDetail("Settings: " + settings, server.evidence(), new SignalDetail.Nothing()));
-            parts.add(new SignalDetail(
-                    "",
-                    new SignalDetail.Tools(
-                            "inside-" + name,
-                            List.of(
-                                    new Tab("Take a thread dump", THREADS + name),
-                                    new Tab("Take a heap histogram", HEAP + name)))));
-        });
+        telemetry.servers().stream()
+                .filter(server -> server.name().equals(name))
+                .forEach(server -> {
+                    String settings = server.settings().entrySet().stream()
+                            .map(each -> each.getKey().word() + " " + each.getValue())
+                            .collect(Collectors.joining(", "));
+                    parts.add(new SignalDetail("Settings: " + settings, server.evidence(), new SignalDetail.Nothing()));
+                    parts.add(new SignalDetail(
+                            "",
+                            new SignalDetail.Tools(
+                                    "inside-" + name,
+                                    List.of(
+                                            new Tab("Take a thread dump", THREADS + name),
+                                            new Tab("Take a heap histogram", HEAP + name)))));
+                });
         return parts;
     }
 

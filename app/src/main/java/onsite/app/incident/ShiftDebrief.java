@@ -23,7 +23,7 @@ import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
 /// The view model of `debrief.jte`, shown after a shift.
-public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Recommendation> next) {
+public record ShiftDebrief(ShiftEvaluation evaluation, String address, Optional<Recommendation> next) {
 
     private static final int LABELS_MAX = 4;
 
@@ -36,7 +36,7 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Re
     public record Figure(String value, String label) {}
 
     public OnCallShift shift() {
-        return findings.shift();
+        return evaluation.shift();
     }
 
     public Drill drill() {
@@ -56,41 +56,43 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Re
                 "Onsite ended the shop, because it was left alone or had run for an hour. Everything you did is saved.";
             case INTERRUPTED -> "Onsite stopped during your shift, and the shop with it. Everything you did is saved.";
             case BUSY, BROKEN ->
-                shift.last(ShiftEvent.Type.END).map(ShiftEvent::text).orElse("") + " Everything you did is saved.";
+                shift.last(ShiftEvent.End.class).flatMap(ShiftEvent.End::text).orElse("")
+                        + " Everything you did is saved.";
         };
     }
 
     /// The rating and its reason.
     public String rating() {
-        DrillRating standing = findings.standing();
-        String plan = switch (standing.level()) {
+        DrillRating rating = evaluation.rating();
+        String plan = switch (rating.level()) {
             case AGAIN -> "as not solved";
             case HARD -> "as partly solved";
             case GOOD -> "as solved";
             case EASY -> "as solved with ease";
         };
-        return findings.counts()
-                ? standing.reason() + " Your plan counts it " + plan + "."
+        return evaluation.counts()
+                ? rating.reason() + " Your plan counts it " + plan + "."
                 : (ending(shift()) + " This attempt doesn't count.").strip();
     }
 
     public TimeSeriesChart chart() {
         List<TimeSeriesChart.Moment> moments = new ArrayList<>();
         shift().paged().ifPresent(at -> moments.add(new TimeSeriesChart.Moment(at, "Page", false)));
-        findings.knew().ifPresent(at -> moments.add(new TimeSeriesChart.Moment(at, "You knew", false)));
-        for (EvaluatedAction move : findings.moves()) {
-            boolean fix = move.outcome() == EvaluatedAction.Outcome.FIXED;
-            String label = fix || findings.moves().size() <= LABELS_MAX
-                    ? HumanFormat.capitalize(DebriefPhrases.brief(move.deed().action()))
+        evaluation.knew().ifPresent(at -> moments.add(new TimeSeriesChart.Moment(at, "You knew", false)));
+        for (EvaluatedAction action : evaluation.actions()) {
+            boolean fix = action.outcome() == EvaluatedAction.Outcome.FIXED;
+            String label = fix || evaluation.actions().size() <= LABELS_MAX
+                    ? HumanFormat.capitalize(
+                            DebriefPhrases.brief(action.completed().action()))
                     : "";
-            moments.add(new TimeSeriesChart.Moment(move.deed().began(), label, !fix));
+            moments.add(new TimeSeriesChart.Moment(action.began(), label, !fix));
         }
         moments.sort(Comparator.comparingInt(TimeSeriesChart.Moment::second));
-        return IncidentCharts.customers(shift(), findings.knew()).marked(shift().now(), moments);
+        return IncidentCharts.customers(shift(), evaluation.knew()).marked(shift().now(), moments);
     }
 
     public List<IncidentTimeline.Step> steps() {
-        return IncidentTimeline.of(findings);
+        return IncidentTimeline.of(evaluation);
     }
 
     /// Formats a time relative to the first page, such as `1:30` or `−0:12`.
@@ -102,13 +104,15 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Re
     public List<Figure> figures() {
         return Stream.of(
                         shift().acknowledged().map(at -> new Figure(time(at), "until you acknowledged")),
-                        findings.recovered()
+                        evaluation
+                                .recovered()
                                 .map(at -> new Figure(
                                         time(at),
                                         shift().watched() == UserJourney.CHECK
                                                 ? "until the checks passed"
                                                 : "until customers were fine")),
-                        findings.repaired()
+                        evaluation
+                                .repaired()
                                 .filter(at -> at >= shift().paged().orElse(Integer.MAX_VALUE))
                                 .map(at -> new Figure(time(at), "until the cause was gone")))
                 .flatMap(Optional::stream)
@@ -116,17 +120,18 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Re
     }
 
     public List<Part> parts() {
+        Optional<ShiftEvent.Postmortem> written = shift().last(ShiftEvent.Postmortem.class);
+        String cause = written.flatMap(ShiftEvent.Postmortem::cause).orElse("");
+        String response = written.flatMap(ShiftEvent.Postmortem::response).orElse("");
+        String changes = written.flatMap(ShiftEvent.Postmortem::changes).orElse("");
         return List.of(
-                part("cause", "Cause", "What went wrong, and why? Blame the system, not a person."),
-                part("response", "Response", "What did you do, and what would you do differently?"),
-                part("changes", "Changes", "What would prevent it, detect it sooner, and limit the damage?"));
+                part("cause", "Cause", "What went wrong, and why? Blame the system, not a person.", cause),
+                part("response", "Response", "What did you do, and what would you do differently?", response),
+                part("changes", "Changes", "What would prevent it, detect it sooner, and limit the damage?", changes));
     }
 
-    private Part part(String field, String label, String asks) {
-        String text = shift().last(ShiftEvent.Type.POSTMORTEM)
-                .map(entry -> entry.get(field))
-                .orElse("");
-        return new Part(field, label, asks, text, new PostmortemFactCheck(findings).doubts(text));
+    private Part part(String field, String label, String asks, String text) {
+        return new Part(field, label, asks, text, new PostmortemFactCheck(evaluation).doubts(text));
     }
 
     /// The author's suggestions for the postmortem.
@@ -139,7 +144,7 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Re
 
     public String markdown() {
         var text = new StringBuilder(
-                "# " + drill().name() + "\n\n## Impact\n\n" + findings.impact() + "\n\n## Timeline\n\n");
+                "# " + drill().name() + "\n\n## Impact\n\n" + evaluation.impact() + "\n\n## Timeline\n\n");
         steps().forEach(step -> text.append("- ")
                 .append(shift().clock(step.second()))
                 .append(' ')

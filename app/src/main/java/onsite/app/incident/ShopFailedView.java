@@ -1,5 +1,6 @@
 package onsite.app.incident;
 
+import java.util.Optional;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.exercise.ExerciseId;
 import onsite.incident.shift.ShiftEvent;
@@ -9,12 +10,14 @@ import onsite.incident.shift.ShiftEvent;
 /// @param talk whether to offer the conversation variant instead
 public record ShopFailedView(String name, String start, boolean busy, String reason, boolean talk) {
 
-    static ShopFailedView of(String name, ExerciseId exercise, ShiftEvent end) {
+    static ShopFailedView of(String name, ExerciseId exercise, IncidentAttemptLog.Attempt attempt) {
+        ShiftEvent.End end =
+                ShiftEvent.last(attempt.events(), ShiftEvent.End.class).orElseThrow();
         return new ShopFailedView(
                 name,
                 ExerciseRegistry.address(exercise),
-                end.get("why").equals(ShiftEvent.Ending.BUSY.id()),
-                end.text().isEmpty() ? "It was stopped while it was starting." : end.text(),
+                end.why().equals(Optional.of(ShiftEvent.Ending.BUSY)),
+                end.text().orElse("It was stopped while it was starting."),
                 exercise.is(ExerciseRegistry.DRILL));
     }
 }

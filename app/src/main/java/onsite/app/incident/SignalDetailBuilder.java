@@ -31,16 +31,16 @@ final class SignalDetailBuilder {
     private static final int CLIENTS_MAX = 5;
     private static final int LINES_MAX = 30;
 
-    private final OnCallActions call;
+    private final OnCallActions onCall;
     private final LiveShop shop;
     private final ShopTelemetry telemetry;
     private final OnCallShift shift;
 
-    SignalDetailBuilder(OnCallActions call) {
-        this.call = call;
-        shop = call.running().shop();
+    SignalDetailBuilder(OnCallActions onCall) {
+        this.onCall = onCall;
+        shop = onCall.running().shop();
         telemetry = shop.telemetry();
-        shift = call.shift();
+        shift = onCall.shift();
     }
 
     List<SignalDetail> open(String key) {
@@ -210,9 +210,9 @@ final class SignalDetailBuilder {
     /// A statement that writes is an action like any other.
     List<SignalDetail> sql(OperatorAction action) {
         if (ShiftRoutes.onlyReads(action)) {
-            return List.of(table(call.query(action.target())));
+            return List.of(table(onCall.query(action.target())));
         }
-        return List.of(new SignalDetail(call.act(action).join().text(), new SignalDetail.Nothing()));
+        return List.of(new SignalDetail(onCall.act(action).join().text(), new SignalDetail.Nothing()));
     }
 
     /// The second in which the log message first appeared.

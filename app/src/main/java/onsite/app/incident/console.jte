@@ -68,7 +68,7 @@
     @if(shift.isReady())
     <div class="answering">
       <div id="ringing" data-fresh>@if(view.isRinging())<form method="post" action="${address}/acknowledge" data-stays="verb"><button class="primary big" id="acknowledge">Acknowledge</button></form>@endif</div>
-      <div id="pins" data-fresh>@if(!shift.pins().isEmpty())<form method="post" action="${address}/unpin" data-stays><ul aria-label="Your evidence">@for(var pin : shift.pins())<li data-key="${pin.get("key")}"><span title="${pin.text()}"><b>Pinned:</b> ${pin.text()}</span><button class="plain square small" name="key" value="${pin.get("key")}" aria-label="Unpin ${pin.text()}">${Icons.of("x")}</button></li>@endfor</ul></form>@endif</div>
+      <div id="pins" data-fresh>@if(!shift.pins().isEmpty())<form method="post" action="${address}/unpin" data-stays><ul aria-label="Your evidence">@for(var pin : shift.pins())<li data-key="${pin.key()}"><span title="${pin.text()}"><b>Pinned:</b> ${pin.text()}</span><button class="plain square small" name="key" value="${pin.key()}" aria-label="Unpin ${pin.text()}">${Icons.of("x")}</button></li>@endfor</ul></form>@endif</div>
       <div id="state" data-fresh>@if(!view.state().isEmpty())<p class="notice">${view.state()}</p>@endif</div>
       @template.incident.act(menus = view.menus(), action = address + "/do")
       <form class="row" method="post" action="${address}/over" data-stays><button type="button" data-opens="telling">Tell customers</button><button type="button" data-opens="noting">Note</button><button>It's over</button></form>

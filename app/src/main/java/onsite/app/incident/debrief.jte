@@ -4,14 +4,14 @@
 @import onsite.incident.shift.EvaluatedAction
 @param PageLayout chrome
 @param ShiftDebrief view
-!{var findings = view.findings(); var shift = view.shift(); var drill = view.drill(); boolean knew = findings.knew().isPresent(); boolean paged = shift.paged().isPresent();}
+!{var evaluation = view.evaluation(); var shift = view.shift(); var drill = view.drill(); boolean knew = evaluation.knew().isPresent(); boolean paged = shift.paged().isPresent();}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="whole outcome ${knew ? "knew" : ""}" aria-labelledby="outcome">
     <p class="muted">${drill.name()}</p>
-    <h1 id="outcome">${findings.headline()}</h1>
-    <p class="lead">${findings.lead()}</p>
-    @template.incident.chart(chart = view.chart(), height = 112, label = "Customer requests per second. " + findings.impact())
+    <h1 id="outcome">${evaluation.headline()}</h1>
+    <p class="lead">${evaluation.lead()}</p>
+    @template.incident.chart(chart = view.chart(), height = 112, label = "Customer requests per second. " + evaluation.impact())
     @template.incident.key(from = shift.minute(0), to = shift.minute(shift.now()), knew = knew)
   </section>
   <section aria-labelledby="steps">
@@ -21,8 +21,8 @@
       <thead><tr><th scope="col"><span class="unseen">Time since the page</span></th><th scope="col"><span class="unseen">Step</span></th><th scope="col">Failing</th><th scope="col">After</th></tr></thead>
       <tbody>
         @for(var step : view.steps())
-        !{var move = step.move();}
-        <tr><td>${view.time(step.second())}</td><th scope="row">${step.what()} <small>${step.note()}</small></th><td>${move.flatMap(EvaluatedAction::before).map(it -> it + "%").orElse("")}</td><td class="${move.map(it -> it.outcome() == EvaluatedAction.Outcome.HARMED ? "cost" : it.outcome().isRelief() ? "won" : "").orElse("")}">${move.flatMap(EvaluatedAction::after).map(it -> it + "%").orElse("")}</td></tr>
+        !{var action = step.action();}
+        <tr><td>${view.time(step.second())}</td><th scope="row">${step.what()} <small>${step.note()}</small></th><td>${action.flatMap(EvaluatedAction::before).map(it -> it + "%").orElse("")}</td><td class="${action.map(it -> it.outcome() == EvaluatedAction.Outcome.HARMED ? "cost" : it.outcome().isRelief() ? "won" : "").orElse("")}">${action.flatMap(EvaluatedAction::after).map(it -> it + "%").orElse("")}</td></tr>
         @endfor
       </tbody>
     </table>
@@ -38,11 +38,11 @@
   <section class="postmortem" aria-labelledby="postmortem">
     <div class="list-head"><h2 id="postmortem">Postmortem</h2><button type="button" class="link" data-copy="markdown"><span class="words">Copy as Markdown</span></button></div>
     <pre id="markdown" hidden>${view.markdown()}</pre>
-    <div class="part"><h3>Impact <small>from the record</small></h3><div><p>${findings.impact()}</p></div></div>
+    <div class="part"><h3>Impact <small>from the record</small></h3><div><p>${evaluation.impact()}</p></div></div>
     <div class="part"><h3>Diagnosis <small>yours</small></h3><div>
-      <p class="row named">@for(var part : findings.diagnosis().parts())<span class="state ${part.right() ? "solved" : ""}">${Icons.of(part.right() ? "check" : "x")}<span><span class="unseen">${part.right() ? "Right:" : "Wrong:"}</span> ${part.right() ? part.chosen() : (part.chosen().isEmpty() ? "No answer" : "Not “" + part.chosen() + "”") + ". It was “" + part.answer() + "”."}</span></span>@endfor</p>
+      <p class="row named">@for(var part : evaluation.diagnosis().parts())<span class="state ${part.right() ? "solved" : ""}">${Icons.of(part.right() ? "check" : "x")}<span><span class="unseen">${part.right() ? "Right:" : "Wrong:"}</span> ${part.right() ? part.chosen() : (part.chosen().isEmpty() ? "No answer" : "Not “" + part.chosen() + "”") + ". It was “" + part.answer() + "”."}</span></span>@endfor</p>
       <p>${drill.cause().says()}</p>
-      @if(!findings.missed().isEmpty())<details class="more"><summary>${findings.standing().proven() ? "What else points to it" : "What points to it"}</summary><ul>@for(var signal : findings.missed())<li><b>${signal.asks().getFirst()}</b> ${signal.says()}</li>@endfor</ul></details>@endif
+      @if(!evaluation.missed().isEmpty())<details class="more"><summary>${evaluation.rating().proven() ? "What else points to it" : "What points to it"}</summary><ul>@for(var signal : evaluation.missed())<li><b>${signal.asks().getFirst()}</b> ${signal.says()}</li>@endfor</ul></details>@endif
     </div></div>
     <form method="post" action="${view.address()}/postmortem">
       @for(var part : view.parts())

@@ -6,7 +6,7 @@
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="outcome" aria-labelledby="outcome">
-    <p class="muted">${runs.study().title()}</p>
+    <p class="muted">${runs.exercise().title()}</p>
     <h1 id="outcome">${assessment.headline()}</h1>
     <div class="prose">@for(String sentence : assessment.sentences())<p>${sentence}</p>@endfor</div>
   </section>
@@ -23,7 +23,7 @@
       <tbody>@for(var each : simulated)<tr><th scope="row" class="nowrap">${runs.name(each.real())}</th><td class="number">${CapacityView.decimal(each.real().throughput())}</td><td class="number">${CapacityView.decimal(each.throughput())}</td><td class="number nowrap">${CapacityView.time(each.real().p99())}</td><td class="number nowrap">${each.p99()}</td><td>${each.full()}</td></tr>@endfor</tbody>
     </table></div>
     <p class="hint-line">Simulated customers arrive at equal intervals and never give up. The shop's customers come in bursts, and give up after 5 seconds.</p>
-    <details class="more last"><summary>The first simulation as a file</summary><pre class="value" tabindex="0" role="group" aria-label="Architecture">${runs.study().architecture(simulated.getFirst().real().setup())}</pre><p class="hint-line">Paste it into the <a href="/simulator">simulator</a> to try changes.</p></details>
+    <details class="more last"><summary>The first simulation as a file</summary><pre class="value" tabindex="0" role="group" aria-label="Architecture">${runs.exercise().architecture(simulated.getFirst().real().setup())}</pre><p class="hint-line">Paste it into the <a href="/simulator">simulator</a> to try changes.</p></details>
   </section>
   @endif
   @if(!runs.trials().isEmpty())

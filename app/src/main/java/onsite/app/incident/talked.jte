@@ -2,16 +2,16 @@
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
 @param DrillConversationDebrief view
-@template.rounds.debrief(chrome = chrome, view = view.shared(), counts = view.talk().counts(), next = @`
+@template.rounds.debrief(chrome = chrome, view = view.shared(), counts = view.conversation().counts(), next = @`
 @if(view.onward().isPresent())
 @template.rounds.onward(address = view.onward().get())
 @elseif(view.next().isPresent())
 @template.practice.next(next = view.next().get(), size = "small")
 @endif
 `, more = @`
-@template.rounds.fold(title = "What happened", content = @`<p>${view.talk().drill().cause().says()}</p>`)
+@template.rounds.fold(title = "What happened", content = @`<p>${view.conversation().drill().cause().says()}</p>`)
 @template.rounds.fold(title = "Your answers next to strong ones", content = @`
-  @for(var each : view.talk().answers())<h3>${each.question().asks()}</h3>@template.rounds.compared(yours = each.yours(), strong = each.question().touches())@endfor`)
+  @for(var each : view.conversation().answers())<h3>${each.question().asks()}</h3>@template.rounds.compared(yours = each.yours(), strong = each.question().touches())@endfor`)
 @template.rounds.fold(title = "The conversation", content = @`
-  <div class="lines">@for(var line : view.talk().lines())<p class="${line.candidate() ? "me" : null}"><b>${line.candidate() ? "You" : "Interviewer"}</b> ${line.text()}</p>@endfor</div>`)
+  <div class="lines">@for(var line : view.conversation().lines())<p class="${line.candidate() ? "me" : null}"><b>${line.candidate() ? "You" : "Interviewer"}</b> ${line.text()}</p>@endfor</div>`)
 `)

@@ -21,20 +21,20 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
     }
 
     /// @param runs one for each of [CapacityExercise#checks]
-    public static CapacityAssessment of(CapacityExercise study, List<Integer> answer, List<LoadTestResult> runs) {
-        if (runs.size() != study.checks(answer).size()) {
+    public static CapacityAssessment of(CapacityExercise exercise, List<Integer> answer, List<LoadTestResult> runs) {
+        if (runs.size() != exercise.checks(answer).size()) {
             return new CapacityAssessment(
                     "The shop stopped before your answer was checked",
                     List.of("This attempt doesn't count."),
                     Optional.empty());
         }
-        CapacityAssessment assessment = switch (study) {
+        CapacityAssessment assessment = switch (exercise) {
             case HOW_MANY_CUSTOMERS -> highestLoad(answer.get(1), runs.get(0), runs.get(1));
             case THIRD_SERVER -> predictions(answer, runs);
             case SMALLEST_POOL -> pool(runs);
         };
         // An overloaded host makes runs fail, which can also make a wrong answer look right.
-        boolean unsure = runs.stream().anyMatch(run -> run.isDisturbed(study));
+        boolean unsure = runs.stream().anyMatch(run -> run.isDisturbed(exercise));
         return unsure
                 ? new CapacityAssessment(
                         "This computer was too busy to tell",

@@ -1,11 +1,7 @@
 package onsite.incident.capacity;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.EnvironmentParameter;
 import onsite.incident.drill.OperatorAction;
@@ -58,8 +54,8 @@ public record LoadTestResult(
 
     /// Whether the run missed the objective despite spare threads and connections. Then the host was the
     /// bottleneck, and the run is inconclusive.
-    public boolean isDisturbed(CapacityExercise study) {
-        return !meetsObjective() && throughput() < EFFICIENCY * study.capacity(setup);
+    public boolean isDisturbed(CapacityExercise exercise) {
+        return !meetsObjective() && throughput() < EFFICIENCY * exercise.capacity(setup);
     }
 
     /// Checkouts per second that payments completed.
@@ -145,49 +141,32 @@ public record LoadTestResult(
         return (int) Math.round(10 * sum);
     }
 
-    /// Serializes it as the fields of a `RUN` log entry.
-    public Map<String, String> fields() {
-        Map<String, Integer> numbers = new HashMap<>(Map.of(
-                "load",
+    public ShiftEvent.Run toEvent(int second) {
+        return new ShiftEvent.Run(
+                second,
                 setup.load(),
-                "servers",
                 setup.servers(),
-                "pool",
                 setup.connections(),
-                "answered",
                 answered,
-                "failed",
                 failed,
-                "missed",
                 missed,
-                "median",
                 median,
-                "p99",
-                p99));
-        numbers.putAll(Map.of(
-                "paying",
+                p99,
                 gauges.paying(),
-                "connections",
                 gauges.connections(),
-                "waiting",
                 gauges.waiting(),
-                "charged",
-                charged));
-        return numbers.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> String.valueOf(each.getValue())));
+                charged);
     }
 
-    public static LoadTestResult of(ShiftEvent run) {
-        ToIntFunction<String> number = field -> run.number(field).orElse(0);
+    public static LoadTestResult of(ShiftEvent.Run run) {
         return new LoadTestResult(
-                new CapacityExercise.Setup(
-                        number.applyAsInt("load"), number.applyAsInt("servers"), number.applyAsInt("pool")),
-                number.applyAsInt("answered"),
-                number.applyAsInt("failed"),
-                number.applyAsInt("missed"),
-                number.applyAsInt("median"),
-                number.applyAsInt("p99"),
-                new Gauges(number.applyAsInt("paying"), number.applyAsInt("connections"), number.applyAsInt("waiting")),
-                number.applyAsInt("charged"));
+                new CapacityExercise.Setup(run.load(), run.servers(), run.pool()),
+                run.answered(),
+                run.failed(),
+                run.missed(),
+                run.median(),
+                run.p99(),
+                new Gauges(run.paying(), run.connections(), run.waiting()),
+                run.charged());
     }
 }

@@ -71,9 +71,9 @@ public record Drill(
     ///
     /// @param done the actions that the shop accepted, in order
     public boolean isFixedBy(List<OperatorAction> done) {
-        var standing = new HashMap<String, OperatorAction>();
-        done.forEach(action -> standing.put(action.subject(), action));
-        return standing.values().stream()
+        var latest = new HashMap<String, OperatorAction>();
+        done.forEach(action -> latest.put(action.subject(), action));
+        return latest.values().stream()
                         .filter(action -> action.verb() != ActionType.ROLL_BACK)
                         .anyMatch(action -> remedy(action)
                                 .filter(each -> each.effect() == ActionEffect.FIXES)

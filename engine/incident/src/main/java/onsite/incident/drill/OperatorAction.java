@@ -75,6 +75,15 @@ public record OperatorAction(ActionType verb, String target, int value) {
                 "Set %s to a number from %d to %d.".formatted(parts[0], setting.least(), setting.most()));
     }
 
+    /// Like [#parse], but empty if the words aren't an action.
+    public static Optional<OperatorAction> tryParse(String words) {
+        try {
+            return Optional.of(parse(words));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
     /// Parses a command such as `roll back orders` or `set timeout of payments to 3000`.
     ///
     /// @throws IllegalArgumentException with a message for the user

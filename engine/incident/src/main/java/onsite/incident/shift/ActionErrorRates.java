@@ -14,14 +14,14 @@ final class ActionErrorRates {
     private final OnCallShift shift;
     private final Drill drill;
     private final CustomerImpact impact;
-    private final List<OnCallShift.CompletedAction> deeds;
+    private final List<OnCallShift.CompletedAction> completed;
     private final int window;
 
     ActionErrorRates(OnCallShift shift) {
         this.shift = shift;
         drill = shift.drill();
         impact = shift.impact();
-        deeds = shift.completedActions();
+        completed = shift.completedActions();
         window = Math.max(OnCallShift.WINDOW, drill.periodSeconds());
     }
 
@@ -32,18 +32,18 @@ final class ActionErrorRates {
 
     /// When the next action began, or the shift ended.
     int next(int index) {
-        return index + 1 < deeds.size() ? deeds.get(index + 1).began() : shift.now();
+        return index + 1 < completed.size() ? completed.get(index + 1).began() : shift.now();
     }
 
     Optional<CustomerImpact.Count> after(int index) {
-        int from = deeds.get(index).ended() + OnCallShift.SETTLING;
+        int from = completed.get(index).ended() + OnCallShift.SETTLING;
         int to = Math.min(from + window, next(index));
         return Optional.of(impact.of(shift.watched(), from, to))
                 .filter(count -> count.all() > 0 && to - from >= Math.max(MEASURED_SECONDS_MIN, drill.periodSeconds()));
     }
 
     CustomerImpact.Count before(int index, UserJourney journey) {
-        int began = deeds.get(index).began();
+        int began = completed.get(index).began();
         return drill.periodSeconds() > 0
                 ? impact.of(journey, began - window, began)
                 : impact.latest(journey, began - window, began);
@@ -52,8 +52,8 @@ final class ActionErrorRates {
     /// Whether the error rate halved during the action. A slow restart can help, and stop helping, before it even
     /// finishes.
     boolean dipped(int index, CustomerImpact.Count before) {
-        OnCallShift.CompletedAction deed = deeds.get(index);
-        return IntStream.rangeClosed(deed.began(), deed.ended())
+        OnCallShift.CompletedAction current = completed.get(index);
+        return IntStream.rangeClosed(current.began(), current.ended())
                 .mapToObj(from -> impact.of(shift.watched(), from, from + OnCallShift.SETTLING))
                 .anyMatch(count -> count.all() > 0 && 2 * count.percent() < before.percent());
     }

@@ -32,7 +32,7 @@ final class ActionEvaluator {
     private final OnCallShift shift;
     private final Drill drill;
     private final CustomerImpact impact;
-    private final List<OnCallShift.CompletedAction> deeds;
+    private final List<OnCallShift.CompletedAction> completed;
     private final List<OperatorAction> actions;
     private final boolean fixed;
 
@@ -44,13 +44,13 @@ final class ActionEvaluator {
         this.fixed = fixed;
         drill = shift.drill();
         impact = shift.impact();
-        deeds = shift.completedActions();
-        actions = deeds.stream().map(OnCallShift.CompletedAction::action).toList();
+        completed = shift.completedActions();
+        actions = completed.stream().map(OnCallShift.CompletedAction::action).toList();
         measures = new ActionErrorRates(shift);
     }
 
     List<EvaluatedAction> all() {
-        return IntStream.range(0, deeds.size()).mapToObj(this::move).toList();
+        return IntStream.range(0, completed.size()).mapToObj(this::evaluate).toList();
     }
 
     private boolean wasFixedBefore(int index) {
@@ -71,11 +71,11 @@ final class ActionEvaluator {
     private boolean followsRelief(int index) {
         return IntStream.range(0, index)
                 .filter(at -> fixes(at) || isRecommended(at))
-                .anyMatch(at -> deeds.get(at).ended() + OnCallShift.SETTLING
-                        > deeds.get(index).began());
+                .anyMatch(at -> completed.get(at).ended() + OnCallShift.SETTLING
+                        > completed.get(index).began());
     }
 
-    private EvaluatedAction move(int index) {
+    private EvaluatedAction evaluate(int index) {
         OperatorAction action = actions.get(index);
         Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
@@ -164,7 +164,7 @@ final class ActionEvaluator {
     }
 
     private EvaluatedAction improving(int index, Optional<AuthoredActionOutcome> known) {
-        int from = deeds.get(index).ended() + OnCallShift.SETTLING;
+        int from = completed.get(index).ended() + OnCallShift.SETTLING;
         int percent = measures.before(index, shift.watched()).percent();
         Optional<Integer> back = IntStream.rangeClosed(from + OnCallShift.WINDOW, measures.next(index))
                 .filter(end -> shift.isTroubled(shift.watched(), end))
@@ -175,7 +175,8 @@ final class ActionEvaluator {
                 .boxed()
                 .findFirst();
         if (back.isPresent()) {
-            int lasted = back.get() - OnCallShift.WINDOW / 2 - deeds.get(index).ended();
+            int lasted =
+                    back.get() - OnCallShift.WINDOW / 2 - completed.get(index).ended();
             return measured(
                     index,
                     EvaluatedAction.Outcome.RETURNED,
@@ -192,25 +193,25 @@ final class ActionEvaluator {
     }
 
     private Optional<EvaluatedAction> harm(int index, Optional<AuthoredActionOutcome> remedy) {
-        OnCallShift.CompletedAction deed = deeds.get(index);
+        OnCallShift.CompletedAction current = completed.get(index);
         boolean expected =
                 remedy.filter(it -> it.effect() == ActionEffect.HURTS).isPresent();
-        if (!expected && !RISKY.contains(deed.action().verb())) {
+        if (!expected && !RISKY.contains(current.action().verb())) {
             return Optional.empty();
         }
-        int to = Math.max(deed.ended() + 1, Math.min(deed.ended() + OnCallShift.SETTLING, measures.next(index)));
+        int to = Math.max(current.ended() + 1, Math.min(current.ended() + OnCallShift.SETTLING, measures.next(index)));
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
-            CustomerImpact.Count during = impact.of(journey, deed.began(), to);
+            CustomerImpact.Count during = impact.of(journey, current.began(), to);
             CustomerImpact.Count before = measures.before(index, journey);
             // An error rate that the fault has already reached isn't blamed on the action.
             int usual = journey == shift.watched() && !expected && !wasFixedBefore(index)
-                    ? measures.worst(journey, deed.began())
+                    ? measures.worst(journey, current.began())
                     : before.percent();
             boolean proven = journey == shift.watched() && remedy.isPresent() && !expected && !wasFixedBefore(index);
             if (!proven && during.bad() >= 3 && during.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE)) {
                 String note = "It made things worse: " + DebriefPhrases.share(journey, during) + ".";
                 return Optional.of(new EvaluatedAction(
-                        deed,
+                        current,
                         EvaluatedAction.Outcome.HARMED,
                         journey,
                         percent(before),
@@ -233,7 +234,7 @@ final class ActionEvaluator {
 
     private EvaluatedAction measured(int index, EvaluatedAction.Outcome outcome, String note) {
         return new EvaluatedAction(
-                deeds.get(index),
+                completed.get(index),
                 outcome,
                 shift.watched(),
                 percent(measures.before(index, shift.watched())),
@@ -243,13 +244,13 @@ final class ActionEvaluator {
 
     /// Describes the failures during a fix, or during another action that raised the error rate.
     private String cost(int index) {
-        OnCallShift.CompletedAction deed = deeds.get(index);
+        OnCallShift.CompletedAction current = completed.get(index);
         var text = new StringBuilder();
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
-            CustomerImpact.Count during = impact.of(journey, deed.began(), deed.ended());
+            CustomerImpact.Count during = impact.of(journey, current.began(), current.ended());
             CustomerImpact.Count before = measures.before(index, journey);
             boolean rose = before.all() > 0 && during.percent() >= before.percent() + WORSE;
-            if (during.bad() >= 3 && RISKY.contains(deed.action().verb()) && (rose || fixes(index))) {
+            if (during.bad() >= 3 && RISKY.contains(current.action().verb()) && (rose || fixes(index))) {
                 text.append(" While it ran, ")
                         .append(DebriefPhrases.share(journey, during))
                         .append(rose ? ", up from " + before.percent() + "% just before." : ".");

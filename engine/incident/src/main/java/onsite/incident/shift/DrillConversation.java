@@ -18,7 +18,7 @@ import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
 
 /// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
-/// from the drill's file. The interviewer's lines are derived from the stored entries.
+/// from the drill's file. The interviewer's lines are derived from the stored events.
 public final class DrillConversation implements SessionState {
 
     private static final int FOLLOW_UPS = 2;
@@ -35,30 +35,31 @@ public final class DrillConversation implements SessionState {
     public record Answer(Drill.FollowUp question, String yours) {}
 
     private final Drill drill;
-    private final List<ShiftEvent> entries;
+    private final List<ShiftEvent> events;
     private final Instant latest;
     private final List<Line> lines = new ArrayList<>();
     private final List<IncidentSignal> heard = new ArrayList<>();
     private final List<OperatorAction> actions = new ArrayList<>();
     private final List<EvaluatedAction.Outcome> outcomes = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
-    private Optional<ShiftEvent> cause = Optional.empty();
+    private Optional<ShiftEvent.Cause> cause = Optional.empty();
     private boolean askedBeforeFix;
 
-    public DrillConversation(Drill drill, List<TimedEvent<ShiftEvent>> events) {
+    public DrillConversation(Drill drill, List<TimedEvent<ShiftEvent>> timed) {
         this.drill = drill;
-        entries = events.stream().map(TimedEvent::event).toList();
-        latest = events.getLast().at();
+        events = timed.stream().map(TimedEvent::event).toList();
+        latest = timed.getLast().at();
         reply(
                 "You're on call for an online tea shop. It has a catalog service, orders, payments, a mailer and one database. A colleague left you this note: “"
                         + drill.handover().strip().replace('\n', ' ')
                         + "”");
         reply(drill.question());
-        for (ShiftEvent entry : entries) {
-            switch (entry.type()) {
-                case SAY -> said(entry);
-                case ACTION -> entry.action().ifPresent(this::acted);
-                case CAUSE -> named(entry);
+        for (ShiftEvent event : events) {
+            switch (event) {
+                case ShiftEvent.Say say -> said(say);
+                case ShiftEvent.Action action ->
+                    OperatorAction.tryParse(action.command()).ifPresent(this::acted);
+                case ShiftEvent.Cause named -> named(named);
                 default -> {}
             }
         }
@@ -68,17 +69,17 @@ public final class DrillConversation implements SessionState {
         lines.add(new Line(false, text, List.of()));
     }
 
-    private void said(ShiftEvent entry) {
-        lines.add(new Line(true, entry.text(), List.of()));
+    private void said(ShiftEvent.Say event) {
+        lines.add(new Line(true, event.text(), List.of()));
         if (cause.isPresent()) {
-            answers.add(entry.text());
+            answers.add(event.text());
             reply(nextQuestion());
             return;
         }
         Optional<IncidentSignal> signal = drill.signals().stream()
-                .filter(each -> each.id().equals(entry.get("signal")))
+                .filter(each -> each.id().equals(event.signal().orElse("")))
                 .findFirst();
-        List<String> maybe = entry.get("maybe").lines().toList();
+        List<String> maybe = event.maybe().orElse("").lines().toList();
         if (signal.isPresent()) {
             heard.add(signal.get());
             askedBeforeFix |= signal.get().decides() && !outcomes.contains(EvaluatedAction.Outcome.FIXED);
@@ -143,8 +144,8 @@ public final class DrillConversation implements SessionState {
         reply(says);
     }
 
-    private void named(ShiftEvent entry) {
-        cause = Optional.of(entry);
+    private void named(ShiftEvent.Cause event) {
+        cause = Optional.of(event);
         List<String> chosen = diagnosis().parts().stream()
                 .map(GradedDiagnosis.Part::chosen)
                 .filter(label -> !label.isEmpty())
@@ -177,41 +178,39 @@ public final class DrillConversation implements SessionState {
         return List.copyOf(lines);
     }
 
-    private Optional<ShiftEvent> last(ShiftEvent.Type type) {
-        return entries.reversed().stream().filter(entry -> entry.type() == type).findFirst();
-    }
-
     public boolean hasNamedCause() {
         return cause.isPresent();
     }
 
     @Override
     public String mockRound() {
-        return entries.getFirst().get("round");
+        return events.getFirst() instanceof ShiftEvent.Begin begin
+                ? begin.round().orElse("")
+                : "";
     }
 
     @Override
     public Optional<Grade> guess() {
-        return last(ShiftEvent.Type.GUESS).flatMap(entry -> Grade.of(entry.get("guess")));
+        return ShiftEvent.last(events, ShiftEvent.Guess.class).flatMap(event -> Grade.of(event.guess()));
     }
 
     @Override
     public SessionResult result() {
         var score = new DrillConversationScore(this);
-        int seconds = Math.min(entries.getLast().second(), 120 * drill.minutes());
+        int seconds = Math.min(events.getLast().second(), 120 * drill.minutes());
         return new SessionResult(
                 score.points(),
                 score.vote(),
                 List.of(score.headline()),
-                standing().level(),
-                standing().reason(),
+                rating().level(),
+                rating().reason(),
                 DrillRating.practiceTime(seconds),
                 latest);
     }
 
     @Override
     public boolean isOver() {
-        return last(ShiftEvent.Type.END).isPresent();
+        return ShiftEvent.last(events, ShiftEvent.End.class).isPresent();
     }
 
     /// Whether the candidate did enough to be graded.
@@ -244,7 +243,7 @@ public final class DrillConversation implements SessionState {
                 .toList();
     }
 
-    public DrillRating standing() {
+    public DrillRating rating() {
         boolean fixed = drill.isFixedBy(actions);
         boolean helped = IntStream.range(0, actions.size())
                 .anyMatch(at -> outcomes.get(at) == EvaluatedAction.Outcome.HELPED
@@ -264,7 +263,7 @@ public final class DrillConversation implements SessionState {
     /// Returns the unmet conditions for a strong yes, other than points.
     public List<String> lacks() {
         List<String> lacks = new ArrayList<>();
-        if (standing().level() != Rating.EASY) {
+        if (rating().level() != Rating.EASY) {
             lacks.add("a complete diagnosis");
             lacks.add("a repair without detours");
         }

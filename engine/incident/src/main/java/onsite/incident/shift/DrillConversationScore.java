@@ -9,17 +9,19 @@ import onsite.exercise.interview.Grade;
 import onsite.incident.drill.OperatorAction;
 
 /// Scores a drill conversation out of 20.
-public record DrillConversationScore(DrillConversation talk) {
+public record DrillConversationScore(DrillConversation conversation) {
 
     public List<ScoreRow> rows() {
-        DrillRating standing = talk.standing();
-        int asked = talk.decisive(true).size();
-        int all = asked + talk.decisive(false).size();
-        GradedDiagnosis diagnosis = talk.diagnosis();
-        List<String> wasted =
-                talk.wasted().stream().map(OperatorAction::words).distinct().toList();
+        DrillRating rating = conversation.rating();
+        int asked = conversation.decisive(true).size();
+        int all = asked + conversation.decisive(false).size();
+        GradedDiagnosis diagnosis = conversation.diagnosis();
+        List<String> wasted = conversation.wasted().stream()
+                .map(OperatorAction::words)
+                .distinct()
+                .toList();
         // One reasonable try that fails costs nothing.
-        int care = Math.max(0, 3 - 2 * standing.harmful() - Math.max(0, standing.wasted() - 1));
+        int care = Math.max(0, 3 - 2 * rating.harmful() - Math.max(0, rating.wasted() - 1));
         return List.of(
                 new ScoreRow(
                         "Evidence",
@@ -32,20 +34,20 @@ public record DrillConversationScore(DrillConversation talk) {
                                 + " to the cause."),
                 new ScoreRow(
                         "Repair",
-                        standing.fixed() ? 6 : standing.fine() ? 3 : 0,
+                        rating.fixed() ? 6 : rating.fine() ? 3 : 0,
                         6,
-                        standing.fixed()
+                        rating.fixed()
                                 ? "You removed the cause."
-                                : standing.fine()
+                                : rating.fine()
                                         ? "You stopped the symptoms, but the cause stayed."
                                         : "Nothing you did ended the incident."),
                 new ScoreRow(
                         "Care",
-                        standing.fine() ? care : 0,
+                        rating.fine() ? care : 0,
                         3,
                         !wasted.isEmpty()
                                 ? "These didn't help: " + String.join("; ", wasted) + "."
-                                : standing.fine()
+                                : rating.fine()
                                         ? "No action was wasted, and none did harm."
                                         : "These points need an action that helps."),
                 new ScoreRow(
@@ -69,19 +71,19 @@ public record DrillConversationScore(DrillConversation talk) {
 
     /// The unmet requirement for a yes, other than points; may be empty.
     private String lack() {
-        DrillRating standing = talk.standing();
-        if (!standing.proven()) {
+        DrillRating rating = conversation.rating();
+        if (!rating.proven()) {
             return "evidence";
         }
-        if (!talk.diagnosis().what().right()) {
+        if (!conversation.diagnosis().what().right()) {
             return "the right diagnosis";
         }
-        return standing.isGuessing() || standing.harmful() > 1 ? "less trial and error" : "";
+        return rating.isGuessing() || rating.harmful() > 1 ? "less trial and error" : "";
     }
 
     public Optional<Grade> vote() {
-        Grade grade = Scorecard.vote(points(), talk.lacks().isEmpty());
-        return Optional.of(isWithheld() ? Grade.NO : grade).filter(_ -> talk.counts());
+        Grade grade = Scorecard.vote(points(), conversation.lacks().isEmpty());
+        return Optional.of(isWithheld() ? Grade.NO : grade).filter(_ -> conversation.counts());
     }
 
     private boolean isWithheld() {
@@ -89,11 +91,11 @@ public record DrillConversationScore(DrillConversation talk) {
     }
 
     public String headline() {
-        return talk.counts() ? talk.standing().reason() : "You ended it before you found anything out.";
+        return conversation.counts() ? conversation.rating().reason() : "You ended it before you found anything out.";
     }
 
     /// Why the vote is lower than the points suggest; may be empty.
     public String withheld() {
-        return isWithheld() ? "A yes also takes " + lack() + "." : Scorecard.withheld(points(), talk.lacks());
+        return isWithheld() ? "A yes also takes " + lack() + "." : Scorecard.withheld(points(), conversation.lacks());
     }
 }

@@ -15,7 +15,7 @@ import onsite.incident.drill.UserJourney;
 /// @param after the same afterward, if there was time to measure it
 /// @param note an explanation, in sentences
 public record EvaluatedAction(
-        OnCallShift.CompletedAction deed,
+        OnCallShift.CompletedAction completed,
         Outcome outcome,
         UserJourney journey,
         Optional<Integer> before,
@@ -38,6 +38,10 @@ public record EvaluatedAction(
         public boolean isRelief() {
             return this == FIXED || this == HELPED;
         }
+    }
+
+    public int began() {
+        return completed.began();
     }
 
     /// How many actions it took to remove the cause; 0 if none did.

@@ -15,7 +15,7 @@ public record GradedDiagnosis(Part where, Part what, Part since) {
 
     /// One of the three multiple-choice questions.
     ///
-    /// @param field the name of its field in [ShiftEvent.Type#CAUSE]
+    /// @param field the name of its form field, and of its component in [ShiftEvent.Cause]
     public record Question(String field, String label, List<RootCause.Choice> choices) {}
 
     /// Returns the questions: where the fault was, what it was, and what triggered it.
@@ -36,23 +36,23 @@ public record GradedDiagnosis(Part where, Part what, Part since) {
                 new Question("since", "Which change or event is most to blame?", drill.sinceChoices()));
     }
 
-    static GradedDiagnosis of(Drill drill, Optional<ShiftEvent> named) {
+    static GradedDiagnosis of(Drill drill, Optional<ShiftEvent.Cause> named) {
         List<Question> questions = questions(drill);
         RootCause cause = drill.cause();
         return new GradedDiagnosis(
                 part(
                         questions.get(0),
                         cause.where().stream().map(it -> it.choice().id()).toList(),
-                        named),
+                        named.map(ShiftEvent.Cause::where)),
                 part(
                         questions.get(1),
                         cause.what().stream().map(it -> it.choice().id()).toList(),
-                        named),
-                part(questions.get(2), cause.since(), named));
+                        named.map(ShiftEvent.Cause::what)),
+                part(questions.get(2), cause.since(), named.map(ShiftEvent.Cause::since)));
     }
 
-    private static Part part(Question question, List<String> right, Optional<ShiftEvent> named) {
-        String chosen = named.map(entry -> entry.get(question.field())).orElse("");
+    private static Part part(Question question, List<String> right, Optional<String> answer) {
+        String chosen = answer.orElse("");
         return new Part(label(question, chosen), right.contains(chosen), label(question, right.getFirst()));
     }
 

@@ -16,81 +16,80 @@ public final class IncidentTimeline {
 
     /// @param what a sentence without its period
     /// @param note may be empty
-    /// @param move present if the step is an action
-    public record Step(int second, String what, String note, Optional<EvaluatedAction> move) {}
+    /// @param action present if the step is one
+    public record Step(int second, String what, String note, Optional<EvaluatedAction> action) {}
 
-    private final ShiftEvaluation findings;
+    private final ShiftEvaluation evaluation;
     private final OnCallShift shift;
 
-    private IncidentTimeline(ShiftEvaluation findings) {
-        this.findings = findings;
-        shift = findings.shift();
+    private IncidentTimeline(ShiftEvaluation evaluation) {
+        this.evaluation = evaluation;
+        shift = evaluation.shift();
     }
 
     /// Returns the steps in time order.
-    public static List<Step> of(ShiftEvaluation findings) {
-        return new IncidentTimeline(findings).steps();
+    public static List<Step> of(ShiftEvaluation evaluation) {
+        return new IncidentTimeline(evaluation).steps();
     }
 
     private List<Step> steps() {
         List<Step> steps = new ArrayList<>();
-        for (ShiftEvent page : shift.all(ShiftEvent.Type.PAGE)) {
+        for (ShiftEvent.Page page : shift.all(ShiftEvent.Page.class)) {
             steps.add(step(page, steps.isEmpty() ? "The pager rang" : "The pager rang again", page.text()));
         }
         shift.pins().forEach(pin -> steps.add(step(pin, "You pinned “" + pin.text() + "”", pinned(pin))));
-        shift.all(ShiftEvent.Type.TELL)
+        shift.all(ShiftEvent.Tell.class)
                 .forEach(tell -> steps.add(step(
                         tell,
                         "You told customers: “" + tell.text() + "”",
                         (truth(tell) + " " + promise(tell)).strip())));
-        shift.all(ShiftEvent.Type.NOTE).forEach(note -> steps.add(step(note, "You noted: “" + note.text() + "”", "")));
-        shift.all(ShiftEvent.Type.OVER).forEach(over -> steps.add(step(over, "You said it was over", "")));
-        shift.all(ShiftEvent.Type.NOT_OVER)
+        shift.all(ShiftEvent.Note.class).forEach(note -> steps.add(step(note, "You noted: “" + note.text() + "”", "")));
+        shift.all(ShiftEvent.Over.class).forEach(over -> steps.add(step(over, "You said it was over", "")));
+        shift.all(ShiftEvent.NotOver.class)
                 .forEach(not ->
                         steps.add(step(not, "It wasn't over", not.text().replaceFirst("^It isn't over\\. ", ""))));
-        for (EvaluatedAction move : findings.moves()) {
+        for (EvaluatedAction action : evaluation.actions()) {
             steps.add(new Step(
-                    move.deed().began(),
-                    "You " + DebriefPhrases.past(move.deed().action()),
-                    move.note(),
-                    Optional.of(move)));
+                    action.began(),
+                    "You " + DebriefPhrases.past(action.completed().action()),
+                    action.note(),
+                    Optional.of(action)));
         }
         steps.sort(Comparator.comparingInt(Step::second));
         return steps;
     }
 
-    private static Step step(ShiftEvent entry, String what, String note) {
-        return new Step(entry.second(), what, note, Optional.empty());
+    private static Step step(ShiftEvent event, String what, String note) {
+        return new Step(event.second(), what, note, Optional.empty());
     }
 
-    private String pinned(ShiftEvent pin) {
-        Optional<IncidentSignal> signal = findings.signals(pin).stream().findFirst();
+    private String pinned(ShiftEvent.Pin pin) {
+        Optional<IncidentSignal> signal = evaluation.signals(pin).stream().findFirst();
         if (signal.filter(IncidentSignal::decides).isEmpty()) {
             return signal.flatMap(IncidentSignal::but)
                     .map(but -> "That's a red herring. " + but)
                     .orElse("");
         }
         int paged = shift.paged().orElse(0);
-        Optional<Integer> first = pin.number("first");
-        return "That points to the cause."
-                + first.or(() -> pin.number("visible"))
-                        .filter(at ->
-                                at > OnCallShift.WINDOW && at + OnCallShift.WINDOW < Math.min(paged, pin.second()))
-                        .map(at -> (first.isPresent() ? " It first showed at " : " It was clearly visible by ")
-                                + shift.clock(at)
-                                + ", "
-                                + DebriefPhrases.duration(paged - at)
-                                + " before the page.")
-                        .orElse("");
+
+        int at = pin.first().orElse(pin.visible().orElse(0));
+        if (at <= OnCallShift.WINDOW || at + OnCallShift.WINDOW >= Math.min(paged, pin.second())) {
+            return "That points to the cause.";
+        }
+        return "That points to the cause. It %s %s, %s before the page."
+                .formatted(
+                        pin.first().isPresent() ? "first showed at" : "was clearly visible by",
+                        shift.clock(at),
+                        DebriefPhrases.duration(paged - at));
     }
 
     /// Checks a status update's accuracy by the journeys selected, not by its text.
-    private String truth(ShiftEvent tell) {
-        if (tell.words("about").isEmpty()) {
+    private String truth(ShiftEvent.Tell tell) {
+        if (tell.about().isEmpty()) {
             return "";
         }
         int at = tell.second();
-        List<UserJourney> named = tell.words("about").stream()
+        List<UserJourney> named = tell.about().stream()
                 .flatMap(word -> CustomerImpact.journey(word).stream())
                 .toList();
         List<String> invented = named.stream()
@@ -115,13 +114,13 @@ public final class IncidentTimeline {
                 : named.isEmpty() ? "Customers were fine at that time." : "You named what was affected.";
     }
 
-    private String promise(ShiftEvent tell) {
-        Optional<Integer> due = due(tell);
+    private String promise(ShiftEvent.Tell tell) {
+        Optional<Integer> due = tell.due();
         if (due.isEmpty()) {
             return shift.troubled(tell.second()).isEmpty() ? "" : "You didn't say when they'd hear more.";
         }
         String promised = "You promised an update by " + shift.minute(due.get());
-        if (shift.all(ShiftEvent.Type.TELL).stream()
+        if (shift.all(ShiftEvent.Tell.class).stream()
                 .anyMatch(next -> next.second() > tell.second() && next.second() <= due.get())) {
             return promised + ", and sent it in time.";
         }
@@ -129,10 +128,5 @@ public final class IncidentTimeline {
             return promised + ", and the drill ended before then.";
         }
         return promised + ", but sent none by then.";
-    }
-
-    /// When the next update is due, if this one promised it.
-    public static Optional<Integer> due(ShiftEvent tell) {
-        return tell.number("next").map(minutes -> tell.second() + 60 * minutes);
     }
 }

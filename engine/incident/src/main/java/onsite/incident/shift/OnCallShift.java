@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.exercise.KebabCaseEnum;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
@@ -37,34 +36,35 @@ public final class OnCallShift {
     public record CompletedAction(OperatorAction action, int began, int ended) {}
 
     private final Drill drill;
-    private final List<ShiftEvent> entries;
+    private final List<ShiftEvent> events;
     private final CustomerImpact impact;
 
-    public OnCallShift(Drill drill, List<ShiftEvent> entries) {
+    public OnCallShift(Drill drill, List<ShiftEvent> events) {
         this.drill = drill;
-        this.entries = List.copyOf(entries);
-        impact = CustomerImpact.parse(
-                all(ShiftEvent.Type.SECONDS).stream().map(ShiftEvent::text).collect(Collectors.joining()));
+        this.events = List.copyOf(events);
+        impact = CustomerImpact.parse(all(ShiftEvent.Seconds.class).stream()
+                .map(ShiftEvent.Seconds::text)
+                .collect(Collectors.joining()));
     }
 
     public Drill drill() {
         return drill;
     }
 
-    public List<ShiftEvent> entries() {
-        return entries;
+    public List<ShiftEvent> events() {
+        return events;
     }
 
     public CustomerImpact impact() {
         return impact;
     }
 
-    public List<ShiftEvent> all(ShiftEvent.Type type) {
-        return entries.stream().filter(entry -> entry.type() == type).toList();
+    public <T extends ShiftEvent> List<T> all(Class<T> type) {
+        return ShiftEvent.all(events, type);
     }
 
-    public Optional<ShiftEvent> last(ShiftEvent.Type type) {
-        return all(type).reversed().stream().findFirst();
+    public <T extends ShiftEvent> Optional<T> last(Class<T> type) {
+        return ShiftEvent.last(events, type);
     }
 
     public int now() {
@@ -72,8 +72,9 @@ public final class OnCallShift {
     }
 
     public LocalTime time(int second) {
-        int start = last(ShiftEvent.Type.READY)
-                .flatMap(ready -> ready.number("clock"))
+        int start = last(ShiftEvent.Ready.class)
+                .map(ShiftEvent.Ready::clock)
+                .orElse(OptionalInt.empty())
                 .orElse(drill.scenario().clock().toSecondOfDay());
         return LocalTime.MIDNIGHT.plusSeconds((long) start + second);
     }
@@ -89,75 +90,73 @@ public final class OnCallShift {
     }
 
     public boolean isReady() {
-        return last(ShiftEvent.Type.READY).isPresent();
+        return last(ShiftEvent.Ready.class).isPresent();
     }
 
     /// Returns when the alert first fired.
     public Optional<Integer> paged() {
-        return all(ShiftEvent.Type.PAGE).stream().findFirst().map(ShiftEvent::second);
+        return all(ShiftEvent.Page.class).stream().findFirst().map(ShiftEvent::second);
     }
 
     /// Returns when the page was acknowledged. Acting or updating customers counts, too.
     public Optional<Integer> acknowledged() {
-        return entries.stream()
-                .dropWhile(entry -> entry.type() != ShiftEvent.Type.PAGE)
-                .filter(entry -> Set.of(
-                                ShiftEvent.Type.ACKNOWLEDGE,
-                                ShiftEvent.Type.ACTION,
-                                ShiftEvent.Type.TELL,
-                                ShiftEvent.Type.OVER)
-                        .contains(entry.type()))
+        return events.stream()
+                .dropWhile(event -> !(event instanceof ShiftEvent.Page))
+                .filter(event -> event instanceof ShiftEvent.Acknowledge
+                        || event instanceof ShiftEvent.Action
+                        || event instanceof ShiftEvent.Tell
+                        || event instanceof ShiftEvent.Over)
                 .findFirst()
                 .map(ShiftEvent::second);
     }
 
     public Optional<ShiftEvent.Ending> ending() {
-        return last(ShiftEvent.Type.END)
-                .map(end -> KebabCaseEnum.of(ShiftEvent.Ending.class, end.get("why"))
-                        .orElse(ShiftEvent.Ending.INTERRUPTED));
+        return last(ShiftEvent.End.class).map(end -> end.why().orElse(ShiftEvent.Ending.INTERRUPTED));
     }
 
     public List<CompletedAction> completedActions() {
-        List<CompletedAction> deeds = new ArrayList<>();
-        Optional<ShiftEvent> begun = Optional.empty();
-        for (ShiftEvent entry : entries) {
-            if (entry.type() == ShiftEvent.Type.ACTION) {
-                begun = Optional.of(entry);
-            } else if (entry.type() == ShiftEvent.Type.DONE && begun.isPresent()) {
+        List<CompletedAction> completed = new ArrayList<>();
+        Optional<ShiftEvent.Action> begun = Optional.empty();
+        for (ShiftEvent event : events) {
+            if (event instanceof ShiftEvent.Action action) {
+                begun = Optional.of(action);
+            } else if (event instanceof ShiftEvent.Done && begun.isPresent()) {
                 int began = begun.get().second();
-                begun.get().action().ifPresent(action -> deeds.add(new CompletedAction(action, began, entry.second())));
+                OperatorAction.tryParse(begun.get().command())
+                        .ifPresent(action -> completed.add(new CompletedAction(action, began, event.second())));
             }
         }
-        return deeds;
+        return completed;
     }
 
     /// Returns the action in progress, if any.
-    public Optional<ShiftEvent> underway() {
-        return latest(ShiftEvent.Type.ACTION, ShiftEvent.Type.DONE, ShiftEvent.Type.REFUSED);
+    public Optional<ShiftEvent.Action> underway() {
+        return latest(ShiftEvent.Action.class, ShiftEvent.Done.class, ShiftEvent.Refused.class);
     }
 
     /// Returns when the candidate declared the incident resolved, unless that turned out to be wrong.
-    public Optional<Integer> calledOver() {
-        return latest(ShiftEvent.Type.OVER, ShiftEvent.Type.NOT_OVER, ShiftEvent.Type.ACTION)
+    public Optional<Integer> declaredOver() {
+        return latest(ShiftEvent.Over.class, ShiftEvent.NotOver.class, ShiftEvent.Action.class)
                 .map(ShiftEvent::second);
     }
 
-    /// The last entry of a type, unless one of the others came after it.
-    private Optional<ShiftEvent> latest(ShiftEvent.Type type, ShiftEvent.Type... others) {
-        return entries.reversed().stream()
-                .filter(entry -> entry.type() == type || List.of(others).contains(entry.type()))
-                .findFirst()
-                .filter(entry -> entry.type() == type);
+    /// The last event of a type, unless one of the others came after it.
+    private <T extends ShiftEvent> Optional<T> latest(Class<T> type, Class<?>... others) {
+        return events.reversed().stream()
+                .takeWhile(event -> !List.of(others).contains(event.getClass()))
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst();
     }
 
     /// Returns the evidence that's still pinned, in order.
-    public List<ShiftEvent> pins() {
-        Map<String, ShiftEvent> pins = new LinkedHashMap<>();
-        for (ShiftEvent entry : entries) {
-            if (entry.type() == ShiftEvent.Type.PIN) {
-                pins.putIfAbsent(entry.get("key"), entry);
-            } else if (entry.type() == ShiftEvent.Type.UNPIN) {
-                pins.remove(entry.get("key"));
+    public List<ShiftEvent.Pin> pins() {
+        Map<String, ShiftEvent.Pin> pins = new LinkedHashMap<>();
+        for (ShiftEvent event : events) {
+            if (event instanceof ShiftEvent.Pin pin) {
+                pins.putIfAbsent(pin.key(), pin);
+            } else if (event instanceof ShiftEvent.Unpin unpin) {
+                pins.remove(unpin.key());
             }
         }
         return List.copyOf(pins.values());
@@ -212,7 +211,7 @@ public final class OnCallShift {
 
     /// Explains why the incident isn't resolved, once that's clear during the final minute.
     public Optional<String> objection() {
-        return calledOver()
+        return declaredOver()
                 .filter(over -> now() >= over + SETTLING + WINDOW)
                 .flatMap(_ -> troubled(now()).stream().findFirst())
                 .map(journey -> "It isn't over. " + recently(journey) + ".");

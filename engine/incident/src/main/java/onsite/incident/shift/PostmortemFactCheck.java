@@ -30,12 +30,12 @@ public final class PostmortemFactCheck {
     /// @param from the index of its first character
     public record Doubt(int from, String sentence) {}
 
-    private final ShiftEvaluation findings;
+    private final ShiftEvaluation evaluation;
     private final OnCallShift shift;
 
-    public PostmortemFactCheck(ShiftEvaluation findings) {
-        this.findings = findings;
-        shift = findings.shift();
+    public PostmortemFactCheck(ShiftEvaluation evaluation) {
+        this.evaluation = evaluation;
+        shift = evaluation.shift();
     }
 
     /// Returns the unsupported claims, in text order.
@@ -59,8 +59,8 @@ public final class PostmortemFactCheck {
     private Optional<String> time(MatchResult found) {
         int minute = 3600 * Integer.parseInt(found.group(2)) + 60 * Integer.parseInt(found.group(3));
         int at = Math.floorMod(minute - shift.time(0).toSecondOfDay() + NEARBY, 24 * 3600) - NEARBY;
-        boolean promised = shift.all(ShiftEvent.Type.TELL).stream()
-                .flatMap(tell -> IncidentTimeline.due(tell).stream())
+        boolean promised = shift.all(ShiftEvent.Tell.class).stream()
+                .flatMap(tell -> tell.due().stream())
                 .anyMatch(due -> Math.abs(due - at) <= 60);
         if (at <= shift.now() || at > shift.now() + NEARBY || promised) {
             return Optional.empty();
@@ -80,7 +80,7 @@ public final class PostmortemFactCheck {
         // The count may cover the span between any two timeline steps.
         List<Integer> moments = Stream.concat(
                         Stream.of(0, shift.now()),
-                        IncidentTimeline.of(findings).stream().map(IncidentTimeline.Step::second))
+                        IncidentTimeline.of(evaluation).stream().map(IncidentTimeline.Step::second))
                 .toList();
         for (int from : moments) {
             for (int to : moments) {

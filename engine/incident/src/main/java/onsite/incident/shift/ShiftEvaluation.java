@@ -24,7 +24,7 @@ public final class ShiftEvaluation {
     private final int calmSince;
     private final boolean fine;
     private final boolean fixed;
-    private final List<EvaluatedAction> moves;
+    private final List<EvaluatedAction> actions;
     private final GradedDiagnosis diagnosis;
 
     public ShiftEvaluation(OnCallShift shift) {
@@ -38,16 +38,16 @@ public final class ShiftEvaluation {
         int needed = removed ? Math.max(OnCallShift.SETTLING, drill.periodSeconds()) : shift.lastMinute();
         fine = shift.now() - calmSince >= needed || shift.ending().equals(Optional.of(ShiftEvent.Ending.HELD));
         fixed = removed && fine;
-        moves = new ActionEvaluator(shift, fixed).all();
-        diagnosis = GradedDiagnosis.of(drill, shift.last(ShiftEvent.Type.CAUSE));
+        actions = new ActionEvaluator(shift, fixed).all();
+        diagnosis = GradedDiagnosis.of(drill, shift.last(ShiftEvent.Cause.class));
     }
 
     public OnCallShift shift() {
         return shift;
     }
 
-    public List<EvaluatedAction> moves() {
-        return moves;
+    public List<EvaluatedAction> actions() {
+        return actions;
     }
 
     public GradedDiagnosis diagnosis() {
@@ -63,17 +63,19 @@ public final class ShiftEvaluation {
                                 .isPresent());
     }
 
-    public DrillRating standing() {
+    public DrillRating rating() {
         return new DrillRating(
                 fine,
                 fixed,
                 diagnosis.isRight(),
                 proof().isPresent(),
-                (int) moves.stream()
-                        .filter(move -> move.outcome() == EvaluatedAction.Outcome.HARMED)
+                (int) actions.stream()
+                        .filter(action -> action.outcome() == EvaluatedAction.Outcome.HARMED)
                         .count(),
-                (int) moves.stream().filter(move -> move.outcome().isWasted()).count(),
-                knew().flatMap(at -> relief(at).map(move -> move.deed().began() - at))
+                (int) actions.stream()
+                        .filter(action -> action.outcome().isWasted())
+                        .count(),
+                knew().flatMap(at -> relief(at).map(action -> action.began() - at))
                                 .orElse(0)
                         >= DELAY,
                 blind());
@@ -82,31 +84,31 @@ public final class ShiftEvaluation {
     /// Counts the tries up to the fix, if the evidence was pinned only afterward. A removed pin still counts as
     /// evidence.
     private int blind() {
-        Optional<Integer> evidence = shift.all(ShiftEvent.Type.PIN).stream()
+        Optional<Integer> evidence = shift.all(ShiftEvent.Pin.class).stream()
                 .filter(pin -> signals(pin).stream().anyMatch(IncidentSignal::decides))
                 .findFirst()
                 .map(ShiftEvent::second);
         return repaired()
                 .filter(at -> evidence.filter(pinned -> pinned > at).isPresent())
                 .map(_ -> EvaluatedAction.tries(
-                        moves.stream().map(EvaluatedAction::outcome).toList()))
+                        actions.stream().map(EvaluatedAction::outcome).toList()))
                 .orElse(0);
     }
 
     /// Returns the signals that a pin shows, decisive ones first.
-    List<IncidentSignal> signals(ShiftEvent pin) {
+    List<IncidentSignal> signals(ShiftEvent.Pin pin) {
         return shift.drill().signals().stream()
-                .filter(signal -> pin.words("signals").contains(signal.id()))
+                .filter(signal -> pin.signals().contains(signal.id()))
                 .sorted(Comparator.comparing(signal -> !signal.decides()))
                 .toList();
     }
 
-    private Stream<ShiftEvent> proofs() {
+    private Stream<ShiftEvent.Pin> proofs() {
         return shift.pins().stream().filter(pin -> signals(pin).stream().anyMatch(IncidentSignal::decides));
     }
 
     /// The first pin that points to the cause.
-    Optional<ShiftEvent> proof() {
+    Optional<ShiftEvent.Pin> proof() {
         return proofs().findFirst();
     }
 
@@ -119,15 +121,16 @@ public final class ShiftEvaluation {
                 .filter(at -> diagnosis.isRight()
                         && !shift.troubled(at + OnCallShift.SETTLING).isEmpty())
                 .filter(at -> relief(at)
-                        .filter(move -> move.deed().began() - at >= HESITATION
-                                && shift.impact().suffered(at, move.deed().began()) > 0)
+                        .filter(action -> action.began() - at >= HESITATION
+                                && shift.impact().suffered(at, action.began()) > 0)
                         .isPresent());
     }
 
     /// Returns the first helpful action that hadn't already taken effect by this second.
     private Optional<EvaluatedAction> relief(int from) {
-        return moves.stream()
-                .filter(move -> move.outcome().isRelief() && move.deed().ended() + OnCallShift.WINDOW >= from)
+        return actions.stream()
+                .filter(action ->
+                        action.outcome().isRelief() && action.completed().ended() + OnCallShift.WINDOW >= from)
                 .findFirst();
     }
 
@@ -138,10 +141,10 @@ public final class ShiftEvaluation {
 
     /// Returns when the action that removed the root cause finished.
     public Optional<Integer> repaired() {
-        return moves.stream()
-                .filter(move -> move.outcome() == EvaluatedAction.Outcome.FIXED)
+        return actions.stream()
+                .filter(action -> action.outcome() == EvaluatedAction.Outcome.FIXED)
                 .findFirst()
-                .map(move -> move.deed().ended());
+                .map(action -> action.completed().ended());
     }
 
     public String headline() {
@@ -151,43 +154,42 @@ public final class ShiftEvaluation {
         if (!counts()) {
             return "The drill was cut short";
         }
-        DrillRating standing = standing();
+        DrillRating rating = rating();
         if (!fine) {
-            return moves.isEmpty()
+            return actions.isEmpty()
                     ? "You stopped before you tried anything"
                     : shift.troubled(shift.now()).isEmpty()
                             ? "You stopped before it was clearly over"
                             : "It was still broken when you stopped";
         }
         if (!fixed) {
-            return moves.stream().anyMatch(move -> move.outcome().isRelief())
+            return actions.stream().anyMatch(action -> action.outcome().isRelief())
                     ? "You stopped the symptoms, but not the cause"
                     : "It calmed down, but the cause is still there";
         }
-        if (standing.isGuessing()) {
-            return "You fixed it, but " + standing.wasted() + " of your " + moves.size() + " actions did no good";
+        if (rating.isGuessing()) {
+            return "You fixed it, but " + rating.wasted() + " of your " + actions.size() + " actions did no good";
         }
-        if (!standing.named()) {
+        if (!rating.named()) {
             return diagnosis.what().right()
                     ? "You fixed it, and named part of the cause"
                     : "You fixed it, but missed the cause";
         }
-        if (!standing.proven()) {
+        if (!rating.proven()) {
             return "You fixed it, but pinned no evidence for the cause";
         }
         return knew().map(this::hesitation)
                 .orElse(
-                        standing.harmful() > 0
+                        rating.harmful() > 0
                                 ? "You fixed it, but did harm along the way"
-                                : standing.blind() > 0
+                                : rating.blind() > 0
                                         ? "You fixed it, and found the evidence afterward"
                                         : "You found the cause and fixed it");
     }
 
     private String hesitation(int knew) {
-        int acted = relief(knew).orElseThrow().deed().began();
-        boolean idle = moves.stream()
-                .noneMatch(move -> move.deed().began() >= knew && move.deed().began() < acted);
+        int acted = relief(knew).orElseThrow().began();
+        boolean idle = actions.stream().noneMatch(action -> action.began() >= knew && action.began() < acted);
         return "You knew the cause "
                 + DebriefPhrases.duration(acted - knew)
                 + " before you "

@@ -1,65 +1,123 @@
 package onsite.incident.shift;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.OptionalInt;
 import onsite.exercise.KebabCaseEnum;
 import onsite.incident.drill.OperatorAction;
 
-/// One stored event of a drill attempt.
-///
-/// @param second since the start of the shift or the conversation
-public record ShiftEvent(Type type, int second, Map<String, String> fields) {
+/// A stored event of a drill or a capacity exercise. The names of the records and their components are part of the data
+/// format.
+public sealed interface ShiftEvent {
+    /// Seconds since the start of the shift or the conversation.
+    int second();
 
-    /// The event types. Each one's comment lists its fields.
-    public enum Type implements KebabCaseEnum {
-        /// The attempt starts. Fields: `exercise`; for a conversation also `talk` and `round`.
-        BEGIN,
-        /// The shop is up. Field: `clock`, the time of day at second 0.
-        READY,
-        /// Request results since the last such entry. Field: `text`, as [CustomerImpact#text] writes it.
-        SECONDS,
-        /// The alert fired. Field: `text`.
-        PAGE,
-        ACKNOWLEDGE,
-        /// An action begins. Field: `text`, its command.
-        ACTION,
-        /// The last action finished. Field: `text`.
-        DONE,
-        /// The last action was rejected. Field: `text`, the reason.
-        REFUSED,
-        /// The candidate pinned evidence. Fields: `key`, `text`, the ids of the `signals` that it shows, and
-        /// when they were clearly `visible`; for a log message also the second of its `first` line.
-        PIN,
-        /// The candidate removed a pin. Field: `key`.
-        UNPIN,
-        /// A status update for customers. Fields: `text`, the journeys it's `about`, and minutes until the
-        /// `next`.
-        TELL,
-        /// The candidate's note. Field: `text`.
-        NOTE,
-        /// The candidate declares the incident resolved.
-        OVER,
-        /// The incident turned out not to be resolved. Field: `text`.
-        NOT_OVER,
-        /// The attempt ends. Fields: `why`, an [Ending]; `text` if the shop broke.
-        END,
-        /// The candidate's diagnosis. Fields: `where`, `what` and `since`.
-        CAUSE,
-        /// The postmortem. Fields: `cause`, `response` and `changes`.
-        POSTMORTEM,
-        /// A chat message in a conversation. Fields: `text`, the `signal` that it asks for, or `maybe` with
-        /// possible matches.
-        SAY,
-        /// A self-assessment. Field: `guess`.
-        GUESS,
-        /// The measurements of a load test, in a capacity exercise.
-        RUN
+    /// @param exercise such as `drill:checkout-fails`
+    /// @param talk present for a conversation
+    /// @param round the id of a conversation's mock round, if it has one
+    record Begin(int second, String exercise, Optional<String> talk, Optional<String> round) implements ShiftEvent {}
+
+    /// The shop is up.
+    ///
+    /// @param clock the second of the day at which the shift started
+    record Ready(int second, OptionalInt clock) implements ShiftEvent {}
+
+    /// Request results since the last such event, as [CustomerImpact#text] writes them.
+    record Seconds(int second, String text) implements ShiftEvent {}
+
+    /// The alert fired.
+    record Page(int second, String text) implements ShiftEvent {}
+
+    record Acknowledge(int second) implements ShiftEvent {}
+
+    /// An action begins. A load test has no `text`.
+    record Action(int second, Optional<String> text) implements ShiftEvent {
+        public Action(int second, OperatorAction action) {
+            this(second, Optional.of(action.words()));
+        }
+
+        public String command() {
+            return text.orElse("");
+        }
     }
 
+    /// The last action finished. A load test has no `text`.
+    record Done(int second, Optional<String> text) implements ShiftEvent {}
+
+    /// The last action was rejected, and `text` says why.
+    record Refused(int second, String text) implements ShiftEvent {}
+
+    /// The candidate pinned evidence.
+    ///
+    /// @param signals the ids of the signals that it shows
+    /// @param visible the second at which they were clearly visible
+    /// @param first for a log message, the second of its first line
+    record Pin(int second, String key, String text, List<String> signals, OptionalInt visible, OptionalInt first)
+            implements ShiftEvent {}
+
+    record Unpin(int second, String key) implements ShiftEvent {}
+
+    /// A status update for customers.
+    ///
+    /// @param about the affected journeys, or `nothing`
+    /// @param next minutes until the next update
+    record Tell(int second, String text, List<String> about, OptionalInt next) implements ShiftEvent {
+        /// When the next update is due, if this one promised it.
+        public Optional<Integer> due() {
+            return next.stream().mapToObj(minutes -> second + 60 * minutes).findFirst();
+        }
+    }
+
+    record Note(int second, String text) implements ShiftEvent {}
+
+    /// The candidate declares the incident resolved.
+    record Over(int second) implements ShiftEvent {}
+
+    /// The incident turned out not to be resolved.
+    record NotOver(int second, String text) implements ShiftEvent {}
+
+    /// @param why empty if the stored value is damaged
+    /// @param text explains a shop's failure
+    record End(int second, Optional<Ending> why, Optional<String> text) implements ShiftEvent {
+        public End(int second, Ending why) {
+            this(second, Optional.of(why), Optional.empty());
+        }
+    }
+
+    /// The candidate's diagnosis: a choice's id, or `unknown`, for each of [GradedDiagnosis#questions].
+    record Cause(int second, String where, String what, String since) implements ShiftEvent {}
+
+    record Postmortem(int second, Optional<String> cause, Optional<String> response, Optional<String> changes)
+            implements ShiftEvent {}
+
+    /// A chat message in a conversation.
+    ///
+    /// @param signal the id of the signal that it asks for
+    /// @param maybe possible matches, one per line
+    record Say(int second, String text, Optional<String> signal, Optional<String> maybe) implements ShiftEvent {}
+
+    /// @param guess the expected vote after a conversation, or a capacity exercise's answers, separated by spaces
+    record Guess(int second, String guess) implements ShiftEvent {}
+
+    /// The measurements of a load test. They're boxed because a stored `int` has at most six digits.
+    record Run(
+            int second,
+            Integer load,
+            Integer servers,
+            Integer pool,
+            Integer answered,
+            Integer failed,
+            Integer missed,
+            Integer median,
+            Integer p99,
+            Integer paying,
+            Integer connections,
+            Integer waiting,
+            Integer charged)
+            implements ShiftEvent {}
+
     /// Why a shift ended.
-    public enum Ending implements KebabCaseEnum {
+    enum Ending implements KebabCaseEnum {
         /// The fix held: customers were fine during the final minute.
         HELD,
         STOPPED,
@@ -71,36 +129,11 @@ public record ShiftEvent(Type type, int second, Map<String, String> fields) {
         BROKEN
     }
 
-    public ShiftEvent {
-        fields = Map.copyOf(fields);
+    static <T extends ShiftEvent> List<T> all(List<ShiftEvent> events, Class<T> type) {
+        return events.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /// Returns a field, or an empty string if it's missing.
-    public String get(String field) {
-        return fields.getOrDefault(field, "");
-    }
-
-    public String text() {
-        return get("text");
-    }
-
-    public Optional<Integer> number(String field) {
-        return Optional.of(get(field)).filter(it -> it.matches("\\d{1,9}")).map(Integer::valueOf);
-    }
-
-    /// Splits a field at spaces.
-    public List<String> words(String field) {
-        return Stream.of(get(field).split(" ", -1))
-                .filter(word -> !word.isEmpty())
-                .toList();
-    }
-
-    /// Parses `text` as an action; empty if it isn't one.
-    public Optional<OperatorAction> action() {
-        try {
-            return Optional.of(OperatorAction.parse(text()));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+    static <T extends ShiftEvent> Optional<T> last(List<ShiftEvent> events, Class<T> type) {
+        return all(events, type).reversed().stream().findFirst();
     }
 }

@@ -12,27 +12,27 @@ class CapacityAssessmentTest {
 
     /// @param missed checkouts in each run, of 380
     private static CapacityAssessment assess(
-            CapacityExercise study, List<Integer> answer, boolean disturbed, int... missed) {
-        List<CapacityExercise.Setup> setups = study.checks(answer);
+            CapacityExercise exercise, List<Integer> answer, boolean disturbed, int... missed) {
+        List<CapacityExercise.Setup> setups = exercise.checks(answer);
         return CapacityAssessment.of(
-                study,
+                exercise,
                 answer,
                 IntStream.range(0, missed.length)
                         .mapToObj(i -> new LoadTestResult(
                                 setups.get(i), 380, 0, missed[i], 210, 400, new LoadTestResult.Gauges(0, 0, 0), (int)
                                         (LoadTestResult.SECONDS
-                                                * study.capacity(setups.get(i))
+                                                * exercise.capacity(setups.get(i))
                                                 * (disturbed ? 0.6 : 0.95))))
                         .toList());
     }
 
     @Test
     void theHighestLoadHasToHoldAndAQuarterMoreMustNot() {
-        CapacityExercise study = CapacityExercise.HOW_MANY_CUSTOMERS;
-        assertThat(assess(study, List.of(18, 13), false, 3, 200).level()).contains(Rating.GOOD);
-        assertThat(assess(study, List.of(18, 30), false, 0, 200).level()).contains(Rating.HARD);
-        assertThat(assess(study, List.of(10, 2), false, 0, 0).level()).contains(Rating.AGAIN);
-        assertThat(assess(study, List.of(22, 15), false, 4, 200).level()).contains(Rating.AGAIN);
+        CapacityExercise exercise = CapacityExercise.HOW_MANY_CUSTOMERS;
+        assertThat(assess(exercise, List.of(18, 13), false, 3, 200).level()).contains(Rating.GOOD);
+        assertThat(assess(exercise, List.of(18, 30), false, 0, 200).level()).contains(Rating.HARD);
+        assertThat(assess(exercise, List.of(10, 2), false, 0, 0).level()).contains(Rating.AGAIN);
+        assertThat(assess(exercise, List.of(22, 15), false, 4, 200).level()).contains(Rating.AGAIN);
     }
 
     @Test

@@ -2,10 +2,11 @@ package onsite.incident.shift;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntFunction;
 import onsite.exercise.Slug;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
@@ -15,7 +16,7 @@ final class Recording {
 
     static final DrillCatalog DRILLS = DrillCatalog.read(Path.of("../../content"));
 
-    private final List<ShiftEvent> entries = new ArrayList<>();
+    private final List<ShiftEvent> events = new ArrayList<>();
     private int now;
 
     static Drill drill(String slug) {
@@ -25,18 +26,14 @@ final class Recording {
     /// Until the pager has rung.
     static Recording paged() {
         return new Recording()
-                .add(ShiftEvent.Type.READY, "clock", "53880")
+                .add(at -> new ShiftEvent.Ready(at, OptionalInt.of(53880)))
                 .pass(30, 0)
                 .pass(10, 6)
-                .add(ShiftEvent.Type.PAGE, "text", "Checkouts fail.");
+                .add(at -> new ShiftEvent.Page(at, "Checkouts fail."));
     }
 
-    Recording add(ShiftEvent.Type type, String... pairs) {
-        Map<String, String> fields = new HashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            fields.put(pairs[i], pairs[i + 1]);
-        }
-        entries.add(new ShiftEvent(type, now, fields));
+    Recording add(IntFunction<ShiftEvent> at) {
+        events.add(at.apply(now));
         return this;
     }
 
@@ -47,17 +44,15 @@ final class Recording {
 
     Recording pass(int seconds, int failing, int failingPages) {
         now += seconds;
-        return add(
-                ShiftEvent.Type.SECONDS,
-                "text",
-                ("browse=3/" + failingPages + "/0,buy=6/" + failing + "/0;").repeat(seconds));
+        return add(at -> new ShiftEvent.Seconds(
+                at, ("browse=3/" + failingPages + "/0,buy=6/" + failing + "/0;").repeat(seconds)));
     }
 
     /// Takes four seconds, with these failures.
     Recording act(String words, int failing, int failingPages) {
-        return add(ShiftEvent.Type.ACTION, "text", words)
+        return add(at -> new ShiftEvent.Action(at, Optional.of(words)))
                 .pass(4, failing, failingPages)
-                .add(ShiftEvent.Type.DONE);
+                .add(at -> new ShiftEvent.Done(at, Optional.empty()));
     }
 
     Recording fix() {
@@ -65,21 +60,21 @@ final class Recording {
     }
 
     Recording pin(String signal) {
-        return add(ShiftEvent.Type.PIN, "key", signal, "text", signal, "signals", signal, "visible", "15");
+        return add(
+                at -> new ShiftEvent.Pin(at, signal, signal, List.of(signal), OptionalInt.of(15), OptionalInt.empty()));
     }
 
-    ShiftEvaluation end(String why, String what) {
-        add(ShiftEvent.Type.END, "why", why)
-                .add(ShiftEvent.Type.CAUSE, "where", "orders", "what", what, "since", "orders 42");
+    ShiftEvaluation end(ShiftEvent.Ending why, String what) {
+        add(at -> new ShiftEvent.End(at, why)).add(at -> new ShiftEvent.Cause(at, "orders", what, "orders 42"));
         return new ShiftEvaluation(shift());
     }
 
     /// With the right cause.
     ShiftEvaluation end() {
-        return end("stopped", "connection-leak");
+        return end(ShiftEvent.Ending.STOPPED, "connection-leak");
     }
 
     OnCallShift shift() {
-        return new OnCallShift(drill("checkout-fails"), entries);
+        return new OnCallShift(drill("checkout-fails"), events);
     }
 }
