@@ -166,8 +166,8 @@ final class UncalculatedEstimateDetector {
         return text.substring(0, number.start(2)) + digits.add(digits).toPlainString() + text.substring(number.end(2));
     }
 
-    /// Whether doubling an input increased the result. A term of a sum doubles only part of it, and a line that
-    /// states its result becomes invalid.
+    /// Whether the result depends on an input that was doubled. It may grow less than twofold, because the input
+    /// can be one term of a sum. A line that no longer evaluates counts, too: its stated result is now wrong.
     private static boolean grew(Quantity before, CalculationStep after) {
         return after.result()
                 .map(it -> it.inBaseUnits() / before.inBaseUnits())

@@ -148,7 +148,7 @@ class DesignSessionTest {
         DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
         var outcome =
                 new SimulationOutcome(-1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(), 500);
-        var run = new DesignSession.DiveRun(Map.of("latency", typed), outcome, Instant.EPOCH);
+        var run = new DesignSession.DiveRun(Map.of("latency", typed), outcome, "", Instant.EPOCH);
         assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isEqualTo(close);
         assertThat(MetricFormat.words(outcome)).containsEntry("errors", "0%");

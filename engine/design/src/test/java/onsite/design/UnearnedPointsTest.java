@@ -180,7 +180,7 @@ class UnearnedPointsTest {
     void failuresDontMakeAnyP99Right() {
         DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
         var outcome = new SimulationOutcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
-        var run = new DesignSession.DiveRun(Map.of("latency", "1000"), outcome, Instant.EPOCH);
+        var run = new DesignSession.DiveRun(Map.of("latency", "1000"), outcome, "", Instant.EPOCH);
         assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isFalse();
     }
