@@ -68,7 +68,12 @@ export function makeVersions({ drafts, editor, url, replace }) {
     try {
       await drafts.flush();
       const response = await fetch(url(), { headers: { Accept: "application/json" } });
-      const versions = (await response.json()).earlier.filter(({ source }) => source !== editor.text());
+      const { earlier, detail } = await response.json();
+      if (response.status === 409) {
+        words.textContent = detail;
+        return;
+      }
+      const versions = earlier.filter(({ source }) => source !== editor.text());
       words.textContent = versions.length
         ? "Each version shows the first line that isn't in your current code."
         : "No earlier versions yet. Onsite saves one when you submit, reset, take a break or delete a block of code.";

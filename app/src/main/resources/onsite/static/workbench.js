@@ -14,6 +14,8 @@ const REDRAW_MILLIS = 1_500;
 const byId = (id) => document.getElementById(id);
 const exercise = JSON.parse(byId("code").textContent);
 const { languages } = exercise;
+// A mock round has its own drafts, on the server and in this browser.
+const draftsName = exercise.round ? `${exercise.id}.${exercise.round}` : exercise.id;
 // A tab that somebody chose while this script was still loading
 const tapped = document.activeElement?.closest("[role=tab]");
 
@@ -26,7 +28,7 @@ function readdress(change) {
 
 // The language that was asked for, or else the one chosen last, unless that would hide what was written here.
 const asked = new URLSearchParams(location.search);
-const isBegun = (id) => languages[id]?.draft || kept(`onsite.draft.${exercise.id}.${id}`);
+const isBegun = (id) => languages[id]?.draft || kept(`onsite.draft.${draftsName}.${id}`);
 const usual = kept("onsite.language");
 let language = [asked.get("language"), ...[usual, exercise.language].filter(isBegun), usual, exercise.language].find((id) => Object.hasOwn(languages, id));
 
@@ -51,6 +53,9 @@ const nameOf = (tab) => tab.id.slice(tab.id.indexOf("-") + 1);
 const showAbout = tabs(byId("about-tabs"), (tab) => {
   readdress((url) => (url.hash = nameOf(tab) === "statement" ? "" : nameOf(tab)));
   byId("panel-statement").parentElement.scrollTop = 0;
+  // Reading the solution counts against a mock round that starts soon after.
+  const reread = nameOf(tab) === "solution" && byId("solution-text")?.dataset.reread;
+  if (reread && !document.hidden) fetch(reread, { method: "POST", keepalive: true }).catch(() => {});
 });
 const showBelow = tabs(byId("result-tabs"), () => redraw(0));
 const showPane = tabs(document.querySelector(".phone-tabs"), (tab) => {
@@ -84,9 +89,9 @@ document.addEventListener("click", (event) => {
 
 // Code and drafts
 const stating = byId("stated") ?? { value: "" };
-const draftUrl = (id, part = "") => `/api/v1/drafts/${exercise.id}/${id}${part}`;
+const draftUrl = (id, part = "") => `/api/v1/drafts/${exercise.id}/${id}${part}${exercise.round ? `?round=${exercise.round}` : ""}`;
 const drafts = makeDrafts({
-  name: exercise.id,
+  name: draftsName,
   languages,
   language,
   sourceBytesMax: exercise.sourceBytesMax,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
@@ -78,7 +79,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class ExerciseContractTest {
     /// One for each test that calls [#fresh].
-    private static final int COPIES = 9;
+    private static final int COPIES = 10;
 
     /// A lab's rules are registered under its slug, so other labs stand in for its copies.
     private static final List<String> LABS = List.of(
@@ -90,6 +91,7 @@ final class ExerciseContractTest {
             "only-one-writer",
             "group-chat",
             "b-tree",
+            "ship-once",
             "raft");
 
     /// Progress only shows the rounds of the target company, so this one has all that the tests need.
@@ -107,6 +109,7 @@ final class ExerciseContractTest {
             """;
 
     private static final String LOCKED = "You can read the solution when your mock round is over.";
+    private static final String HIDDEN = "is hidden until you end the mock round";
     private static final String SOLVED = "Solved</span>";
     private static final String NO_VOTE = "Not enough to tell";
 
@@ -302,6 +305,14 @@ final class ExerciseContractTest {
         assertOpen(type, exercise);
         assertThat(page(exercise)).contains(SOLVED);
 
+        // Comparing solutions doesn't spoil the next review.
+        reread(page(exercise));
+        clock.pass(Duration.ofDays(1));
+        solve(exercise);
+        assertOpen(type, exercise);
+        assertThat(isListedAsDone(exercise)).isTrue();
+        assertThat(ratings(exercise)).hasSize(2).doesNotContain(Rating.AGAIN);
+
         SessionId round = startRound(type.round, exercise);
         assertLocked(type, exercise);
 
@@ -345,13 +356,64 @@ final class ExerciseContractTest {
     @EnumSource
     void revealingJustBeforeARoundEarnsNoYes(Type type) throws Exception {
         ExerciseId exercise = fresh(type);
-        post(revealForm(exercise));
+        String reveal = revealForm(exercise);
+        post(reveal);
         clock.pass(Duration.ofMinutes(10));
 
         SessionId round = startRound(type.round, exercise);
         solveIn(round, exercise);
 
         assertThat(endRound(round)).isEqualTo(type == Type.PROBLEM ? NO_VOTE : "No");
+
+        // The page contains the solution, but only its tab reports that somebody reads it.
+        clock.pass(Duration.ofHours(1));
+        String page = page(exercise);
+        assertThat(solveInARound(type, exercise)).matches(type == Type.PROBLEM ? "\\d+ of 20: .+" : "Yes");
+
+        post(reveal);
+        assertThat(solveInARound(type, exercise)).isEqualTo(type == Type.PROBLEM ? NO_VOTE : "No");
+
+        clock.pass(Duration.ofHours(1));
+        reread(page);
+        assertThat(solveInARound(type, exercise)).isEqualTo(type == Type.PROBLEM ? NO_VOTE : "No");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void earlierCodeIsHiddenDuringARoundAndIntactAfterIt(Type type) throws Exception {
+        ExerciseId exercise = fresh(type);
+        ExerciseId stage = firstStage(exercise);
+        String draft =
+                "/api/v1/drafts/" + stage.shortText() + "/" + language(stage).id();
+        save(draft, "my old version");
+        save(draft, "my old draft");
+        SubmissionId old = submit(stage, Verdict.ACCEPTED, "my old submission");
+        SessionId round = startRound(type.round, exercise);
+        String inRound = "?round=" + round;
+
+        assertThat(page(exercise)).doesNotContain("my old").contains(HIDDEN, address(round));
+        assertHiddenByARound(draft, draft + "/earlier", "/api/v1/submissions/" + old, "/submissions/" + old);
+        assertThat(save(draft + inRound, "my first try")).doesNotContain("my old");
+        save(draft + inRound, "my new draft");
+        assertThat(page(exercise)).contains("my new draft");
+        assertThat(get(draft + "/earlier" + inRound)).contains("my first try").doesNotContain("my old");
+        assertThat(get("/submissions/" + submit(stage, Verdict.WRONG_ANSWER)))
+                .contains("my attempt")
+                .doesNotContain("my old", "/submissions/" + old);
+
+        endRound(round);
+        assertThat(get(draft)).contains("my old draft");
+        assertThat(get(draft + "/earlier")).contains("my old version", "my new draft");
+        assertThat(get("/submissions/" + old)).contains("my old submission");
+
+        // The next round hides this one's code, until it counts as abandoned.
+        SessionId next = startRound(type.round, exercise);
+        assertHiddenByARound(draft + inRound);
+        post(address(next) + "/pause");
+        clock.pass(Duration.ofHours(3));
+        assertThat(get(draft)).contains("my old draft");
+        post(address(next) + "/resume");
+        assertHiddenByARound(draft);
     }
 
     @ParameterizedTest
@@ -373,6 +435,18 @@ final class ExerciseContractTest {
         assertThat(hintsShown(exercise)).hasSize(2).doesNotHaveDuplicates().startsWith(first.getFirst());
         assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
                 .hasSize(2);
+
+        // A round hides them, and records those that are opened again.
+        SessionId round = startRound(type.round, exercise);
+        assertThat(hintsShown(exercise)).isEmpty();
+        post(hint(exercise, 0));
+        post(hint(exercise, 0));
+        assertThat(hintsShown(exercise)).isEqualTo(first);
+        assertThat(server.store().journal().hints().steps(HintLog.name(exercise)))
+                .hasSize(3);
+
+        endRound(round);
+        assertThat(hintsShown(exercise)).hasSize(2);
     }
 
     /// Once they do, the two tests of hints must include them.
@@ -496,6 +570,34 @@ final class ExerciseContractTest {
         assertThat(page(exercise)).contains(type.solution).doesNotContain(LOCKED);
     }
 
+    private static void assertHiddenByARound(String... addresses) throws Exception {
+        for (String address : addresses) {
+            HttpResponse<String> response = api.get(address);
+            assertThat(response.statusCode()).as(address).isEqualTo(409);
+            assertThat(response.body()).contains(HIDDEN).doesNotContain("my old");
+        }
+    }
+
+    /// Saves a draft as a new tab would, so the text that it replaces becomes an earlier version.
+    private static String save(String draft, String source) throws Exception {
+        var body = JsonNodeFactory.instance
+                .objectNode()
+                .put("source", source)
+                .put("writer", source)
+                .put("edit", 1);
+        HttpResponse<String> response = api.send(api.to(draft)
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(body.toString())));
+        assertThat(response.statusCode()).as(draft).isEqualTo(200);
+        return response.body();
+    }
+
+    /// Does what the page's script does when somebody opens the Solution tab.
+    private static void reread(String page) throws Exception {
+        assertThat(api.form(first("data-reread=\"([^\"]+)\"", page), Map.of()).statusCode())
+                .isEqualTo(204);
+    }
+
     private static String revealForm(ExerciseId exercise) throws Exception {
         return first("action=\"([^\"]+)\" data-parts=\"solution-panel\"", page(exercise))
                 .replace("&amp;", "&");
@@ -554,12 +656,20 @@ final class ExerciseContractTest {
         return new ExerciseStage(exercise, 1).idAmong(stages(exercise));
     }
 
-    /// Advances the clock by a minute, and stores a judged submission.
-    private static SubmissionId submit(ExerciseId id, Verdict verdict) {
+    private static Language language(ExerciseId id) {
         Exercise exercise = exercises.find(ExerciseStage.whole(id)).orElseThrow();
-        Language language = exercise.languages().getFirst();
+        return exercise.languages().getFirst();
+    }
+
+    private static SubmissionId submit(ExerciseId id, Verdict verdict) {
+        return submit(id, verdict, "my attempt");
+    }
+
+    /// Advances the clock by a minute, and stores a judged submission.
+    private static SubmissionId submit(ExerciseId id, Verdict verdict, String source) {
+        Language language = language(id);
         var code = new Submission(
-                id, language, Submission.of(id.slug(), language, "my attempt").files(), Optional.empty());
+                id, language, Submission.of(id.slug(), language, source).files(), Optional.empty());
         boolean accepted = verdict == Verdict.ACCEPTED;
         var judgement = new Judgement(
                 verdict,
@@ -601,6 +711,13 @@ final class ExerciseContractTest {
             var body = JsonNodeFactory.instance.objectNode().put("item", 0).put("submission", accepted.text());
             rounds().append(round, Kind.SUBMITTED, body, clock.instant());
         }
+    }
+
+    /// Returns the round's result.
+    private static String solveInARound(Type type, ExerciseId exercise) throws Exception {
+        SessionId round = startRound(type.round, exercise);
+        solveIn(round, exercise);
+        return endRound(round);
     }
 
     private static MockEventLog rounds() {

@@ -112,6 +112,13 @@ class ObjectDesignTest {
     @Test
     @Order(4)
     void aPassedStageChangesTheRequirement() throws Exception {
+        var run = Map.of("problem", "object:parking-lot-stage-1", "language", "java", "files", stage(1).reference());
+        JsonNode samples = json(api.post("/api/v1/runs", new ObjectMapper().writeValueAsString(run)));
+        assertThat(api.get(PAGE + "/submissions/" + samples.get("id").textValue())
+                        .body())
+                .contains("Samples passed")
+                .doesNotContain("Stage 1 passed", "Start stage 2");
+
         assertThat(submit("object:parking-lot-stage-1", stage(1).reference(), "AC"))
                 .contains("Stage 1 passed", "charge by the hour", "Start stage 2");
 

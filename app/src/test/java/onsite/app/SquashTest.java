@@ -175,9 +175,10 @@ final class SquashTest {
 
         assertThat(api.get(round).body()).contains("Open Bank import");
         assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.", "when your mock round is over");
-        assertThat(api.get(DRAFT + "/earlier").body()).contains("return list(payments)");
+        assertThat(api.get(DRAFT).statusCode()).isEqualTo(409);
         assertThat(send("submissions", body(fixed()), "AC")).contains("All 13 tests passed.");
         assertThat(debrief(round)).contains("Your code is right.").doesNotContain("The last hint");
+        assertThat(api.get(DRAFT).body()).contains("return list(payments)");
         assertThat(api.get(PAGE).body()).contains("Solved", "consumed only once", "Close, but wrong");
     }
 

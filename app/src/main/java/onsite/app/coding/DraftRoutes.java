@@ -7,12 +7,16 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.DraftKey;
 import onsite.app.submissions.DraftRequestHandler;
+import onsite.app.submissions.EarlierWorkLock;
 import onsite.app.submissions.RequestParameterResolver;
+import onsite.app.web.HttpErrorException;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
 
-/// The API routes that save and load editor drafts.
+/// The API routes that save and load editor drafts. With `?round=`, they use the draft of that mock round.
 public final class DraftRoutes implements Routes {
     private static final String PATH = "/api/v1/drafts/{slug}/{language}";
 
@@ -33,8 +37,8 @@ public final class DraftRoutes implements Routes {
         UserContext user = app.user(context);
         DraftKey editor = editor(user, context);
         ObjectNode body = DraftRequestHandler.body(context);
-        user.drafts().put(context, editor, body);
         ExerciseId exercise = exercise(user, context);
+        user.drafts().put(context, editor, exercise, body);
         if (exercise.is(ExerciseId.PROBLEM)) {
             app.submissions()
                     .prepare(user.person(), exercise.slug(), editor.language(), RequestBody.text(body, "source"));
@@ -43,7 +47,7 @@ public final class DraftRoutes implements Routes {
 
     private void get(Context context) {
         UserContext user = app.user(context);
-        user.drafts().get(context, editor(user, context));
+        user.drafts().get(context, editor(user, context), exercise(user, context));
     }
 
     private void earlier(Context context) {
@@ -56,7 +60,17 @@ public final class DraftRoutes implements Routes {
     }
 
     private static DraftKey editor(UserContext user, Context context) {
-        return DraftKey.at(
-                exercise(user, context).shortText(), RequestParameterResolver.language(context.pathParam("language")));
+        ExerciseId exercise = exercise(user, context);
+        Language language = RequestParameterResolver.language(context.pathParam("language"));
+        String id = context.queryParam("round");
+        if (id == null) {
+            return DraftKey.at(exercise.shortText(), language);
+        }
+        return user.lock().everyRound(exercise).stream()
+                .filter(round -> round.id().text().equals(id))
+                .map(round -> EarlierWorkLock.draft(round, exercise, language))
+                .findFirst()
+                .orElseThrow(() -> new HttpErrorException(
+                        404, "No such round", "There is no round " + ErrorText.quoted(id) + " with this exercise."));
     }
 }

@@ -45,14 +45,14 @@ public final class SubmissionHistoryPages implements Routes {
 
     private void judge(Context context) {
         UserContext user = app.user(context);
-        StoredSubmission stored = user.lookup().submission(context);
+        StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
         app.submissions().judge(stored);
         context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
     }
 
     private void correct(Context context) {
         UserContext user = app.user(context);
-        StoredSubmission stored = user.lookup().submission(context);
+        StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
         user.journal().done().correct(stored.id(), FormParams.rating(context), app.now());
         context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
     }

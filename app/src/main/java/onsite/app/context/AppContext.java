@@ -22,6 +22,7 @@ import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.CustomInputValidator;
 import onsite.app.submissions.DraftRequestHandler;
+import onsite.app.submissions.EarlierWorkLock;
 import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.submissions.ResultViewBuilder;
 import onsite.app.submissions.SubmissionService;
@@ -76,14 +77,16 @@ public record AppContext(
     public UserContext user(PersonId person) {
         Journal journal = store.journal(person);
         PracticeHistory history = practice.of(person);
+        var lock = new EarlierWorkLock(history.rounds(), clock);
         return new UserContext(
                 person,
                 journal,
                 history,
                 new SelfRating(history, journal.done(), clock),
                 new RequestParameterResolver(
-                        catalog(), history.exercises(), submissions::judges, journal.history()::find, toolchains),
-                new DraftRequestHandler(journal, clock),
+                        catalog(), history.exercises(), submissions::judges, journal.history()::find, lock, toolchains),
+                lock,
+                new DraftRequestHandler(journal, lock, clock),
                 results().with(done -> next.apply(person).after(done), catalog()::followUps),
                 () -> next.apply(person));
     }

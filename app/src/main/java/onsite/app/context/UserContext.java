@@ -12,6 +12,7 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PersonId;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.submissions.DraftRequestHandler;
+import onsite.app.submissions.EarlierWorkLock;
 import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.submissions.ResultViewBuilder;
 import onsite.exercise.ExerciseId;
@@ -21,6 +22,7 @@ import onsite.exercise.Language;
 ///
 /// @param rating for self-rated exercises
 /// @param lookup finds only the user's own submissions
+/// @param lock hides earlier work during a mock round; `lookup` and `drafts` obey it
 /// @param drafts the saved text of each editor
 /// @param results builds result views that suggest the next step
 public record UserContext(
@@ -29,6 +31,7 @@ public record UserContext(
         PracticeHistory practice,
         SelfRating rating,
         RequestParameterResolver lookup,
+        EarlierWorkLock lock,
         DraftRequestHandler drafts,
         ResultViewBuilder results,
         Supplier<RankedRecommendations> recommending) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.rounds.RoundState;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.InitialEditorCode;
 import onsite.app.submissions.SubmissionHistoryView;
@@ -19,12 +20,14 @@ import onsite.exercise.Language;
 
 /// An [EditorView], plus the data that's the same for every exercise type.
 ///
+/// @param round the mock round that's asking for the exercise
 /// @param last the latest run
 /// @param beforeToday whether that was on an earlier day
 /// @param history the latest submissions
 public record EditorPage(
         EditorView editor,
         Exercise exercise,
+        Optional<RoundState> round,
         Optional<StoredSubmission> last,
         boolean beforeToday,
         List<SubmissionHistoryView.Row> history) {
@@ -35,7 +38,8 @@ public record EditorPage(
         Language.of(editor.code().language())
                 .ifPresent(language -> app.submissions().prepare(editor.id(), language));
         var named = new SubmissionHistoryView.Named(editor.address(), exercise.name());
-        Optional<StoredSubmission> last = user.journal().history().lastRun(editor.id());
+        Optional<StoredSubmission> last =
+                user.journal().history().lastRun(editor.id()).filter(user.lock()::shows);
         Instant midnight = app.now()
                 .atZone(user.practice().zone())
                 .truncatedTo(ChronoUnit.DAYS)
@@ -43,6 +47,7 @@ public record EditorPage(
         var page = new EditorPage(
                 editor,
                 exercise,
+                user.lock().round(editor.id()),
                 last,
                 last.filter(run -> run.at().isBefore(midnight)).isPresent(),
                 user.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
@@ -64,6 +69,7 @@ public record EditorPage(
                 .put("language", editor.code().language())
                 .put("submittedBeforeToday", beforeToday)
                 .put("counted", editor.result().counted());
+        round.ifPresent(mock -> json.put("round", mock.id().text()));
         last.ifPresent(run -> run.submission().files().forEach(json.putObject("submitted")::put));
         switch (editor.code().files()) {
             case EditorView.Files.One one -> one.names().forEach(json.putObject("names")::put);

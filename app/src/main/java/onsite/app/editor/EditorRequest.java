@@ -44,8 +44,8 @@ public record EditorRequest<E>(
         return attempt.code(task, exercise, stage, other, app.installed().test(other));
     }
 
-    /// The questions, hints and solution that the candidate has opened.
+    /// The questions, hints and solution that the candidate has opened; in a mock round, since it began.
     public HintLog.Revealed revealed() {
-        return user.journal().hints().of(HintLog.name(attempt.exercise()));
+        return user.journal().hints().of(HintLog.name(attempt.exercise()), attempt.helpSince());
     }
 }

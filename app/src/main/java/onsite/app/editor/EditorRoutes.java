@@ -3,6 +3,7 @@ package onsite.app.editor;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ import onsite.exercise.Slug;
 public final class EditorRoutes<E> implements Routes {
     private static final Html LOCKED = Markdown.render("You can read the solution when your mock round is over.");
 
+    /// Looks at a solution within this time are recorded once.
+    private static final Duration ONE_READING = Duration.ofMinutes(1);
+
     private final AppContext app;
     private final String kind;
     private final EditorAdapter<E> task;
@@ -46,6 +50,7 @@ public final class EditorRoutes<E> implements Routes {
         routes.post(path() + "/clarifications/{index}", this::ask);
         routes.post(path() + "/hints/{index}", this::hint);
         routes.post(path() + "/" + task.revealPath(), this::reveal);
+        routes.post(path() + "/reread", this::reread);
         task.forms().forEach(form -> routes.post(path() + "/" + form, this::show));
     }
 
@@ -62,18 +67,11 @@ public final class EditorRoutes<E> implements Routes {
         return user.practice().exercises().named(kind, context.pathParam("slug"));
     }
 
-    private Optional<Instant> roundStart(UserContext user, ExerciseId id) {
-        return user.practice().rounds().askingSince(id, app.now());
-    }
-
     private StagedAttempt attempt(UserContext user, ExerciseId id, int stages) {
         StagedAttempt usual = task.restartsWhenDue()
                 ? StagedAttempt.of(id, stages, user, app.now())
                 : new StagedAttempt(user.journal(), id, stages, Instant.EPOCH, app.now());
-        // A mock round has its own editor for coding problems, and uses this one for the other types.
-        return id.is(ExerciseId.PROBLEM)
-                ? usual
-                : roundStart(user, id).map(usual::restartedAt).orElse(usual);
+        return user.lock().round(id).map(usual::in).orElse(usual);
     }
 
     private EditorRequest<E> request(Context context) {
@@ -131,19 +129,19 @@ public final class EditorRoutes<E> implements Routes {
     }
 
     private boolean isLocked(EditorRequest<E> request) {
-        return roundStart(request.user(), request.attempt().exercise()).isPresent();
+        return request.attempt().round().isPresent();
     }
 
     private EditorView.Solution solution(EditorRequest<E> request, HintLog.Revealed revealed) {
         if (isLocked(request)) {
-            return new EditorView.Solution.Open(LOCKED);
+            return new EditorView.Solution.Locked(LOCKED);
         }
         StagedAttempt attempt = request.attempt();
         boolean earned = request.solved()
                 || task.opensSolutionsByStage()
                         && attempt.passed(request.stage()).isPresent();
         return earned || revealed.editorial()
-                ? new EditorView.Solution.Open(task.solution(request))
+                ? new EditorView.Solution.Open(task.solution(request), attempt.address(request.stage(), "reread"))
                 : new EditorView.Solution.Closed(
                         attempt.address(request.stage(), task.revealPath(), request.language()));
     }
@@ -189,14 +187,33 @@ public final class EditorRoutes<E> implements Routes {
     private void reveal(Context context) {
         EditorRequest<E> request = request(context);
         if (!isLocked(request)) {
-            record(request, Help.EDITORIAL, 0);
+            if (request.revealed().editorial()) {
+                recordReread(request);
+            } else {
+                record(request, Help.EDITORIAL, 0);
+            }
         }
         redirect(request, "#solution");
     }
 
+    /// Records that the candidate switched to the Solution tab of a page that contains the solution. Loading that page
+    /// isn't enough, because it opens with the statement.
+    private void reread(Context context) {
+        recordReread(request(context));
+        context.status(HttpStatus.NO_CONTENT);
+    }
+
+    private void recordReread(EditorRequest<E> request) {
+        record(request, HintLog.REREAD, app.now().minus(ONE_READING));
+    }
+
     private void record(EditorRequest<E> request, Help help, int number) {
+        record(request, new HintLog.Step(help, number), request.attempt().helpSince());
+    }
+
+    private void record(EditorRequest<E> request, HintLog.Step step, Instant since) {
         Slug name = HintLog.name(request.attempt().exercise());
-        request.user().journal().hints().record(name, help, number, app.now());
+        request.user().journal().hints().record(name, step, since, app.now());
     }
 
     private void redirect(EditorRequest<E> request, String fragment) {

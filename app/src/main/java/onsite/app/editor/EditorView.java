@@ -32,7 +32,10 @@ public record EditorView(
     }
 
     public sealed interface Solution {
-        record Open(Html text) implements Solution {}
+        /// @param reread the POST URL that records a look at it
+        record Open(Html text, String reread) implements Solution {}
+
+        record Locked(Html reason) implements Solution {}
 
         /// @param reveal the POST URL that reveals the solution early; must redirect to the editor
         record Closed(String reveal) implements Solution {}

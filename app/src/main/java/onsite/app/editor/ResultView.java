@@ -24,6 +24,7 @@ public record ResultView<E>(EditorRequest<E> request, StoredSubmission stored, O
                     .filter(stage -> stage > 0)
                     .map(request.attempt()::id)
                     .flatMap(id -> request.user().journal().history().lastAccepted(id, Optional.of(stored.id())))
+                    .filter(request.user().lock()::shows)
                     .map(StoredSubmission::submission);
             var graded = new GradedSubmission(stored.submission(), stored.scope(), judgement, previous);
             return request.task().report(request.exercise(), graded);

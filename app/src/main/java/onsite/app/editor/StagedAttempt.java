@@ -10,12 +10,14 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.ExerciseStage;
+import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Text;
 import onsite.app.store.DraftKey;
 import onsite.app.store.Journal;
 import onsite.app.store.StoredSubmission;
+import onsite.app.submissions.EarlierWorkLock;
 import onsite.app.submissions.InitialEditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -25,7 +27,9 @@ import onsite.exercise.Language;
 ///
 /// @param stages the number of stages
 /// @param since only submissions after this time count
-public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
+/// @param round the mock round that this attempt is for
+public record StagedAttempt(
+        Journal journal, ExerciseId exercise, int stages, Instant since, Instant now, Optional<RoundState> round) {
     /// A grace period: the editor's last autosave may arrive after the submission.
     private static final Duration LATE = Duration.ofMinutes(1);
 
@@ -33,6 +37,11 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
     ///
     /// @param address empty until the previous stage is passed
     public record Part(int number, boolean passed, String address) {}
+
+    /// An attempt in practice.
+    public StagedAttempt(Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
+        this(journal, exercise, stages, since, now, Optional.empty());
+    }
 
     static StagedAttempt of(ExerciseId exercise, int stages, UserContext user, Instant now) {
         return new StagedAttempt(
@@ -48,9 +57,14 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
                 now);
     }
 
-    /// A fresh attempt from that time on, such as the start of a mock round.
-    StagedAttempt restartedAt(Instant moment) {
-        return new StagedAttempt(journal, exercise, stages, moment.minus(LATE), now);
+    /// A fresh attempt for a mock round. It has its own drafts, and leaves those from practice alone.
+    StagedAttempt in(RoundState mock) {
+        return new StagedAttempt(journal, exercise, stages, mock.startedAt().minusNanos(1), now, Optional.of(mock));
+    }
+
+    /// Help that was opened before this time is closed again.
+    Instant helpSince() {
+        return round.map(RoundState::startedAt).orElse(Instant.EPOCH);
     }
 
     /// The id of a stage's submissions and drafts.
@@ -118,9 +132,8 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
     }
 
     private DraftKey editor(int stage, Language language) {
-        return exercise.is(ExerciseId.PROBLEM)
-                ? new DraftKey.OfProblem(exercise.slug(), language)
-                : new DraftKey.OfExercise(id(stage), language);
+        return round.map(mock -> EarlierWorkLock.draft(mock, id(stage), language))
+                .orElseGet(() -> DraftKey.at(id(stage).shortText(), language));
     }
 
     /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
@@ -148,7 +161,7 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
     }
 
     private boolean isOld(Draft draft) {
-        return draft.at().isBefore(since.plus(LATE));
+        return round.isEmpty() && draft.at().isBefore(since.plus(LATE));
     }
 
     /// The editor's initial code. Resets a draft from an earlier attempt, which stays in the version history.

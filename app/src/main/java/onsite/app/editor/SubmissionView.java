@@ -51,8 +51,9 @@ public record SubmissionView(
     public static void show(AppContext app, Context context, StoredSubmission stored, String editor, Html result) {
         UserContext user = app.user(context);
         ExerciseId id = stored.submission().exercise();
-        Optional<StoredSubmission> previous =
-                stored.counts() ? user.journal().history().previous(stored) : Optional.empty();
+        Optional<StoredSubmission> previous = stored.counts()
+                ? user.journal().history().previous(stored).filter(user.lock()::shows)
+                : Optional.empty();
         var view = new SubmissionView(
                 stored.id().text(),
                 new SubmissionHistoryView.Named(

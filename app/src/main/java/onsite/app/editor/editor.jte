@@ -1,5 +1,6 @@
 @import onsite.app.editor.EditorPage
 @import onsite.app.editor.EditorView
+@import onsite.app.submissions.EarlierWorkLock
 @import onsite.app.submissions.SubmissionHistoryView
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
@@ -42,7 +43,9 @@
       <div role="tabpanel" id="panel-solution" aria-labelledby="tab-solution" tabindex="0" hidden>
         <div id="solution-panel" class="reading" data-fresh>
           @if(editor.solution() instanceof EditorView.Solution.Open open)
-          <div class="lesson blocks" id="solution-text" tabindex="-1">${open.text()}</div>
+          <div class="lesson blocks" id="solution-text" tabindex="-1" data-reread="${open.reread()}">${open.text()}</div>
+          @elseif(editor.solution() instanceof EditorView.Solution.Locked locked)
+          <div class="lesson blocks" id="solution-text" tabindex="-1">${locked.reason()}</div>
           @elseif(editor.solution() instanceof EditorView.Solution.Closed closed)
           <div class="empty">
             <strong>Try it yourself first</strong>
@@ -78,6 +81,7 @@
         <p class="complaint" id="name-trouble" role="alert"></p>
       </form>
       @template.editor.draft()
+      @if(view.round().isPresent())<p class="notice" id="in-round">${EarlierWorkLock.REASON} <a href="${view.round().get().address()}">Go to the round</a></p>@endif
       <div class="undo-line" id="undo-line" hidden><span id="undo-words"></span><button type="button" class="small" id="undo">${Icons.of("undo-2")}Undo</button></div>
       <p class="notice warn" id="missing" hidden><span></span> isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
       <div class="editor-host" id="editor"></div>

@@ -4,8 +4,9 @@
 /// Interview and Solution on the left, the code on the right, and the result below it.
 ///
 /// [EditorRoutes] owns the routes and the shared rules: stages unlock in order ([StagedAttempt]), so do hints
-/// ([StageHints]), and a mock round locks the solution. Drafts, versions, conflicts between tabs, reset, shortcuts and
-/// the phone layout come with the page (`editor.jte`, `workbench.js`).
+/// ([StageHints]), and a mock round locks the solution and starts a fresh attempt, with its own drafts and hints.
+/// Drafts, versions, conflicts between tabs, reset, shortcuts and the phone layout come with the page (`editor.jte`,
+/// `workbench.js`).
 ///
 /// [ResultView] frames the report with the judge's progress, the next stage and the next exercise.
 ///

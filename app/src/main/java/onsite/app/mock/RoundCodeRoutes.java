@@ -59,7 +59,12 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         Language language = language(RequestBody.text(body, "language"));
         String source = RequestBody.text(body, "source");
         UserContext user = request.mock().user();
-        user.drafts().put(context, new DraftKey.OfRound(request.round().id(), request.index(), language), body);
+        user.drafts()
+                .put(
+                        context,
+                        new DraftKey.OfRound(request.round().id(), request.index(), language),
+                        request.item().exercise(),
+                        body);
         mocks.app()
                 .submissions()
                 .prepare(user.person(), request.item().exercise().slug(), language, source);
@@ -79,7 +84,9 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
 
     private void code(Context context) {
         MockUserContext mock = mocks.user(context);
-        mock.user().drafts().get(context, editor(mock, context));
+        DraftKey.OfRound editor = editor(mock, context);
+        RoundExerciseState item = RoundExerciseRequest.item(mock.round(context), editor.item());
+        mock.user().drafts().get(context, editor, item.exercise());
     }
 
     private void earlier(Context context) {

@@ -17,11 +17,16 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
         if (round.ended()) {
             throw new HttpErrorException(409, "The round is over", "You can't change a round after it's over.");
         }
+        return new RoundExerciseRequest(context, mock, round, item(round, index));
+    }
+
+    /// Rejects the request if the round has no such exercise.
+    static RoundExerciseState item(RoundState round, int index) {
         if (index < 0 || index >= round.items().size()) {
             throw new HttpErrorException(
                     404, "No such exercise", "This round has " + round.items().size() + " exercises.");
         }
-        return new RoundExerciseRequest(context, mock, round, round.items().get(index));
+        return round.items().get(index);
     }
 
     /// Handles a candidate's form with an `item` field, and returns to the round's page.

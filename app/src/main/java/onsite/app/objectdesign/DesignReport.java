@@ -67,6 +67,9 @@ final class DesignReport {
     }
 
     private String headline() {
+        if (accepted && !graded.counts()) {
+            return "Samples passed";
+        }
         int number = stage.number();
         return switch (judgement.verdict()) {
             case ACCEPTED ->
@@ -84,6 +87,9 @@ final class DesignReport {
     private String summary() {
         if (judgement.cases().isEmpty()) {
             return "";
+        }
+        if (accepted && !graded.counts()) {
+            return "Submit to pass the stage.";
         }
         return judgement.testsPassed() == 0
                 ? "0 of " + judgement.testsTotal() + " scenarios passed."

@@ -177,7 +177,10 @@ public final class SubmissionRatings {
                 List<Help> opened = steps.stream()
                         .filter(step -> step.at().isAfter(solvedAt))
                         .filter(step -> !step.at().isAfter(attempt.at()))
-                        .map(step -> step.body().kind())
+                        .map(JournalEntry::body)
+                        .filter(step -> !step.equals(HintLog.REREAD))
+                        .distinct()
+                        .map(Step::kind)
                         .toList();
                 evidence = Optional.of(new AttemptEvidence(
                         true,

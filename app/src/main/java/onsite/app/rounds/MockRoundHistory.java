@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.store.MockEventLog;
 import onsite.exercise.ExerciseId;
 
 /// One person's mock rounds, oldest first. Reads the log again only when it has grown. Thread-safe.
 public final class MockRoundHistory {
-    /// A round that has been open for longer was abandoned.
+    /// A round that has been open for longer was abandoned, until the candidate resumes it.
     private static final Duration OPEN_MAX = Duration.ofHours(3);
 
     private final MockEventLog log;
@@ -27,15 +28,24 @@ public final class MockRoundHistory {
         return ended;
     }
 
-    /// The start of the running round that asks for this exercise, if there is one.
-    public synchronized Optional<Instant> askingSince(ExerciseId exercise, Instant now) {
+    /// The newest round that asks for this exercise, and is neither over nor abandoned.
+    public synchronized Optional<RoundState> asking(ExerciseId exercise, Instant now) {
         refresh();
         return open.reversed().stream()
-                .filter(round -> round.plan().items().stream()
-                        .anyMatch(item -> item.exercise().equals(exercise)))
-                .map(RoundState::startedAt)
-                .filter(start -> start.plus(OPEN_MAX).isAfter(now))
+                .filter(round -> round.indexOf(exercise).isPresent())
+                .filter(round -> round.runningSince()
+                        .orElse(round.startedAt())
+                        .plus(OPEN_MAX)
+                        .isAfter(now))
                 .findFirst();
+    }
+
+    /// The rounds with this exercise, whether or not they have ended.
+    public synchronized List<RoundState> about(ExerciseId exercise) {
+        refresh();
+        return Stream.concat(ended.stream(), open.stream())
+                .filter(round -> round.indexOf(exercise).isPresent())
+                .toList();
     }
 
     private void refresh() {

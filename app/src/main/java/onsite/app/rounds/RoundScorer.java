@@ -151,6 +151,7 @@ public final class RoundScorer {
                         && !step.at().isAfter(until))
                 .filter(step -> step.body().kind() == kind)
                 .map(step -> step.body().item())
+                .distinct()
                 .toList();
     }
 

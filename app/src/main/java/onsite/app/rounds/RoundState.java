@@ -11,6 +11,7 @@ import onsite.app.store.SessionId;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.mock.Scorecard;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
 /// The state of a round, rebuilt from its events.
@@ -70,6 +71,14 @@ public record RoundState(
 
     public Optional<RoundExerciseState> current() {
         return item < items.size() ? Optional.of(items.get(item)) : Optional.empty();
+    }
+
+    /// The index of an exercise; empty if the round doesn't ask for it.
+    public Optional<Integer> indexOf(ExerciseId exercise) {
+        return items.stream()
+                .filter(each -> each.exercise().equals(exercise))
+                .map(RoundExerciseState::index)
+                .findFirst();
     }
 
     /// The exercise after the current one.

@@ -7,12 +7,17 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 
-/// Records the clarifying questions, hints and editorials that a person used for an exercise. Repeats count once.
+/// Records the clarifying questions, hints and editorials that a person used for an exercise.
 public final class HintLog {
+    /// Another look at a solution that was already open. It counts against a mock round, but reveals nothing and
+    /// doesn't affect ratings.
+    public static final Step REREAD = new Step(Help.EDITORIAL, 1);
+
     private final Store store;
     private final JournalEntries<Step> steps;
 
@@ -32,7 +37,7 @@ public final class HintLog {
         ASKED,
         /// A hint; the item is its zero-based index.
         HINT,
-        /// The editorial was opened; the item is 0.
+        /// The editorial was opened; the item is 0, except in [#REREAD].
         EDITORIAL
     }
 
@@ -49,11 +54,17 @@ public final class HintLog {
     /// @param hints indexes of the hints that were revealed
     public record Revealed(SortedSet<Integer> asked, SortedSet<Integer> hints, boolean editorial) {}
 
+    /// Records a step, unless it was ever taken before.
+    ///
     /// @param exercise as [#name] calls it
     public void record(Slug exercise, Help kind, int item, Instant at) {
+        record(exercise, new Step(kind, item), Instant.EPOCH, at);
+    }
+
+    /// Records a step, unless it was already taken at or after `since`.
+    public void record(Slug exercise, Step step, Instant since, Instant at) {
         store.write(handle -> {
-            var step = new Step(kind, item);
-            if (steps(exercise).stream().noneMatch(each -> each.body().equals(step))) {
+            if (steps(exercise, since).noneMatch(step::equals)) {
                 steps.append(exercise.text(), step, at);
             }
             return true;
@@ -61,7 +72,13 @@ public final class HintLog {
     }
 
     public Revealed of(Slug exercise) {
-        List<JournalEntry<Step>> all = steps(exercise);
+        return of(exercise, Instant.EPOCH);
+    }
+
+    /// The help that was opened at or after a time.
+    public Revealed of(Slug exercise, Instant since) {
+        List<Step> all =
+                steps(exercise, since).filter(step -> !step.equals(REREAD)).toList();
         return new Revealed(
                 items(all, Help.ASKED),
                 items(all, Help.HINT),
@@ -71,8 +88,9 @@ public final class HintLog {
     /// The problems whose editorial was opened before they were solved.
     public Set<Slug> openedEditorials() {
         return steps.rows("order by n", Map.of()).stream()
-                .filter(row ->
-                        row.body().filter(s -> s.kind() == Help.EDITORIAL).isPresent())
+                .filter(row -> row.body()
+                        .filter(s -> s.kind() == Help.EDITORIAL && !s.equals(REREAD))
+                        .isPresent())
                 .filter(row -> Slug.isSlug(row.id()))
                 .map(row -> new Slug(row.id()))
                 .collect(Collectors.toSet());
@@ -82,9 +100,14 @@ public final class HintLog {
         return steps.all(exercise.text());
     }
 
-    private static SortedSet<Integer> items(List<JournalEntry<Step>> all, Help kind) {
+    private Stream<Step> steps(Slug exercise, Instant since) {
+        return steps(exercise).stream()
+                .filter(step -> !step.at().isBefore(since))
+                .map(JournalEntry::body);
+    }
+
+    private static SortedSet<Integer> items(List<Step> all, Help kind) {
         return all.stream()
-                .map(JournalEntry::body)
                 .filter(step -> step.kind() == kind)
                 .map(Step::item)
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Text;
@@ -43,11 +45,13 @@ public final class DraftRequestHandler {
 
     private final DraftStore drafts;
     private final SubmissionHistory history;
+    private final EarlierWorkLock lock;
     private final Clock clock;
 
-    public DraftRequestHandler(Journal journal, Clock clock) {
+    public DraftRequestHandler(Journal journal, EarlierWorkLock lock, Clock clock) {
         this.drafts = journal.drafts();
         this.history = journal.history();
+        this.lock = lock;
         this.clock = clock;
     }
 
@@ -59,7 +63,8 @@ public final class DraftRequestHandler {
     /// Saves `{"source":…,"complexity":…}`. A page adds `writer`, `edit`, the `base` version that
     /// it started from and a list `before`, as [DraftStore#save] expects them. It gets `{"version":…}`,
     /// with `replaced` if the save replaced a text that the page hadn't seen. Others get 204.
-    public void put(Context context, DraftKey editor, ObjectNode body) {
+    /// A hidden draft is saved too, so that a tab from before the round loses nothing.
+    public void put(Context context, DraftKey editor, ExerciseId exercise, ObjectNode body) {
         Text text = text(body);
         List<Text> before = new ArrayList<>();
         for (JsonNode each : body.path("before")) {
@@ -85,7 +90,9 @@ public final class DraftRequestHandler {
             return;
         }
         ObjectNode json = JsonResponses.object().put("version", saved.version());
-        saved.unseen().ifPresent(unseen -> json.set("replaced", json(unseen.text(), unseen.at())));
+        saved.unseen()
+                .filter(_ -> lock.shows(editor, exercise))
+                .ifPresent(unseen -> json.set("replaced", json(unseen.text(), unseen.at())));
         JsonResponses.send(context, json);
     }
 
@@ -112,7 +119,8 @@ public final class DraftRequestHandler {
     }
 
     /// Sends the current draft.
-    public void get(Context context, DraftKey editor) {
+    public void get(Context context, DraftKey editor, ExerciseId exercise) {
+        lock.require(editor, exercise);
         Draft draft = drafts.find(editor)
                 .orElseThrow(() -> new HttpErrorException(
                         404,
@@ -129,6 +137,7 @@ public final class DraftRequestHandler {
 
     /// Sends the draft's earlier versions, newest first, each with its verdict if it was submitted.
     public void earlier(Context context, DraftKey editor, ExerciseId exercise) {
+        lock.require(editor, exercise);
         Map<String, Verdict> verdicts = new HashMap<>();
         for (StoredSubmission stored : history.newest(Optional.of(exercise), Optional.empty(), SUBMISSIONS_MAX)) {
             Submission submission = stored.submission();
@@ -141,13 +150,31 @@ public final class DraftRequestHandler {
             }
         }
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        for (Draft.Earlier each : drafts.earlier(editor)) {
+        for (Draft.Earlier each : versions(editor, exercise)) {
             ObjectNode json = json(each.text(), each.at());
             Optional.ofNullable(verdicts.get(each.text().source()))
                     .ifPresent(verdict -> json.put("verdict", verdict.code()).put("verdictLabel", verdict.label()));
             list.add(json);
         }
         JsonResponses.send(context, JsonResponses.object().set("earlier", list));
+    }
+
+    /// A practice draft's versions include the code that was written on the same page during mock rounds.
+    private List<Draft.Earlier> versions(DraftKey editor, ExerciseId exercise) {
+        List<Draft.Earlier> own = drafts.earlier(editor);
+        if (!editor.place().equals(exercise.shortText())) {
+            return own;
+        }
+        List<Draft.Earlier> all = new ArrayList<>(own);
+        for (RoundState round : lock.everyRound(exercise)) {
+            DraftKey inRound = EarlierWorkLock.draft(round, exercise, editor.language());
+            drafts.find(inRound).ifPresent(last -> all.add(new Draft.Earlier(last.text(), last.at(), false)));
+            all.addAll(drafts.earlier(inRound));
+        }
+        if (all.size() > own.size()) {
+            all.sort(Comparator.comparing(Draft.Earlier::at).reversed());
+        }
+        return all;
     }
 
     private static ObjectNode json(Text text, Instant at) {

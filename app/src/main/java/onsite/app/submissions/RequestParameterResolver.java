@@ -30,6 +30,7 @@ public final class RequestParameterResolver {
     private final ExerciseRegistry exercises;
     private final Predicate<ExerciseId> judged;
     private final Function<SubmissionId, Optional<StoredSubmission>> submissions;
+    private final EarlierWorkLock lock;
     private final Function<Language, Toolchain> toolchains;
 
     /// @param judged whether an exercise takes code submissions
@@ -40,11 +41,13 @@ public final class RequestParameterResolver {
             ExerciseRegistry exercises,
             Predicate<ExerciseId> judged,
             Function<SubmissionId, Optional<StoredSubmission>> submissions,
+            EarlierWorkLock lock,
             Function<Language, Toolchain> toolchains) {
         this.catalog = catalog;
         this.exercises = exercises;
         this.judged = judged;
         this.submissions = submissions;
+        this.lock = lock;
         this.toolchains = toolchains;
     }
 
@@ -60,7 +63,13 @@ public final class RequestParameterResolver {
         return LanguageLookup.named(id, sentence -> new HttpErrorException(422, "Unknown language", sentence));
     }
 
+    /// Rejects a submission that a mock round hides.
     public StoredSubmission submission(Context context) {
+        return lock.require(submissionEvenIfHidden(context));
+    }
+
+    /// Only for requests that neither show nor copy its code.
+    public StoredSubmission submissionEvenIfHidden(Context context) {
         String id = context.pathParam("id");
         return SubmissionId.of(id)
                 .flatMap(submissions)

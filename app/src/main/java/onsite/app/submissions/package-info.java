@@ -13,6 +13,8 @@
 /// the exercise, code compiles or doesn't, passes some tests, and has a first failure. So every type gets events,
 /// history, the result page and ratings without more code.
 ///
+/// While a mock round asks for an exercise, [EarlierWorkLock] hides its earlier submissions and drafts.
+///
 /// Rejects new submissions while too many are waiting, or while Onsite shuts down.
 @NullMarked
 package onsite.app.submissions;
