@@ -206,7 +206,7 @@ public final class AnkiImport {
                 .filter(card -> (card.question() + card.answer()).contains(HtmlToMarkdown.MEDIA))
                 .count();
         if (media > 0) {
-            sentences.add("Left out the pictures and sounds in " + HumanFormat.count((int) media, "card") + ".");
+            sentences.add("Left out the pictures and sounds in " + HumanFormat.count(media, "card") + ".");
         }
         skipped.stream().limit(NAMED_MAX).forEach(sentences::add);
         if (skipped.size() > NAMED_MAX) {

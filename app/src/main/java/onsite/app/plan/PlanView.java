@@ -52,7 +52,7 @@ public record PlanView(
         LocalDate date = plan.target().date();
         return HumanFormat.capitalize(plan.target().loop().name())
                 + ": "
-                + HumanFormat.count((int) ChronoUnit.DAYS.between(plan.from(), date), "day")
+                + HumanFormat.count(ChronoUnit.DAYS.between(plan.from(), date), "day")
                 + " until your interview on "
                 + date(date, "MMMM d, uuuu");
     }

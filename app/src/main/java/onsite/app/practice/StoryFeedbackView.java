@@ -77,6 +77,6 @@ public record StoryFeedbackView(
     private static String about(Duration aloud) {
         long seconds = Math.max(5, Math.round(aloud.toSeconds() / 5.0) * 5);
         String rest = seconds % 60 == 0 ? "" : " " + seconds % 60 + " seconds";
-        return seconds < 60 ? seconds + " seconds" : HumanFormat.count((int) seconds / 60, "minute") + rest;
+        return seconds < 60 ? seconds + " seconds" : HumanFormat.count(seconds / 60, "minute") + rest;
     }
 }

@@ -59,7 +59,7 @@ public record SpeechFinding(Optional<Long> at, String title, String detail, Stri
     /// Such as `80 seconds` or `4 minutes`, rounded down.
     static String length(long millis) {
         long seconds = Math.max(1, millis / 1000);
-        return seconds > SECONDS_MAX ? seconds / 60 + " minutes" : HumanFormat.count((int) seconds, "second");
+        return seconds > SECONDS_MAX ? seconds / 60 + " minutes" : HumanFormat.count(seconds, "second");
     }
 
     /// Such as `80 s` or `4 min`.

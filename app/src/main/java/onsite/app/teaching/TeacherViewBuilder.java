@@ -149,7 +149,7 @@ final class TeacherViewBuilder {
                         .count();
                 yield following == 0
                         ? "Nobody who shares with you uses this plan yet."
-                        : HumanFormat.count((int) following, "person uses", "people use") + " this plan.";
+                        : HumanFormat.count(following, "person uses", "people use") + " this plan.";
             }
             case Assignment.Loop loop ->
                 counts(people.stream().map(person -> standings.of(person, loop)).toList())

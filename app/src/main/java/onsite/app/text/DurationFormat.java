@@ -23,7 +23,7 @@ public final class DurationFormat {
         }
         long days = Math.round(hours / 24.0);
         if (days < 60) {
-            return HumanFormat.count((int) days, "day");
+            return HumanFormat.count(days, "day");
         }
         return days < 730
                 ? Math.round(days / 30.4) + " months"

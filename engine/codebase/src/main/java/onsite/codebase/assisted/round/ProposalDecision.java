@@ -117,8 +117,8 @@ public record ProposalDecision(
                             .formatted(
                                     open.toSeconds() == 0
                                             ? "less than a second"
-                                            : HumanFormat.count((int) open.toSeconds(), "second"),
-                                    HumanFormat.count((int) lines, "changed line"))
+                                            : HumanFormat.count(open.toSeconds(), "second"),
+                                    HumanFormat.count(lines, "changed line"))
                     : "";
             return new ProposalDecision(
                     proposal.title(),
