@@ -17,7 +17,7 @@ import onsite.app.context.AppContext;
 import onsite.app.incident.RunningShopRegistry;
 import onsite.app.models.LanguageModelSettings;
 import onsite.app.people.AuthRoutes;
-import onsite.app.people.Invitations;
+import onsite.app.people.InvitationService;
 import onsite.app.practice.AssignedExercise;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.PersonId;
@@ -123,7 +123,7 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
         if (!address.equals(web.address())) {
             lines.add("This server listens on " + web.address());
         }
-        new Invitations(store, context.clock())
+        new InvitationService(store, context.clock())
                 .first()
                 .ifPresent(path -> lines.add("To become its first administrator, open " + address + path));
         return lines;

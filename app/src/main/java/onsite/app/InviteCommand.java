@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.people.Invitations;
+import onsite.app.people.InvitationService;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
@@ -39,8 +39,8 @@ final class InviteCommand implements Callable<Integer> {
         Role chosen = Role.of(role)
                 .orElseThrow(
                         () -> new BadInputException("--role is member, teacher or administrator, not '" + role + "'."));
-        if (count < 1 || count > Invitations.AT_ONCE_MAX) {
-            throw new BadInputException("--count takes 1 to " + Invitations.AT_ONCE_MAX + ", not " + count + ".");
+        if (count < 1 || count > InvitationService.AT_ONCE_MAX) {
+            throw new BadInputException("--count takes 1 to " + InvitationService.AT_ONCE_MAX + ", not " + count + ".");
         }
         Map<String, String> variables = new HashMap<>(context.environment());
         variables.compute(GroupSettings.DATABASE, (_, set) -> database == null ? set : database);
@@ -51,7 +51,7 @@ final class InviteCommand implements Callable<Integer> {
         String server =
                 settings.group().address().map(Object::toString).orElse("http://127.0.0.1:" + FastPathLauncher.PORT);
         try (Store store = Store.open(settings.database())) {
-            var invitations = new Invitations(store, context.clock());
+            var invitations = new InvitationService(store, context.clock());
             for (int i = 0; i < count; i++) {
                 context.terminal().out().println(server + invitations.fromCommandLine(chosen));
             }

@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.command.CommandContext;
 import onsite.app.lifecycle.ExerciseTypeFeature;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
 import onsite.app.report.TerminalReport;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.HintLog;
 import onsite.app.store.MockEventLog;
@@ -155,7 +155,7 @@ final class ExerciseContractTest {
     @TempDir
     private static Path home;
 
-    private static List<ExerciseCollection> registered;
+    private static List<ExercisesOfType> registered;
     private static ExerciseRegistry exercises;
     private static CommandContext context;
     private static LoadedContent content;
@@ -231,7 +231,7 @@ final class ExerciseContractTest {
     void everyTypeWithAnEditorHasACase() {
         Stream<String> kinds = registered.stream()
                 .filter(each -> each.showsSubmissions() || each.kind().equals(ExerciseId.PROBLEM))
-                .map(ExerciseCollection::kind);
+                .map(ExercisesOfType::kind);
 
         assertThat(Stream.of(Type.values()).map(type -> type.original().kind()))
                 .as("Every type with a EditorAdapter needs a constant in ExerciseContractTest.Type")
@@ -466,7 +466,7 @@ final class ExerciseContractTest {
         post(hint(exercise, 1));
 
         var export = new ByteArrayInputStream(get("/export.json").getBytes(StandardCharsets.UTF_8));
-        new ExportArchive(elsewhere, elsewhere.journal(), SessionEventValidator::complaint).read(export, "The export");
+        new ExportArchive(elsewhere, elsewhere.journal(), ImportedRoundValidator::complaint).read(export, "The export");
 
         HintLog.Revealed imported = elsewhere.journal().hints().of(HintLog.name(exercise));
         assertThat(imported.hints()).containsExactly(0, 1);

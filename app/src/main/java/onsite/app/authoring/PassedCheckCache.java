@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseCheck.Inputs;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.sandbox.CacheFile;
 import org.slf4j.Logger;
@@ -44,7 +44,7 @@ final class PassedCheckCache {
                         environment.toolchains().stream()
                                 .map(each -> each.language() + " " + each.version())
                                 .toList(),
-                        CpuLimits.processor(),
+                        CpuLimitCalibrator.processor(),
                         libraries())
                 .toString();
     }

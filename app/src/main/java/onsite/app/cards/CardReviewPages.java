@@ -11,7 +11,7 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseReviewState;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.SelfRatingView;
 import onsite.app.store.PracticeEntry;
 import onsite.app.text.DurationFormat;
@@ -54,7 +54,7 @@ public final class CardReviewPages implements Routes {
     private void show(Context context) {
         UserContext user = app.user(context);
         Instant now = app.now();
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         DueCardQueue queue = DueCardQueue.of(
                 remembered,
                 decks(user),
@@ -76,7 +76,7 @@ public final class CardReviewPages implements Routes {
     }
 
     private CardReviewView.Asked asked(
-            UserContext user, Context context, Card card, PracticeState remembered, Instant now) {
+            UserContext user, Context context, Card card, PracticeSnapshot remembered, Instant now) {
         Optional<ExerciseReviewState> known = remembered.of(ExerciseId.card(card.id()));
         String typed = context.queryParam("typed");
         boolean shown = typed != null || context.queryParam("show") != null;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
 import onsite.app.practice.CustomCardDeck;
-import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
@@ -25,11 +25,11 @@ public final class CardsFeature implements Feature {
     private static final Duration EXPECTED = Duration.ofMinutes(2);
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         List<Exercise> cards = content.decks().decks().values().stream()
                 .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, deck, card.topics())))
                 .toList();
-        return new ExerciseCollection(
+        return new ExercisesOfType(
                 ExerciseId.CARD,
                 "Cards",
                 () -> CustomCardDeck.of(journal)

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionRunner;
@@ -62,11 +62,11 @@ public final class CodeReviewFeature implements Feature {
     }
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         // A content folder without `reviews.tsv` has nothing to review.
         List<Exercise> rounds =
                 Files.exists(content.root().resolve(ReviewProgramPool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
-        return new ExerciseCollection(
+        return new ExercisesOfType(
                 KIND, "Code reviews", () -> rounds, PracticeMenuPlacement.REVIEWS.inChapter("Code reviews"));
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.session.EventCodec;
 import onsite.app.session.Session;
 import onsite.app.session.SessionRunner;
@@ -116,7 +116,7 @@ final class CodeReviewSessionType implements SessionType<ReviewEvent, ReviewRoun
     }
 
     private List<ProgramUnderReview> draw(UserContext user, Exercise exercise, Language language, Set<String> seen) {
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         Instant before = app.now().minus(FRESH);
         ReviewProgramPool pool = exercise.equals(CodeReviewFeature.THREADS)
                 ? ReviewProgramPool.ofKatas(katas.get().values())

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
 import onsite.app.editor.EditorRoutes;
-import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
@@ -43,16 +43,16 @@ public final class CodingProblemsFeature implements Feature {
             LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         return shelf(listed.of(content));
     }
 
-    public static ExerciseCollection shelf(Catalog catalog) {
+    public static ExercisesOfType shelf(Catalog catalog) {
         return shelf(exercises(catalog));
     }
 
-    private static ExerciseCollection shelf(List<Exercise> problems) {
-        return new ExerciseCollection(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
+    private static ExercisesOfType shelf(List<Exercise> problems) {
+        return new ExercisesOfType(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
     }
 
     private static List<Exercise> exercises(Catalog catalog) {

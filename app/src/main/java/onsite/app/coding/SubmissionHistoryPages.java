@@ -9,9 +9,9 @@ import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.editor.SubmissionView;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.Recommendation;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
@@ -131,7 +131,7 @@ public final class SubmissionHistoryPages implements Routes {
         ExerciseRegistry exercises = user.practice().exercises();
         boolean own = exercises
                         .shelf(whole.kind())
-                        .filter(ExerciseCollection::showsSubmissions)
+                        .filter(ExercisesOfType::showsSubmissions)
                         .isPresent()
                 && exercises.find(whole).isPresent();
         if (own) {

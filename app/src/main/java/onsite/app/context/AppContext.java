@@ -15,7 +15,7 @@ import onsite.app.practice.ExerciseSearch;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.RankedRecommendations;
-import onsite.app.practice.SelfRating;
+import onsite.app.practice.SelfRatingService;
 import onsite.app.rounds.MockRoundLinker;
 import onsite.app.store.Journal;
 import onsite.app.store.PersonId;
@@ -82,7 +82,7 @@ public record AppContext(
                 person,
                 journal,
                 history,
-                new SelfRating(history, journal.done(), clock),
+                new SelfRatingService(history, journal.done(), clock),
                 new RequestParameterResolver(
                         catalog(), history.exercises(), submissions::judges, journal.history()::find, lock, toolchains),
                 lock,

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.ExerciseCheck;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
 import onsite.app.store.Journal;
@@ -18,7 +18,7 @@ import onsite.exercise.Slug;
 
 /// The extension point through which an exercise type provides its exercises, pages, graders and checks.
 public interface Feature {
-    ExerciseCollection shelf(LoadedContent content, Journal journal);
+    ExercisesOfType shelf(LoadedContent content, Journal journal);
 
     /// Collects the exercises of all features.
     static ExerciseRegistry exercises(List<Feature> features, LoadedContent content, Journal journal) {

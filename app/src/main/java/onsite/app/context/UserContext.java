@@ -6,7 +6,7 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.Recommendation;
-import onsite.app.practice.SelfRating;
+import onsite.app.practice.SelfRatingService;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PersonId;
@@ -29,7 +29,7 @@ public record UserContext(
         PersonId person,
         Journal journal,
         PracticeHistory practice,
-        SelfRating rating,
+        SelfRatingService rating,
         RequestParameterResolver lookup,
         EarlierWorkLock lock,
         DraftRequestHandler drafts,

@@ -12,9 +12,9 @@ import onsite.app.drawing.LayeredGraphLayout.Edge;
 import onsite.app.drawing.LayeredGraphLayout.Node;
 import onsite.app.drawing.LayeredGraphLayout.Spacing;
 import onsite.app.text.TextLayout;
-import onsite.design.DiagramShapes;
-import onsite.design.DiagramShapes.Arrow;
-import onsite.design.DiagramShapes.Shape;
+import onsite.design.DiagramShapeExtractor;
+import onsite.design.DiagramShapeExtractor.Arrow;
+import onsite.design.DiagramShapeExtractor.Shape;
 import onsite.design.MetricFormat;
 
 /// A system design as boxes and lines.
@@ -44,9 +44,9 @@ public record DesignCanvas(String width, String height, List<Component> componen
 
     /// Whether [#of] would leave the picture empty.
     public static boolean isTooLarge(String text) {
-        List<Shape> shapes = DiagramShapes.of(text).orElse(List.of());
+        List<Shape> shapes = DiagramShapeExtractor.of(text).orElse(List.of());
         int arrows = shapes.stream().mapToInt(shape -> shape.arrows().size()).sum();
-        return shapes.size() + arrows + DiagramShapes.entries(text).size() > SIZE_MAX;
+        return shapes.size() + arrows + DiagramShapeExtractor.entries(text).size() > SIZE_MAX;
     }
 
     /// @param selected the name of a component; may be empty
@@ -55,11 +55,11 @@ public record DesignCanvas(String width, String height, List<Component> componen
         if (isTooLarge(text)) {
             return new DesignCanvas("0", "0", List.of(), List.of(), "This design is too large to draw.");
         }
-        List<Shape> shapes = DiagramShapes.of(text).orElse(List.of());
+        List<Shape> shapes = DiagramShapeExtractor.of(text).orElse(List.of());
         List<String> names = shapes.stream().map(Shape::name).toList();
         List<Node> nodes = new ArrayList<>();
         List<Edge> edges = new ArrayList<>();
-        List<Arrow> arrows = new ArrayList<>(DiagramShapes.entries(text));
+        List<Arrow> arrows = new ArrayList<>(DiagramShapeExtractor.entries(text));
         arrows.removeIf(entry -> !names.contains(entry.to()));
         arrows.forEach(entry -> edges.add(new Edge(CLIENTS, entry.to())));
         if (!arrows.isEmpty()) {

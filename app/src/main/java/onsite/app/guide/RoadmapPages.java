@@ -43,7 +43,7 @@ public final class RoadmapPages implements Routes {
                 app.catalog().guideDiagnostics().stream().anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
                 topics,
                 roadmap.map(map -> drawing(map).with(topics)),
-                ProgressBars.of(app.catalog(), progress),
+                SolvedProblemBars.of(app.catalog(), progress),
                 next,
                 next.flatMap(Recommendation::exercise)
                         .flatMap(id -> roadmap.flatMap(map -> topic(map, id)))

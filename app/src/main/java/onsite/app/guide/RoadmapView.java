@@ -26,7 +26,7 @@ public record RoadmapView(
         boolean broken,
         List<Topic> topics,
         Optional<Drawn> drawn,
-        ProgressBars bars,
+        SolvedProblemBars bars,
         Optional<Recommendation> next,
         String current) {
 

@@ -1,5 +1,5 @@
-@import onsite.app.guide.ProgressBars
-@param ProgressBars bars
+@import onsite.app.guide.SolvedProblemBars
+@param SolvedProblemBars bars
 <div class="sides">
   <div class="table-frame">
   <table class="dense">

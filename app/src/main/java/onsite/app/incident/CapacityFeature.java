@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.Feature;
-import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.catalog.snapshot.LoadedContent;
@@ -29,9 +29,9 @@ public final class CapacityFeature implements Feature {
             Stream.of(CapacityExercise.values()).map(CapacityFeature::exercise).toList();
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         List<Exercise> exercises = Files.isDirectory(content.root().resolve(DrillCatalog.FOLDER)) ? ALL : List.of();
-        return new ExerciseCollection(
+        return new ExercisesOfType(
                 KIND, "Capacity", () -> exercises, PracticeMenuPlacement.INCIDENTS.inChapter("Capacity"));
     }
 

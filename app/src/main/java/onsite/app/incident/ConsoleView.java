@@ -18,7 +18,7 @@ import onsite.incident.shift.ShiftEvent;
 public record ConsoleView(
         OnCallShift shift,
         String address,
-        List<ConsolePanels.Panel> panels,
+        List<ConsolePanelBuilder.Panel> panels,
         List<OperatorActionMenu> menus,
         String folder) {
 
@@ -37,7 +37,7 @@ public record ConsoleView(
         return new ConsoleView(
                 shift,
                 address,
-                new ConsolePanels(shift, shop.telemetry()).all(),
+                new ConsolePanelBuilder(shift, shop.telemetry()).all(),
                 OperatorActionMenu.all(shop.telemetry().servers().stream()
                         .map(server -> server.name())
                         .toList()),

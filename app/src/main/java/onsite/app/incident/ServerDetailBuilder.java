@@ -41,10 +41,10 @@ record ServerDetailBuilder(OnCallShift shift, ShopTelemetry telemetry) {
         if (!parts.isEmpty()) {
             parts.add(parts.removeLast().with(EquivalentToolCommands.gauges(name)));
         }
-        if (name.equals(ConsolePanels.DATABASE)) {
+        if (name.equals(ConsolePanelBuilder.DATABASE)) {
             SignalDetailBuilder.table(telemetry::jobs).forEach(parts::add);
         }
-        if (name.equals(ConsolePanels.DATABASE) || name.startsWith(ShopService.MAILER.word())) {
+        if (name.equals(ConsolePanelBuilder.DATABASE) || name.startsWith(ShopService.MAILER.word())) {
             SignalDetailBuilder.table(telemetry::queue).forEach(parts::add);
         }
         telemetry.servers().stream()

@@ -25,7 +25,7 @@ import onsite.incident.live.ShopTelemetry;
 import onsite.incident.shift.DebriefPhrases;
 import onsite.incident.shift.OnCallShift;
 
-/// Builds the detail views for opening a row of [ConsolePanels], searching the logs, or running SQL.
+/// Builds the detail views for opening a row of [ConsolePanelBuilder], searching the logs, or running SQL.
 final class SignalDetailBuilder {
 
     private static final int CLIENTS_MAX = 5;
@@ -45,11 +45,11 @@ final class SignalDetailBuilder {
 
     List<SignalDetail> open(String key) {
         String name = key.substring(key.indexOf(':') + 1);
-        if (key.equals(ConsolePanels.CLIENTS)) {
+        if (key.equals(ConsolePanelBuilder.CLIENTS)) {
             return clients();
-        } else if (key.equals(ConsolePanels.SWITCHES)) {
+        } else if (key.equals(ConsolePanelBuilder.SWITCHES)) {
             return List.of(switches());
-        } else if (key.startsWith(ConsolePanels.SERVER)) {
+        } else if (key.startsWith(ConsolePanelBuilder.SERVER)) {
             return new ServerDetailBuilder(shift, telemetry).server(name);
         } else if (key.startsWith(ServerDetailBuilder.THREADS)) {
             return ServerDetailBuilder.threads(telemetry.threads(name));

@@ -2,8 +2,9 @@
 ///
 /// [RunningShopRegistry] holds each user's [RunningShopSession], which records events in an [IncidentAttemptLog] and
 /// stops the shop once no client is watching. [OnCallActions] has the candidate's actions during a shift, from a page
-/// ([ShiftRoutes]) or a terminal ([DrillApi]). [ConsolePanels] lists the telemetry signals, and [SignalDetailBuilder]
-/// shows one in detail. [DrillConversationType] runs a drill as a conversation, which is a mock round.
+/// ([ShiftRoutes]) or a terminal ([DrillApi]). [ConsolePanelBuilder] lists the telemetry signals, and
+/// [SignalDetailBuilder] shows one in detail. [DrillConversationType] runs a drill as a conversation, which is a mock
+/// round.
 ///
 /// `onsite.incident.live` runs the shop, and `onsite.incident.shift` does all grading.
 @NullMarked

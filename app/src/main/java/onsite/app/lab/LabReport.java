@@ -65,7 +65,7 @@ record LabReport(LabStage stage, Judgement judgement, TestScope scope) {
     }
 
     private Report failed(LabResult.Failed failed) {
-        List<ReportBlock> story = List.of(new StoryFigure(
+        List<ReportBlock> story = List.of(new LabReplayFigure(
                 failed.shown().replay(),
                 true,
                 DisplaySanitizer.of(failed.sentence()),
@@ -84,7 +84,8 @@ record LabReport(LabStage stage, Judgement judgement, TestScope scope) {
             blocks.add(new ReportBlock.Paragraph("Onsite can't tell whether the responses in this story are right."));
         }
         blocks.add(new ReportBlock.Paragraph(ONE_STORY));
-        passed.shown().ifPresent(it -> blocks.add(new StoryFigure(it.replay(), false, "What your servers did", 0, "")));
+        passed.shown()
+                .ifPresent(it -> blocks.add(new LabReplayFigure(it.replay(), false, "What your servers did", 0, "")));
         return undecided
                 ? report(Verdict.JUDGE_ERROR, "Undecided", "", blocks)
                 : report(Verdict.ACCEPTED, "No bug in this story", "", blocks);

@@ -12,7 +12,7 @@ import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.app.terminal.Terminal;
 import onsite.exercise.Language;
-import onsite.labs.maelstrom.Maelstrom;
+import onsite.labs.maelstrom.MaelstromRunner;
 import onsite.labs.maelstrom.NodeLaunchSpec;
 import onsite.labs.maelstrom.RunReport;
 import onsite.labs.maelstrom.RunSettings;
@@ -112,7 +112,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         // Nodes bring their own runtime, and the program runner for Python starts fastest.
         try (SharedProgramRunner shared = context.runnerForOneSubmission(Language.PYTHON);
                 var progress = new ProgressLine(terminal)) {
-            return Maelstrom.run(shared.runner(), command, settings, new Random(), progress::detail);
+            return MaelstromRunner.run(shared.runner(), command, settings, new Random(), progress::detail);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.Recommendation;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Exercise;
@@ -22,7 +22,7 @@ final class NextLabRecommender {
                 .all(ExerciseRegistry.LAB)
                 .map(Exercise::id)
                 .toList();
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         return following(done, all)
                 .filter(id -> !remembered.isDone(id))
                 .findFirst()

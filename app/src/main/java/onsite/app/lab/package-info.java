@@ -2,8 +2,8 @@
 ///
 /// In: labs from `content/labs`, and the code submitted for each stage. Out: a stage in the editor
 /// ([LabEditorAdapter]), the result ([LabReport]), and the failing story, which is a simulated scenario
-/// ([StoryFigure]). The page draws it with [LabStoryView], [SpaceTimeDiagram] and `story.js`. [LabCliAdapter] adapts a
-/// lab to the terminal commands.
+/// ([LabReplayFigure]). The page draws it with [LabReplayView], [SpaceTimeDiagram] and `story.js`. [LabCliAdapter]
+/// adapts a lab to the terminal commands.
 ///
 /// Page and terminal share one pipeline: a replay is split into [ServerHandlerStep]s, the [ReplayNarrator] describes
 /// them, [NarrativeLineCollapser] collapses the unimportant lines, and the result is a [ReplayNarrative].

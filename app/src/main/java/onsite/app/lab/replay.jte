@@ -1,6 +1,6 @@
 @import onsite.app.editor.ResultView
-@import onsite.app.lab.StoryFigure
-@param StoryFigure view
+@import onsite.app.lab.LabReplayFigure
+@param LabReplayFigure view
 @param ResultView<?> page
 !{var story = view.diagram(page.address(), page.request().context().queryParam("unfold")); String id = page.stored().id().text();}
 <section class="tall">

@@ -1,6 +1,6 @@
 @import onsite.app.lab.StyledText
-@import onsite.app.lab.LabStoryView
-@param LabStoryView view
+@import onsite.app.lab.LabReplayView
+@param LabReplayView view
 <div class="${view.crowded() ? "replay crowded" : "replay"}" data-changes="${view.initial()}">
   <div class="spacetime">
     <div class="lane-names">${view.head()}</div>

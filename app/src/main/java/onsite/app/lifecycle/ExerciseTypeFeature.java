@@ -16,8 +16,8 @@ import onsite.app.context.Feature;
 import onsite.app.editor.EditorRoutes;
 import onsite.app.practice.ExerciseCheck;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.LazyContent;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
@@ -66,8 +66,8 @@ public final class ExerciseTypeFeature<E> implements Feature {
     }
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
-        return new ExerciseCollection(
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+        return new ExercisesOfType(
                 names.kind(),
                 names.plural(),
                 names.singular(),

@@ -11,7 +11,7 @@
 ///   [onsite.app.editor.EditorAdapter] from [ExerciseType#code]. If it's a timed session, return a
 ///   [onsite.app.session.SessionType] from [ExerciseType#session].
 /// - Describe its results as an [onsite.app.report.Report], which both the page and the terminal show.
-/// - Add a line to `Features.java`.
+/// - Add a line to `FeatureRegistry.java`.
 ///
 /// Lists, search, the plan, mock interviews, readiness, `content check`, export and import then work unchanged.
 @NullMarked

@@ -7,12 +7,12 @@ import java.util.Optional;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.RunnableSystemListing;
 import onsite.app.practice.SearchExcerpt;
-import onsite.app.practice.SelfRating;
+import onsite.app.practice.SelfRatingService;
 import onsite.app.practice.SubmissionProgress;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -23,7 +23,7 @@ import onsite.exercise.Language;
 /// @param submitted determines the state of coding problems, and what was attempted
 /// @param running the slug of the system that is running
 record ExerciseProgress(
-        PracticeState remembered, SubmissionProgress submitted, Optional<String> running, Instant now, ZoneId zone) {
+        PracticeSnapshot remembered, SubmissionProgress submitted, Optional<String> running, Instant now, ZoneId zone) {
 
     static ExerciseProgress of(UserContext user, Optional<Language> language, Optional<String> running, Instant now) {
         return new ExerciseProgress(
@@ -85,7 +85,7 @@ record ExerciseProgress(
             case SOLVED ->
                 remembered
                         .of(id)
-                        .map(known -> SelfRating.state(known, now, zone))
+                        .map(known -> SelfRatingService.state(known, now, zone))
                         .orElse("Done");
         };
         return new ExerciseListItem(

@@ -12,11 +12,11 @@ import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.PracticeMenuPlacement;
-import onsite.app.practice.ProblemList;
 import onsite.app.practice.ProblemQuery;
-import onsite.app.practice.RandomProblem;
+import onsite.app.practice.RandomProblemPicker;
 import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.RunnableSystemListing;
 import onsite.app.web.HttpErrorException;
@@ -107,8 +107,8 @@ public final class ListPages implements Routes {
         return ProblemQuery.parse(name -> Optional.ofNullable(context.queryParam(name)));
     }
 
-    private ProblemList problems(UserContext user, ProblemQuery query) {
-        return ProblemList.of(
+    private FilteredProblemList problems(UserContext user, ProblemQuery query) {
+        return FilteredProblemList.of(
                 query,
                 app.catalog(),
                 app.interview().companies().values(),
@@ -125,7 +125,8 @@ public final class ListPages implements Routes {
         // The target is random, so the browser mustn't cache the redirect.
         context.header("Cache-Control", "no-store")
                 .redirect(
-                        RandomProblem.of(problems(app.user(context), query).rows(), app.random())
+                        RandomProblemPicker.of(
+                                        problems(app.user(context), query).rows(), app.random())
                                 .map(row -> ProblemQuery.PATH + "/" + row.slug() + language)
                                 .orElse(query.address()),
                         HttpStatus.SEE_OTHER);

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeArea;
-import onsite.app.practice.ProblemList;
 import onsite.app.practice.Recommendation;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Exercise;
@@ -28,7 +28,7 @@ public record ListView(
         boolean pictures,
         String count,
         List<Chapter> chapters,
-        Optional<ProblemList> problems,
+        Optional<FilteredProblemList> problems,
         int mistakes) {
     static final int PICTURES_MAX = 20;
 
@@ -43,12 +43,13 @@ public record ListView(
             PracticeArea area,
             ExerciseProgress standings,
             Optional<Recommendation> next,
-            Optional<ProblemList> problems,
+            Optional<FilteredProblemList> problems,
             int mistakes) {
         List<Exercise> all = area.exercises();
         boolean pictures = all.size() <= PICTURES_MAX;
         Optional<Set<String>> only = problems.filter(list -> list.query().filtered())
-                .map(list -> list.rows().stream().map(ProblemList.Row::slug).collect(Collectors.toSet()));
+                .map(list ->
+                        list.rows().stream().map(FilteredProblemList.Row::slug).collect(Collectors.toSet()));
         Predicate<Exercise> fits = each -> only.map(slugs -> each.id().is(ExerciseId.PROBLEM)
                         && slugs.contains(each.id().slug().text()))
                 .orElse(true);
@@ -89,6 +90,8 @@ public record ListView(
     }
 
     public String title() {
-        return problems.flatMap(ProblemList::road).map(Roadmap.Topic::name).orElse(area.name());
+        return problems.flatMap(FilteredProblemList::road)
+                .map(Roadmap.Topic::name)
+                .orElse(area.name());
     }
 }

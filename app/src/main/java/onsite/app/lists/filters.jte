@@ -1,5 +1,5 @@
 @import onsite.exercise.text.HumanFormat
-@param onsite.app.practice.ProblemList list
+@param onsite.app.practice.FilteredProblemList list
 !{var query = list.query();}
 <details class="more filter" open="${list.filters().stream().anyMatch(filter -> !filter.chosen().isEmpty())}">
   <summary>Filter</summary>

@@ -73,7 +73,7 @@ final class CandidateMessageRoutes implements Routes {
         Intent intent = ClarifyingQuestions.quoted(text, questions).isPresent()
                 ? Intent.QUESTION
                 : MessageIntentClassifier.of(text, item, accepted);
-        var replies = new InterviewerReplies(request.problem(), item);
+        var replies = new ScriptedInterviewerReplies(request.problem(), item);
         if (MessageIntentClassifier.takesHint(text, item) && replies.hasHint(Integer.MAX_VALUE)) {
             hint(request);
         } else if (intent == Intent.QUESTION) {
@@ -113,7 +113,7 @@ final class CandidateMessageRoutes implements Routes {
     }
 
     private void approach(RoundExerciseRequest request) {
-        var replies = new InterviewerReplies(request.problem(), request.item());
+        var replies = new ScriptedInterviewerReplies(request.problem(), request.item());
         Context context = request.context();
         approach(
                 request,
@@ -124,7 +124,7 @@ final class CandidateMessageRoutes implements Routes {
 
     /// Records an approach. Any approach unlocks running code, but only one that the interviewer doesn't challenge
     /// advances to the coding stage.
-    private void approach(RoundExerciseRequest request, InterviewerReplies replies, String text, Costs costs) {
+    private void approach(RoundExerciseRequest request, ScriptedInterviewerReplies replies, String text, Costs costs) {
         boolean offTopic = new ApproachKeywordAnalysis(text).isOffTopic(vocabulary());
         request.add(new MockEvent.Approach(request.index(), text, costs.time(), costs.space(), offTopic));
         var approach = new RoundExerciseState.Approach(Integer.MAX_VALUE, text, costs, offTopic);

@@ -44,7 +44,7 @@ record CodingViewBuilder(MockUserContext mock) {
                 ProblemStatement.of(problem, ClarifyingQuestions.statement(problem)),
                 problem.interview().hints().size() - item.hints().size(),
                 item.approach(),
-                runs.isEmpty() && new InterviewerReplies(problem, item).doubts(),
+                runs.isEmpty() && new ScriptedInterviewerReplies(problem, item).doubts(),
                 item.stage() == InterviewConversation.COMPLEXITY && item.plan().type() == RoundType.CODING,
                 item.complexity(),
                 item.tests().stream()

@@ -133,7 +133,7 @@ public record InterviewConversation(
     static InterviewConversation of(
             Problem problem, RoundState round, RoundExerciseState item, MockSessionService sessions) {
         Map<Integer, Question> questions = ClarifyingQuestions.of(problem);
-        var reactions = new InterviewerReplies(problem, item);
+        var reactions = new ScriptedInterviewerReplies(problem, item);
         Optional<Attempt> accepted = sessions.accepted(item);
         boolean coding = item.plan().type() == RoundType.CODING;
         List<Line> lines = new ArrayList<>(announcement(round, item));
@@ -190,7 +190,7 @@ public record InterviewConversation(
     }
 
     private static List<Line> typed(
-            InterviewerReplies reactions,
+            ScriptedInterviewerReplies reactions,
             RoundState round,
             RoundExerciseState.Asked typed,
             Map<Integer, Question> questions) {
@@ -233,7 +233,8 @@ public record InterviewConversation(
         return Optional.of(Line.theirs(item.stageSeq(), "stage", perCall ? PER_CALL : asks));
     }
 
-    private static List<Line> approach(InterviewerReplies reactions, RoundExerciseState.Approach approach, int solved) {
+    private static List<Line> approach(
+            ScriptedInterviewerReplies reactions, RoundExerciseState.Approach approach, int solved) {
         int seq = approach.seq();
         String reply = seq < solved
                 ? reactions.doubt(approach).orElse(STAGES.get(CODE))
@@ -241,7 +242,7 @@ public record InterviewConversation(
                         ? "Thanks for walking me through it."
                         : "I don't follow. What does your code do, step by step?";
         boolean last = approach.equals(reactions.item().approaches().getLast());
-        String said = (approach.text() + "\n" + InterviewerReplies.costs(approach.costs())).strip();
+        String said = (approach.text() + "\n" + ScriptedInterviewerReplies.costs(approach.costs())).strip();
         return List.of(
                 Line.mine(seq, said.isEmpty() ? "…" : said),
                 Line.theirs(seq, last ? "approach-reply" : "reply-" + seq, reply));
@@ -271,7 +272,7 @@ public record InterviewConversation(
 
     /// Once the code works and the candidate has stated its complexity, the interviewer asks a follow-up.
     private static List<Line> complexity(
-            InterviewerReplies reactions,
+            ScriptedInterviewerReplies reactions,
             RoundState round,
             RoundExerciseState.Costs costs,
             Optional<Attempt> accepted) {
@@ -281,7 +282,7 @@ public record InterviewConversation(
                 .findFirst()
                 .map(next -> "One more question: " + next.question())
                 .orElse(onward(round, item));
-        String stated = "My code takes " + InterviewerReplies.costs(costs);
+        String stated = "My code takes " + ScriptedInterviewerReplies.costs(costs);
         String reply = accepted.filter(code -> code.at().compareTo(item.at(seq)) <= 0)
                 .map(code -> reactions.doubt(costs, code).orElse("Thanks. " + followUp))
                 .orElse("Okay. Let's see whether it passes the tests.");

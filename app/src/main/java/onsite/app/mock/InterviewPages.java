@@ -88,7 +88,7 @@ public record InterviewPages(MockContext mocks) implements Routes {
         Optional<String> room = round.plan().shared()
                 ? new RoundInviteLinkStore(mocks.app().store())
                         .find(round.id())
-                        .map(link -> SharedRound.HOST + link.id())
+                        .map(link -> RoundWithFriend.HOST + link.id())
                 : room(round);
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);

@@ -45,7 +45,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         rounds.app().show(context, "mock/shared-new", "Practice with a friend", PageLayout.Section.MOCK, view);
     }
 
-    private MockHomeView.Past past(SharedRound shared) {
+    private MockHomeView.Past past(RoundWithFriend shared) {
         return new MockHomeView.Past(
                 shared.address(),
                 shared.other().isEmpty() ? "Nobody has joined" : shared.title(),
@@ -109,13 +109,13 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                         interviews,
                         plan.withFriend().json().toString(),
                         plan.type() == RoundType.DESIGN
-                                ? SharedRound.DRAWING
+                                ? RoundWithFriend.DRAWING
                                 : mock.user()
                                         .usualLanguage()
                                         .orElse(Language.JAVA)
                                         .id(),
                         rounds.app().now());
-        context.redirect(SharedRound.HOST + id, HttpStatus.SEE_OTHER);
+        context.redirect(RoundWithFriend.HOST + id, HttpStatus.SEE_OTHER);
     }
 
     /// Reads a two-valued field.

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntryKind;
@@ -202,7 +202,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     private ExerciseId fresh(Stream<Exercise> exercises) {
         List<ExerciseId> all = new ArrayList<>(exercises.map(Exercise::id).toList());
         Collections.shuffle(all, random);
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         return all.stream()
                 .min(Comparator.comparing(remembered::isDone))
                 .orElseThrow(() -> new HttpErrorException(

@@ -14,7 +14,7 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.Templates;
 import onsite.design.DiagramEditor;
-import onsite.design.DiagramShapes;
+import onsite.design.DiagramShapeExtractor;
 import onsite.design.PaletteComponent;
 import onsite.exercise.KebabCaseEnum;
 
@@ -51,8 +51,8 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
 
     private void picture(Context context) {
         String text = text(context);
-        List<String> names = DiagramShapes.names(text);
-        String complaint = !text.isBlank() && DiagramShapes.of(text).isEmpty()
+        List<String> names = DiagramShapeExtractor.names(text);
+        String complaint = !text.isBlank() && DiagramShapeExtractor.of(text).isEmpty()
                 ? "The picture will follow when the text is valid YAML again."
                 : names.size() > PARTS_MAX
                         ? "Onsite draws up to " + PARTS_MAX + " parts."
@@ -82,13 +82,13 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
         PaletteComponent part = KebabCaseEnum.of(PaletteComponent.class, FormParams.field(context, "part"))
                 .orElseThrow(SharedDiagramRoutes::noSuchPart);
         Optional<String> caller =
-                Optional.of(FormParams.field(context, "from")).filter(DiagramShapes.names(text)::contains);
+                Optional.of(FormParams.field(context, "from")).filter(DiagramShapeExtractor.names(text)::contains);
         return DiagramEditor.add(text, part, caller, "", true).text();
     }
 
     private static String part(Context context, String text, String field) {
         return Optional.of(FormParams.field(context, field))
-                .filter(DiagramShapes.names(text)::contains)
+                .filter(DiagramShapeExtractor.names(text)::contains)
                 .orElseThrow(SharedDiagramRoutes::noSuchPart);
     }
 

@@ -39,12 +39,12 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     /// The candidate's sessions.
-    MockSessionService sessions(SharedRound shared) {
+    MockSessionService sessions(RoundWithFriend shared) {
         return mocks.sessions().of(shared.link().candidate());
     }
 
     /// Authorizes the host, who sent the link.
-    SharedRound ofHost(Context context) {
+    RoundWithFriend ofHost(Context context) {
         return find(context)
                 .filter(link -> link.host().equals(app().people().apply(context)))
                 .map(link -> read(link, true))
@@ -52,7 +52,7 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     /// Authorizes the friend who accepted the invitation.
-    SharedRound ofGuest(Context context) {
+    RoundWithFriend ofGuest(Context context) {
         RoundInviteLink link = open(context);
         if (!link.seats(secret(context))) {
             throw link.isTaken()
@@ -84,19 +84,19 @@ record SharedRoundAccess(MockContext mocks) {
     /// Reloads the round for the same participant.
     ///
     /// @throws HttpErrorException if a friend may no longer see it
-    SharedRound again(SharedRound before) {
+    RoundWithFriend again(RoundWithFriend before) {
         RoundInviteLink link = links().find(before.id()).orElseThrow(SharedRoundAccess::unknown);
         return read(before.host() ? link : open(link), before.host());
     }
 
-    SharedRound read(RoundInviteLink link, boolean host) {
+    RoundWithFriend read(RoundInviteLink link, boolean host) {
         Journal journal = app().store().journal(link.candidate());
         List<Event> events = journal.sessions().of(link.id());
         RoundState round = RoundState.of(events.isEmpty() ? unbegun(link) : events)
                 .filter(each -> each.items().size() == 1)
                 .orElseThrow(SharedRoundAccess::unknown);
         RoundExerciseState item = round.items().getFirst();
-        return new SharedRound(
+        return new RoundWithFriend(
                 link,
                 host,
                 round,

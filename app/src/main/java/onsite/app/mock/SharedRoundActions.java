@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import onsite.app.mock.SharedRound.Phase;
+import onsite.app.mock.RoundWithFriend.Phase;
 import onsite.app.rounds.MockEvent;
 import onsite.app.store.Draft;
 import onsite.app.store.DraftKey;
@@ -32,7 +32,8 @@ import onsite.workshop.language.StarterCode;
 /// same event as in any other round.
 ///
 /// @param seat authorizes a request, and rejects non-participants
-record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Function<Context, SharedRound> seat) {
+record SharedRoundActions(
+        SharedRoundAccess rounds, InterviewerBriefBuilder briefs, Function<Context, RoundWithFriend> seat) {
     private static final int INPUTS_MAX = 10;
     private static final int EVENTS_MAX = 1000;
 
@@ -40,7 +41,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     private static final int ITEM = 0;
 
     void addTo(RoutesConfig routes, String path, RouteRole... access) {
-        Map<String, BiConsumer<Context, SharedRound>> actions = new LinkedHashMap<>();
+        Map<String, BiConsumer<Context, RoundWithFriend>> actions = new LinkedHashMap<>();
         actions.put("/begin", interviewer((_, shared) -> begin(shared)));
         actions.put(
                 "/pause", interviewer(running((_, shared) -> add(shared, new MockEvent.Paused(OptionalInt.of(ITEM))))));
@@ -56,14 +57,14 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         actions.forEach((name, action) -> routes.post(path + name, context -> act(context, action), access));
     }
 
-    private void act(Context context, BiConsumer<Context, SharedRound> action) {
-        SharedRound shared = seat.apply(context);
+    private void act(Context context, BiConsumer<Context, RoundWithFriend> action) {
+        RoundWithFriend shared = seat.apply(context);
         action.accept(context, shared);
         rounds.mocks().live().changed(shared.id());
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);
     }
 
-    private static BiConsumer<Context, SharedRound> interviewer(BiConsumer<Context, SharedRound> action) {
+    private static BiConsumer<Context, RoundWithFriend> interviewer(BiConsumer<Context, RoundWithFriend> action) {
         return (context, shared) -> {
             if (!shared.interviews()) {
                 throw new HttpErrorException(403, "Interviewer only", "Only the interviewer can do that.");
@@ -72,7 +73,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         };
     }
 
-    private BiConsumer<Context, SharedRound> running(BiConsumer<Context, SharedRound> action) {
+    private BiConsumer<Context, RoundWithFriend> running(BiConsumer<Context, RoundWithFriend> action) {
         return (context, shared) -> {
             Instant now = rounds.app().now();
             if (shared.phase(now) != Phase.RUNNING) {
@@ -87,27 +88,27 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         };
     }
 
-    static void requireRecent(SharedRound shared, Instant now) {
+    static void requireRecent(RoundWithFriend shared, Instant now) {
         if (now.isAfter(shared.link().worksUntil())) {
             throw new HttpErrorException(409, "Too late", "This link is over two days old. Make a new one to go on.");
         }
     }
 
-    private static void requireRoom(SharedRound shared) {
+    private static void requireRoom(RoundWithFriend shared) {
         if (shared.events() >= EVENTS_MAX) {
             throw new HttpErrorException(409, "Too much", "This round is full. End it, and start another.");
         }
     }
 
-    private void add(SharedRound shared, MockEvent event) {
+    private void add(RoundWithFriend shared, MockEvent event) {
         rounds.sessions(shared).add(shared.round(), event);
     }
 
     /// Starts the round. Idempotent, even across servers.
-    private void begin(SharedRound before) {
+    private void begin(RoundWithFriend before) {
         Optional<Problem> problem = briefs.of(before).problem();
         rounds.app().store().inTransaction(() -> {
-            SharedRound shared = rounds.again(before);
+            RoundWithFriend shared = rounds.again(before);
             if (shared.events() > 0) {
                 return;
             }
@@ -115,7 +116,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
                 throw new HttpErrorException(409, "Not now", "There's nobody to interview.");
             }
             if (problem.isEmpty()) {
-                rounds.text(shared.id(), SharedRound.DRAWING).startWith(SharedDiagramRoutes.FIRST);
+                rounds.text(shared.id(), RoundWithFriend.DRAWING).startWith(SharedDiagramRoutes.FIRST);
             }
             for (Language language : Language.values()) {
                 problem.map(each -> StarterCode.of(each.signature(), language))
@@ -125,7 +126,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         });
     }
 
-    private void stage(Context context, SharedRound shared) {
+    private void stage(Context context, RoundWithFriend shared) {
         int stage = MockFormFields.number(context, "stage");
         int stages = rounds.mocks().stages(shared.item()).size();
         if (stage >= stages) {
@@ -136,7 +137,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
 
     /// Shows the candidate a hint, answer or follow-up. Only prepared texts are allowed, so that nobody sends a
     /// private note by mistake.
-    private void show(Context context, SharedRound shared) {
+    private void show(Context context, RoundWithFriend shared) {
         InterviewerNotes secrets = briefs.of(shared).secrets();
         int index = MockFormFields.number(context, "index");
         String what = MockFormFields.text(context, "what");
@@ -167,15 +168,15 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         return "*" + question.question() + "*\n\n" + question.answer();
     }
 
-    static boolean isShown(SharedRound shared, String text) {
+    static boolean isShown(RoundWithFriend shared, String text) {
         return shared.item().said().stream().anyMatch(said -> said.text().equals(text));
     }
 
-    private void speak(Context context, SharedRound shared) {
+    private void speak(Context context, RoundWithFriend shared) {
         rounds.links().setLanguage(shared.id(), language(context, shared).id());
     }
 
-    private static Language language(Context context, SharedRound shared) {
+    private static Language language(Context context, RoundWithFriend shared) {
         return Language.of(FormParams.field(context, "language"))
                 .filter(_ -> shared.isCoding())
                 .orElseThrow(() ->
@@ -183,7 +184,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     }
 
     /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.
-    private void run(Context context, SharedRound shared) {
+    private void run(Context context, RoundWithFriend shared) {
         Language language = language(context, shared);
         if (!shared.host() && rounds.app().templates().protection() == SandboxStatus.WAIVED) {
             throw new HttpErrorException(
@@ -210,15 +211,15 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     }
 
     /// A shared text, with the characters that databases can't store replaced: NUL and unpaired surrogates.
-    private String text(SharedRound shared, String name) {
+    private String text(RoundWithFriend shared, String name) {
         String text = rounds.text(shared.id(), name).now().replace('\0', ' ');
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     /// Ends the round, and copies the code or the diagram into the candidate's journal, which outlives the link.
-    void end(SharedRound before) {
+    void end(RoundWithFriend before) {
         rounds.app().store().inTransaction(() -> {
-            SharedRound shared = rounds.again(before);
+            RoundWithFriend shared = rounds.again(before);
             if (shared.phase(rounds.app().now()) != Phase.RUNNING) {
                 return;
             }
@@ -231,7 +232,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         });
     }
 
-    private void keep(SharedRound shared, Language language, String code) {
+    private void keep(RoundWithFriend shared, Language language, String code) {
         rounds.app()
                 .store()
                 .journal(shared.link().candidate())
@@ -245,7 +246,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
                         rounds.app().now());
     }
 
-    private void grade(Context context, SharedRound shared) {
+    private void grade(Context context, RoundWithFriend shared) {
         requireRoom(shared);
         MockEvent grades = MockFormFields.interviewerGrades(context, rounds.mocks(), shared.round());
         rounds.app().store().inTransaction(() -> {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.context.AppContext;
-import onsite.app.mock.SharedRound.Phase;
+import onsite.app.mock.RoundWithFriend.Phase;
 import onsite.app.store.RoundInviteLink;
 import onsite.app.store.SessionId;
 import onsite.app.web.AssetPages;
@@ -30,8 +30,8 @@ import onsite.app.web.Routes;
 /// Routes for a round with a friend. The host, who sent the link, is at `/together/ID`, and the friend at `/r/ID`,
 /// without an account. Either can be the interviewer, so both paths have the same routes.
 public final class SharedRoundPages implements Routes {
-    private static final String HOST = SharedRound.HOST + "{id}";
-    private static final String GUEST = SharedRound.GUEST + "{id}";
+    private static final String HOST = RoundWithFriend.HOST + "{id}";
+    private static final String GUEST = RoundWithFriend.GUEST + "{id}";
 
     /// Long enough to grade the round and go through the debrief.
     private static final Duration OPEN_AFTERWARD = Duration.ofHours(1);
@@ -40,14 +40,14 @@ public final class SharedRoundPages implements Routes {
 
     private final AppContext app;
     private final SharedRoundAccess rounds;
-    private final InterviewerBriefs briefs;
+    private final InterviewerBriefBuilder briefs;
     private final SharedRoundViewBuilder views;
     private final LocalNetworkSharing network;
 
     public SharedRoundPages(MockContext mocks, LocalNetworkSharing network) {
         this.app = mocks.app();
         this.rounds = new SharedRoundAccess(mocks);
-        this.briefs = new InterviewerBriefs(app);
+        this.briefs = new InterviewerBriefBuilder(app);
         this.views = new SharedRoundViewBuilder(rounds, briefs);
         this.network = network;
     }
@@ -75,7 +75,8 @@ public final class SharedRoundPages implements Routes {
         addSeat(routes, GUEST, checked.andThen(rounds::ofGuest), RouteAccess.ANYONE);
     }
 
-    private void addSeat(RoutesConfig routes, String path, Function<Context, SharedRound> seat, RouteRole... access) {
+    private void addSeat(
+            RoutesConfig routes, String path, Function<Context, RoundWithFriend> seat, RouteRole... access) {
         new SharedRoundActions(rounds, briefs, seat).addTo(routes, path, access);
         new SharedDiagramRoutes(app.templates(), seat).addTo(routes, path, access);
         SharedRoundSocket.addTo(routes, path + "/live", rounds, seat, access);
@@ -107,7 +108,7 @@ public final class SharedRoundPages implements Routes {
             show(context, rounds.ofGuest(context));
             return;
         }
-        SharedRound shared = rounds.read(link, false);
+        RoundWithFriend shared = rounds.read(link, false);
         var view = new SharedRoundView.Welcome(
                 shared.address(),
                 link.hostName(),
@@ -120,7 +121,7 @@ public final class SharedRoundPages implements Routes {
 
     private void sit(Context context) {
         RoundInviteLink link = rounds.open(context);
-        String address = SharedRound.GUEST + link.id();
+        String address = RoundWithFriend.GUEST + link.id();
         if (!link.seats(SharedRoundAccess.secret(context))) {
             String secret = SessionId.of(FormParams.field(context, "secret"))
                     .orElseGet(() -> SessionId.next(app.random()))
@@ -145,7 +146,7 @@ public final class SharedRoundPages implements Routes {
         context.redirect(address, HttpStatus.SEE_OTHER);
     }
 
-    private void show(Context context, SharedRound shared) {
+    private void show(Context context, RoundWithFriend shared) {
         SharedRoundView.Access access = access(context, shared);
         switch (shared.phase(app.now())) {
             case INVITED, CALLED_OFF -> {
@@ -164,13 +165,13 @@ public final class SharedRoundPages implements Routes {
         }
     }
 
-    private SharedRoundView.Access access(Context context, SharedRound shared) {
+    private SharedRoundView.Access access(Context context, RoundWithFriend shared) {
         RoundInviteLink link = shared.link();
         Instant until = link.isTaken() ? link.keptUntil() : link.invitesUntil();
         boolean works = shared.host() && !link.withdrawn() && app.now().isBefore(until);
         boolean home = works && !RequestIdentity.of(context).inGroup();
         Optional<String> door = home ? network.address(link.id()) : Optional.empty();
-        String path = SharedRound.GUEST + link.id();
+        String path = RoundWithFriend.GUEST + link.id();
         return new SharedRoundView.Access(
                 works ? door.map(it -> it + path).orElse(RequestIdentity.link(context, path)) : "",
                 UNTIL.format(until.atZone(app.zone())),
@@ -181,7 +182,7 @@ public final class SharedRoundPages implements Routes {
     }
 
     private void withdraw(Context context) {
-        SharedRound shared = rounds.ofHost(context);
+        RoundWithFriend shared = rounds.ofHost(context);
         rounds.links().withdraw(shared.id());
         new SharedRoundActions(rounds, briefs, rounds::ofHost).end(shared);
         rounds.mocks().live().changed(shared.id());
@@ -191,7 +192,7 @@ public final class SharedRoundPages implements Routes {
 
     /// Exposes the round on the local network at the `address` field, or closes it if that's empty.
     private void switchNetwork(Context context) {
-        SharedRound shared = rounds.ofHost(context);
+        RoundWithFriend shared = rounds.ofHost(context);
         String address = FormParams.field(context, "address");
         if (address.isEmpty()) {
             network.close(shared.id());
@@ -210,8 +211,8 @@ public final class SharedRoundPages implements Routes {
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);
     }
 
-    private boolean isDue(SharedRound before, Instant opened) {
-        SharedRound shared = rounds.again(before);
+    private boolean isDue(RoundWithFriend before, Instant opened) {
+        RoundWithFriend shared = rounds.again(before);
         Instant now = app.now();
         Instant end = shared.round().endedAt().orElse(shared.link().worksUntil());
         return shared.link().withdrawn()

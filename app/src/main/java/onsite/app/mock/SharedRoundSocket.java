@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /// the browser resends when it reconnects, to any server.
 ///
 /// The browser sends `{text, since}`, `{text, n, id, changes}` and `{text, n, anchor, head}`. It gets `edits`,
-/// `cursor`, `presence`, `refused`, and every few seconds `alive` with [SharedRound#stamp]. Each heartbeat also polls
-/// for new edits, so a lost notification only causes a delay.
+/// `cursor`, `presence`, `refused`, and every few seconds `alive` with [RoundWithFriend#stamp]. Each heartbeat also
+/// polls for new edits, so a lost notification only causes a delay.
 final class SharedRoundSocket {
     private static final Logger log = LoggerFactory.getLogger(SharedRoundSocket.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -55,7 +55,7 @@ final class SharedRoundSocket {
     /// For each text that the browser subscribes to, the number of the next edit.
     private final Map<String, Integer> next = new HashMap<>();
 
-    private volatile SharedRound shared;
+    private volatile RoundWithFriend shared;
     private volatile long heardNanos = System.nanoTime();
     private volatile boolean closed;
 
@@ -63,7 +63,7 @@ final class SharedRoundSocket {
         this.rounds = rounds;
         this.rooms = rounds.mocks().live();
         this.browser = browser;
-        this.shared = Objects.requireNonNull(browser.<SharedRound>attribute(SEAT));
+        this.shared = Objects.requireNonNull(browser.<RoundWithFriend>attribute(SEAT));
     }
 
     /// @param seat authorizes a request, and rejects non-participants
@@ -71,7 +71,7 @@ final class SharedRoundSocket {
             RoutesConfig routes,
             String path,
             SharedRoundAccess rounds,
-            Function<Context, SharedRound> seat,
+            Function<Context, RoundWithFriend> seat,
             RouteRole... access) {
         Map<String, SharedRoundSocket> lines = new ConcurrentHashMap<>();
         routes.wsBeforeUpgrade(path, context -> context.attribute(SEAT, seat.apply(context)));

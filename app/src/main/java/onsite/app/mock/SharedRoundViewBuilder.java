@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
-import onsite.app.mock.InterviewerBriefs.Brief;
+import onsite.app.mock.InterviewerBriefBuilder.Brief;
 import onsite.app.mock.SharedRoundView.Prompt;
 import onsite.app.mock.SharedRoundView.Shown;
 import onsite.app.rounds.RoundExerciseState;
@@ -22,7 +22,7 @@ import onsite.app.web.Markdown;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.session.ScoreRow;
-import onsite.design.DiagramShapes;
+import onsite.design.DiagramShapeExtractor;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
@@ -33,8 +33,8 @@ import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.text.HumanFormat;
 
 /// Builds each participant's view of a round with a friend.
-record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs) {
-    SharedRoundView.Seat seat(SharedRound shared) {
+record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder briefs) {
+    SharedRoundView.Seat seat(RoundWithFriend shared) {
         return new SharedRoundView.Seat(
                 shared.address(),
                 shared.title(),
@@ -47,14 +47,14 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     }
 
     /// Such as `Coding round, 45 minutes`. It doesn't name the question.
-    static String subject(SharedRound shared) {
+    static String subject(RoundWithFriend shared) {
         return (shared.isCoding() ? "Coding" : "System design")
                 + " round, "
                 + shared.round().plan().minutes()
                 + " minutes";
     }
 
-    SharedRoundView room(SharedRound shared, SharedRoundView.Access access) {
+    SharedRoundView room(RoundWithFriend shared, SharedRoundView.Access access) {
         Brief brief = briefs.of(shared);
         return new SharedRoundView(
                 seat(shared),
@@ -91,7 +91,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
         return List.copyOf(shown.values());
     }
 
-    private SharedRoundView.Guide guide(SharedRound shared, Brief brief) {
+    private SharedRoundView.Guide guide(RoundWithFriend shared, Brief brief) {
         RoundState round = shared.round();
         RoundExerciseState item = shared.item();
         InterviewerNotes secrets = brief.secrets();
@@ -112,7 +112,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
 
     /// @param written the text that the candidate sees for a question
     private static List<Prompt> prompts(
-            SharedRound shared, List<Question> questions, Function<Question, String> written) {
+            RoundWithFriend shared, List<Question> questions, Function<Question, String> written) {
         List<Prompt> prompts = new ArrayList<>();
         for (Question question : questions) {
             prompts.add(new Prompt(
@@ -128,13 +128,13 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     static Optional<DesignCanvas> picture(String text) {
         return Optional.of(text)
                 .filter(_ -> {
-                    int parts = DiagramShapes.names(text).size();
+                    int parts = DiagramShapeExtractor.names(text).size();
                     return parts > 0 && parts <= SharedDiagramRoutes.PARTS_MAX && !DesignCanvas.isTooLarge(text);
                 })
                 .map(_ -> DesignCanvas.of(text, "", Map.of()));
     }
 
-    SharedRoundView.Debrief debrief(SharedRound shared, SharedRoundView.Access access) {
+    SharedRoundView.Debrief debrief(RoundWithFriend shared, SharedRoundView.Access access) {
         Brief brief = briefs.of(shared);
         RoundState round = shared.round();
         RoundResult result = rounds.sessions(shared).result(round);
@@ -153,7 +153,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 brief.secrets().signals(),
                 prompts(shared, brief.secrets().followUps(), Question::question),
                 shared.interviews() || shared.link().notesShared()
-                        ? rounds.text(shared.id(), SharedRound.NOTES).now()
+                        ? rounds.text(shared.id(), RoundWithFriend.NOTES).now()
                         : "",
                 shared.link().notesShared(),
                 rounds.mocks().rubric(round).filter(_ -> shared.interviews()),
@@ -161,7 +161,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 access);
     }
 
-    private static String headline(SharedRound shared, RoundResult result) {
+    private static String headline(RoundWithFriend shared, RoundResult result) {
         if (shared.round().interviewer().isEmpty()) {
             return shared.interviews()
                     ? "How did " + shared.other() + " do?"
@@ -175,7 +175,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     }
 
     /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
-    private List<ScoreRow> rows(SharedRound shared) {
+    private List<ScoreRow> rows(RoundWithFriend shared) {
         RoundState round = shared.round();
         RoundExerciseState item = shared.item();
         List<ScoreRow> rows = new ArrayList<>(RoundDebriefBuilder.graded(rounds.mocks(), round));

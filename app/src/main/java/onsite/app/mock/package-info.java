@@ -2,8 +2,8 @@
 ///
 /// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
 /// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
-/// [InterviewConversation] and [InterviewerReplies] script the interviewer, and [RoundDebriefBuilder] describes the
-/// result.
+/// [InterviewConversation] and [ScriptedInterviewerReplies] script the interviewer, and [RoundDebriefBuilder] describes
+/// the result.
 ///
 /// A friend can conduct a round through a link ([InvitePages], [SharedRoundPages]; see `docs/mock-interviews.md`).
 /// [SharedRoundAccess] controls access, [SharedRoundViewBuilder] decides what each side sees, and [SharedRoundActions]

@@ -74,7 +74,7 @@ public final class AccountPages implements Routes {
     }
 
     private void rename(Context context) {
-        Form form = AccountFields.form(context);
+        Form form = AccountFormParser.form(context);
         form.require("name", "Enter your name.");
         if (form.hasComplaints()) {
             show(context, form, "");
@@ -87,10 +87,10 @@ public final class AccountPages implements Routes {
     private void changeEmail(Context context) {
         Member member = member(context);
         Form form = new Form(Map.of(
-                "name", member.name(), "email", AccountFields.form(context).value("email")));
-        var _ = AccountFields.email(form);
+                "name", member.name(), "email", AccountFormParser.form(context).value("email")));
+        var _ = AccountFormParser.email(form);
         if (!form.hasComplaints()) {
-            if (auth.isPassword(member, AccountFields.password(context, "proof"))) {
+            if (auth.isPassword(member, AccountFormParser.password(context, "proof"))) {
                 auth.changeEmail(member, form);
             } else {
                 form.complain("proof", "That isn't your password.");
@@ -107,9 +107,9 @@ public final class AccountPages implements Routes {
         Member member = member(context);
         Form form = form(context);
         String password =
-                AccountFields.newPassword(context, form, member.email().orElse(""));
+                AccountFormParser.newPassword(context, form, member.email().orElse(""));
         if (!form.hasComplaints()) {
-            Optional<String> cookie = auth.change(member, AccountFields.password(context, "current"), password);
+            Optional<String> cookie = auth.change(member, AccountFormParser.password(context, "current"), password);
             if (cookie.isPresent()) {
                 SignInPages.enter(context, cookie.get(), PATH + "?changed");
                 return;
@@ -120,8 +120,8 @@ public final class AccountPages implements Routes {
     }
 
     private void addToken(Context context) {
-        String note =
-                AccountFields.line(FormParams.text(context, "note", AccountFields.NAME_MAX), AccountFields.NAME_MAX);
+        String note = AccountFormParser.line(
+                FormParams.text(context, "note", AccountFormParser.NAME_MAX), AccountFormParser.NAME_MAX);
         if (tokens(context).size() >= TOKENS_MAX) {
             throw new HttpErrorException(
                     409, "Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");

@@ -16,13 +16,13 @@ import onsite.app.web.HttpErrorException;
 final class AuthService {
     private final Store store;
     private final Clock clock;
-    private final Invitations invitations;
+    private final InvitationService invitations;
     private final PasswordHasher passwords = new PasswordHasher();
 
     AuthService(Store store, Clock clock) {
         this.store = store;
         this.clock = clock;
-        this.invitations = new Invitations(store, clock);
+        this.invitations = new InvitationService(store, clock);
     }
 
     /// Empty if another account has this email; the invitation then stays valid.
@@ -126,7 +126,7 @@ final class AuthService {
 
     /// @throws HttpErrorException if the link doesn't work
     Member resetting(String link) {
-        return holder(AuthToken.Kind.RESET, AccountFields.whole(link));
+        return holder(AuthToken.Kind.RESET, AccountFormParser.whole(link));
     }
 
     String reset(String link, String password) {

@@ -25,7 +25,7 @@ public final class MemberPages implements Routes {
 
     private final AppContext app;
     private final AuthService auth;
-    private final Invitations invitations;
+    private final InvitationService invitations;
     private final MemberAdministration roster;
 
     /// @param links newly created invitations, each after its name if there are several; shown only once
@@ -37,7 +37,7 @@ public final class MemberPages implements Routes {
     MemberPages(AppContext app, AuthService auth) {
         this.app = app;
         this.auth = auth;
-        this.invitations = new Invitations(app.store(), app.clock());
+        this.invitations = new InvitationService(app.store(), app.clock());
         this.roster = new MemberAdministration(app.store());
     }
 
@@ -72,12 +72,12 @@ public final class MemberPages implements Routes {
         }
         List<String> names = FormParams.field(context, "names")
                 .lines()
-                .map(line -> AccountFields.line(line, AccountFields.NAME_MAX))
+                .map(line -> AccountFormParser.line(line, AccountFormParser.NAME_MAX))
                 .filter(name -> !name.isEmpty())
                 .toList();
-        if (names.isEmpty() || names.size() > Invitations.AT_ONCE_MAX) {
+        if (names.isEmpty() || names.size() > InvitationService.AT_ONCE_MAX) {
             throw new HttpErrorException(
-                    422, "Nobody was invited", "Enter 1 to " + Invitations.AT_ONCE_MAX + " names, one per line.");
+                    422, "Nobody was invited", "Enter 1 to " + InvitationService.AT_ONCE_MAX + " names, one per line.");
         }
         list(
                 context,
@@ -125,8 +125,8 @@ public final class MemberPages implements Routes {
 
     private void changeEmail(Context context) {
         Member member = member(context);
-        Form form = AccountFields.form(context);
-        var _ = AccountFields.email(form);
+        Form form = AccountFormParser.form(context);
+        var _ = AccountFormParser.email(form);
         if (!form.hasComplaints()) {
             auth.changeEmail(member, form);
         }

@@ -185,7 +185,7 @@ public final class OidcProvider {
         return Stream.of("name", "preferred_username")
                 .map(claims::getStringClaim)
                 .filter(Objects::nonNull)
-                .map(text -> AccountFields.line(text, AccountFields.NAME_MAX))
+                .map(text -> AccountFormParser.line(text, AccountFormParser.NAME_MAX))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("New member");

@@ -31,7 +31,7 @@ record OidcRoutes(Optional<OidcProvider> configured, AuthService credentials) im
     private void leave(Context context) {
         String invitation = query(context, "invitation");
         var attempt = new OidcProvider.Attempt(
-                invitation.matches("\\w{1,100}") ? invitation : "", AccountFields.next(query(context, "next")));
+                invitation.matches("\\w{1,100}") ? invitation : "", AccountFormParser.next(query(context, "next")));
         URI address = provider().address(attempt, callback(context));
         AuthCookie.PROVIDER.set(context, attempt.cookie());
         context.redirect(address.toString(), HttpStatus.SEE_OTHER);

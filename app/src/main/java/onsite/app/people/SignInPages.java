@@ -27,7 +27,7 @@ public final class SignInPages implements Routes {
 
     private final AppContext app;
     private final AuthService auth;
-    private final Invitations invitations;
+    private final InvitationService invitations;
     private final Optional<OidcProvider> provider;
 
     /// The single sign-on link.
@@ -43,7 +43,7 @@ public final class SignInPages implements Routes {
     SignInPages(AppContext app, AuthService auth, Optional<OidcProvider> provider) {
         this.app = app;
         this.auth = auth;
-        this.invitations = new Invitations(app.store(), app.clock());
+        this.invitations = new InvitationService(app.store(), app.clock());
         this.provider = provider;
     }
 
@@ -51,7 +51,7 @@ public final class SignInPages implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, context -> ask(context, new Form(Map.of())), RouteAccess.ANYONE);
         routes.post(PATH, this::signIn, RouteAccess.ANYONE);
-        String join = Invitations.PATH + "{secret}";
+        String join = InvitationService.PATH + "{secret}";
         routes.get(join, this::greet, RouteAccess.ANYONE);
         routes.post(join, this::join, RouteAccess.ANYONE);
         String reset = RESET + "{secret}";
@@ -61,11 +61,11 @@ public final class SignInPages implements Routes {
 
     static void enter(Context context, String cookie, String next) {
         AuthCookie.SIGN_IN.set(context, cookie);
-        context.redirect(AccountFields.next(next), HttpStatus.SEE_OTHER);
+        context.redirect(AccountFormParser.next(next), HttpStatus.SEE_OTHER);
     }
 
     private static String next(Context context) {
-        return AccountFields.next(
+        return AccountFormParser.next(
                 FormParams.typed(context, List.of("next"), NEXT_MAX).getOrDefault("next", ""));
     }
 
@@ -82,8 +82,8 @@ public final class SignInPages implements Routes {
     }
 
     private void signIn(Context context) {
-        Form form = AccountFields.form(context);
-        Optional<String> cookie = auth.signIn(form.value("email"), AccountFields.password(context, "password"));
+        Form form = AccountFormParser.form(context);
+        Optional<String> cookie = auth.signIn(form.value("email"), AccountFormParser.password(context, "password"));
         if (cookie.isPresent()) {
             enter(context, cookie.get(), next(context));
         } else {
@@ -108,7 +108,7 @@ public final class SignInPages implements Routes {
         }
         AuthToken invitation = invitations.open(secret);
         // Without a sender, the note says where the invitation came from.
-        invite(context, AccountFields.invited(invitation.person().isPresent() ? invitation.note() : ""));
+        invite(context, AccountFormParser.invited(invitation.person().isPresent() ? invitation.note() : ""));
     }
 
     private void invite(Context context, Form form) {
@@ -134,10 +134,10 @@ public final class SignInPages implements Routes {
     private void join(Context context) {
         String secret = context.pathParam("secret");
         var _ = invitations.open(secret);
-        Form form = AccountFields.form(context);
-        String email = AccountFields.email(form);
+        Form form = AccountFormParser.form(context);
+        String email = AccountFormParser.email(form);
         form.require("name", "Enter your name.");
-        String password = AccountFields.newPassword(context, form, email);
+        String password = AccountFormParser.newPassword(context, form, email);
         if (!form.hasComplaints()) {
             Optional<String> cookie = auth.join(secret, form.value("name"), email, password);
             if (cookie.isPresent()) {
@@ -160,7 +160,7 @@ public final class SignInPages implements Routes {
 
     private void reset(Context context) {
         var form = new Form(Map.of());
-        String password = AccountFields.newPassword(context, form, resetting(context));
+        String password = AccountFormParser.newPassword(context, form, resetting(context));
         if (form.hasComplaints()) {
             offer(context, form);
         } else {

@@ -3,9 +3,9 @@
 ///
 /// In: every request. Out: its [onsite.app.web.RequestIdentity]. [AuthFilter] enforces the [onsite.app.web.RouteAccess]
 /// that a route declares; a route that declares nothing is for members only. [AuthService] issues session cookies,
-/// after a password check ([PasswordHasher]) or an OpenID Connect sign-in ([OidcProvider]). [Invitations] are the only
-/// way to an account, and [MemberAdministration] ensures that an administrator remains. All state is in the database,
-/// so any server can handle any request.
+/// after a password check ([PasswordHasher]) or an OpenID Connect sign-in ([OidcProvider]). [InvitationService] are the
+/// only way to an account, and [MemberAdministration] ensures that an administrator remains. All state is in the
+/// database, so any server can handle any request.
 ///
 /// `PermissionsTest` tries every route in every role.
 @NullMarked

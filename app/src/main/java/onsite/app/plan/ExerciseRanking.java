@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.plan.UpcomingInterviews.Interview;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
@@ -62,7 +62,7 @@ final class ExerciseRanking {
 
     /// The unfinished exercises, best first: those typical of an interview before the planned one; then the plan's
     /// order; then those for the company's rounds, coding first, in learning order.
-    List<Exercise> open(PracticeState remembered) {
+    List<Exercise> open(PracticeSnapshot remembered) {
         Optional<Company> company = company();
         boolean urgent = sooner().flatMap(Interview::slug).isPresent();
         InterviewLoop loop = company.map(InterviewLoop::of).orElse(InterviewLoop.TYPICAL);

@@ -16,7 +16,7 @@ import onsite.app.practice.AssignedExercise;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
@@ -32,7 +32,7 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
 
 /// Recommends the next step for every page: a group's homework, the rest of today's list, then follow-ups, then
-/// [PracticeSuggestions].
+/// [PracticeSuggester].
 public final class NextStepRecommender {
     private static final Recommendation GOOD_LUCK = new Recommendation(
             Optional.empty(),
@@ -61,7 +61,7 @@ public final class NextStepRecommender {
     /// ends.
     public RankedRecommendations steps(List<AssignedExercise> homework) {
         long newest = practice.newest();
-        PracticeState remembered = practice.now();
+        PracticeSnapshot remembered = practice.now();
         Instant now = planning.now();
         long due = remembered.exercises().values().stream()
                 .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
@@ -71,7 +71,7 @@ public final class NextStepRecommender {
                 () -> steps(remembered, homework));
     }
 
-    private RankedRecommendations steps(PracticeState remembered, List<AssignedExercise> homework) {
+    private RankedRecommendations steps(PracticeSnapshot remembered, List<AssignedExercise> homework) {
         List<Step> listed = Stream.concat(list.open(), list.followUps().stream().map(Line::step))
                 .toList();
         List<Recommendation> first = new ArrayList<>();
@@ -86,21 +86,21 @@ public final class NextStepRecommender {
         return new RankedRecommendations(first, () -> more.of(listed, _ -> more(listed, remembered)));
     }
 
-    private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeState remembered) {
+    private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeSnapshot remembered) {
         Function<ExerciseId, Optional<Exercise>> exercises =
                 practice.exercises().finder();
         List<Recommendation> steps = new ArrayList<>();
         for (AssignedExercise assigned : homework) {
             Optional<Exercise> found = exercises.apply(assigned.exercise());
             if (found.isPresent()) {
-                Step step = PracticeSuggestions.step(StudySession.Kind.NEW, found.get());
+                Step step = PracticeSuggester.step(StudySession.Kind.NEW, found.get());
                 steps.add(exercise(step, found.get(), remembered, assigned.note(), true));
             }
         }
         return steps;
     }
 
-    private List<Recommendation> more(List<Step> listed, PracticeState remembered) {
+    private List<Recommendation> more(List<Step> listed, PracticeSnapshot remembered) {
         Set<String> addresses = listed.stream().map(Step::address).collect(Collectors.toSet());
         return described(
                 list.suggestions().more(remembered).filter(step -> !addresses.contains(step.address())),
@@ -108,13 +108,13 @@ public final class NextStepRecommender {
                 false);
     }
 
-    private List<Recommendation> described(Stream<Step> steps, PracticeState remembered, boolean listed) {
+    private List<Recommendation> described(Stream<Step> steps, PracticeSnapshot remembered, boolean listed) {
         Optional<Company> company = list.suggestions().company();
         Function<ExerciseId, Optional<Exercise>> exercises =
                 practice.exercises().finder();
         return steps.map(step -> step.ids().stream()
                         .findFirst()
-                        .filter(_ -> !step.kind().equals(PracticeSuggestions.CARDS))
+                        .filter(_ -> !step.kind().equals(PracticeSuggester.CARDS))
                         .flatMap(exercises)
                         .map(each -> exercise(step, each, remembered, typical(company, each), listed))
                         .orElseGet(() -> other(step, remembered, listed)))
@@ -142,7 +142,7 @@ public final class NextStepRecommender {
     }
 
     private Recommendation exercise(
-            Step step, Exercise exercise, PracticeState remembered, String note, boolean listed) {
+            Step step, Exercise exercise, PracticeSnapshot remembered, String note, boolean listed) {
         return new Recommendation(
                 Optional.of(exercise.id()),
                 TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
@@ -173,7 +173,7 @@ public final class NextStepRecommender {
     }
 
     private static String about(Exercise exercise) {
-        return exercise.question().isEmpty() ? TextPreview.of(exercise.text()) : exercise.question();
+        return exercise.question().isEmpty() ? ExerciseTextPreview.of(exercise.text()) : exercise.question();
     }
 
     private static String aboutFollowUp(String urgency) {
@@ -185,11 +185,11 @@ public final class NextStepRecommender {
         return (isAll ? queue.words() : "Short questions") + ". The ones you know come back less and less often.";
     }
 
-    private Recommendation other(Step step, PracticeState remembered, boolean listed) {
+    private Recommendation other(Step step, PracticeSnapshot remembered, boolean listed) {
         record Look(String text, String sketch, String button) {}
         Optional<RoundType> round = TodaysList.round(step);
         Look look = switch (step.kind()) {
-            case PracticeSuggestions.CARDS ->
+            case PracticeSuggester.CARDS ->
                 new Look(aboutCards(step, list.suggestions().queue(remembered)), "card", "Start");
             case TodaysList.FOLLOW_UP -> new Look(aboutFollowUp(list.urgency(step)), "letter", "Open");
             default -> new Look(round.isPresent() ? "The clock starts when you do." : "", "mock", "Start");

@@ -18,7 +18,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
 import onsite.app.plan.OnboardingQuestionView.Answer;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Role;
 import onsite.app.store.StoredInterviewTarget;
@@ -76,7 +76,7 @@ public final class OnboardingPages implements Routes {
     }
 
     private boolean isFirstVisit(UserContext user) {
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         return remembered.days().isEmpty()
                 && remembered.exercises().isEmpty()
                 && user.journal().entries(JournalEntryKind.TARGET).only().isEmpty();

@@ -2,7 +2,7 @@ package onsite.app.plan;
 
 import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.ProblemQuery;
 import onsite.exercise.ExerciseId;
 
@@ -11,7 +11,7 @@ import onsite.exercise.ExerciseId;
 /// @param id of the list
 /// @param problems the list's size, including problems that Onsite lacks
 public record ProblemListProgress(String id, String name, int solved, int problems) {
-    static ProblemListProgress of(CuratedProblemList list, ExerciseRegistry exercises, PracticeState remembered) {
+    static ProblemListProgress of(CuratedProblemList list, ExerciseRegistry exercises, PracticeSnapshot remembered) {
         long solved = exercises
                 .all(ExerciseId.PROBLEM)
                 .filter(each -> list.has(each) && remembered.isDone(each.id()))

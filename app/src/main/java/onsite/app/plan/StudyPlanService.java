@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import onsite.app.command.CommandContext;
 import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.ProblemList;
 import onsite.app.store.Store;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
@@ -281,7 +281,7 @@ public final class StudyPlanService {
 
     private boolean isSeldomAsked(Exercise exercise) {
         return exercise.id().is(ExerciseId.PROBLEM)
-                && (ProblemList.leetCodeNumber(exercise.aliases()).isEmpty()
+                && (FilteredProblemList.leetCodeNumber(exercise.aliases()).isEmpty()
                         || exercise.topics().contains("minimum-spanning-tree")
                         || topic(exercise)
                                 .flatMap(Roadmap.Topic::asked)
@@ -292,7 +292,7 @@ public final class StudyPlanService {
     /// The LeetCode number, capped, as a measure of obscurity: the oldest problems are the ones that interviewers
     /// know best.
     static int age(Exercise exercise) {
-        return ProblemList.leetCodeNumber(exercise.aliases())
+        return FilteredProblemList.leetCodeNumber(exercise.aliases())
                 .map(number -> Math.min(Integer.parseInt(number), 450))
                 .orElse(Integer.MAX_VALUE);
     }

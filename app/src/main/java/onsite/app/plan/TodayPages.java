@@ -21,7 +21,7 @@ import onsite.app.context.UserContext;
 import onsite.app.plan.TodaysList.Line;
 import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.JournalEntryKind;
@@ -84,7 +84,7 @@ public final class TodayPages implements Routes {
                 user.journal().entries(JournalEntryKind.TARGET).only();
         // Done first: after a server start, this doesn't have to wait for the practice history.
         List<Line> followUps = lists.of(user).followUps();
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         List<Line> practice = lists.of(user).lines();
         List<Line> lines = Stream.concat(practice.stream(), followUps.stream()).toList();
         Optional<Recommendation> next = user.next().now();
@@ -99,7 +99,7 @@ public final class TodayPages implements Routes {
                 next,
                 now.map(plans.of(user).reasons(target)::of).orElse(""),
                 next.filter(Recommendation::listed).isPresent() ? "" : rest,
-                own.filter(step -> !step.kind().equals(PracticeSuggestions.CARDS))
+                own.filter(step -> !step.kind().equals(PracticeSuggester.CARDS))
                         .filter(step -> !step.exercises().isEmpty())
                         .isPresent(),
                 own.filter(step -> step.exercises().isEmpty()).isPresent(),
@@ -135,7 +135,7 @@ public final class TodayPages implements Routes {
         }
     }
 
-    private List<TodayView.Link> unfinished(UserContext user, PracticeState remembered, List<Line> lines) {
+    private List<TodayView.Link> unfinished(UserContext user, PracticeSnapshot remembered, List<Line> lines) {
         return remembered.unsolved().entrySet().stream()
                 .filter(tried ->
                         lines.stream().noneMatch(line -> line.step().ids().contains(tried.getKey())))
@@ -154,7 +154,7 @@ public final class TodayPages implements Routes {
     }
 
     private TodayView.Row row(
-            UserContext user, Line line, Optional<Step> next, PracticeState remembered, LocalDate today) {
+            UserContext user, Line line, Optional<Step> next, PracticeSnapshot remembered, LocalDate today) {
         Step step = line.step();
         return new TodayView.Row(
                 line.done() ? "done" : next.filter(step::equals).isPresent() ? "now" : "",

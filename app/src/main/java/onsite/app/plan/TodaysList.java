@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.DailyTodoList;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.Journal;
@@ -53,17 +53,17 @@ public final class TodaysList {
 
     private final StudyPlanService planning;
     private final PracticeHistory practice;
-    private final PracticeSuggestions suggestions;
+    private final PracticeSuggester suggestions;
     private final Journal journal;
 
     public TodaysList(Journal journal, Decks decks, PracticeHistory practice, StudyPlanService planning) {
         this.planning = planning;
         this.practice = practice;
-        this.suggestions = new PracticeSuggestions(journal, decks, practice, planning);
+        this.suggestions = new PracticeSuggester(journal, decks, practice, planning);
         this.journal = journal;
     }
 
-    PracticeSuggestions suggestions() {
+    PracticeSuggester suggestions() {
         return suggestions;
     }
 
@@ -77,7 +77,7 @@ public final class TodaysList {
     /// @param done today
     record Line(Step step, boolean done) {
         boolean isCards() {
-            return step.kind().equals(PracticeSuggestions.CARDS);
+            return step.kind().equals(PracticeSuggester.CARDS);
         }
     }
 
@@ -142,7 +142,7 @@ public final class TodaysList {
     }
 
     List<Line> lines() {
-        PracticeState remembered = practice.now();
+        PracticeSnapshot remembered = practice.now();
         return list(remembered).steps().stream()
                 .map(step -> new Line(step, isDone(step, remembered)))
                 .filter(line -> line.isCards() || stillExists(line.step()))
@@ -154,7 +154,7 @@ public final class TodaysList {
         return step.ids().stream().allMatch(id -> practice.exercises().find(id).isPresent());
     }
 
-    private synchronized DailyTodoList list(PracticeState remembered) {
+    private synchronized DailyTodoList list(PracticeSnapshot remembered) {
         Optional<DailyTodoList> kept =
                 journal.entries(JournalEntryKind.DAY).find(today()).map(JournalEntry::body);
         Optional<StoredInterviewTarget> target =
@@ -190,18 +190,18 @@ public final class TodaysList {
     }
 
     /// Trims a card step to the daily limit on new cards.
-    private Step withoutCardsOfLaterDays(Step step, PracticeState remembered) {
-        int left = step.kind().equals(PracticeSuggestions.CARDS)
+    private Step withoutCardsOfLaterDays(Step step, PracticeSnapshot remembered) {
+        int left = step.kind().equals(PracticeSuggester.CARDS)
                 ? suggestions.queue(remembered).left()
                 : 0;
         return 0 < left && left < step.exercises().size()
-                ? PracticeSuggestions.cards(step.ids().subList(0, left), Math.min(step.minutes(), 2 * left))
+                ? PracticeSuggester.cards(step.ids().subList(0, left), Math.min(step.minutes(), 2 * left))
                 : step;
     }
 
     private static boolean isSame(Step one, Step other) {
         return one.title().equals(other.title())
-                || one.kind().equals(PracticeSuggestions.CARDS) && other.kind().equals(PracticeSuggestions.CARDS);
+                || one.kind().equals(PracticeSuggester.CARDS) && other.kind().equals(PracticeSuggester.CARDS);
     }
 
     private static boolean isProblem(Step step) {
@@ -238,7 +238,7 @@ public final class TodaysList {
 
     private static Step step(StudySession session, ExerciseRegistry exercises) {
         return session.kind() == StudySession.Kind.CARDS
-                ? PracticeSuggestions.cards(session.items(), session.minutes())
+                ? PracticeSuggester.cards(session.items(), session.minutes())
                 : new Step(
                         session.kind().id(),
                         session.title(),
@@ -263,12 +263,12 @@ public final class TodaysList {
         };
     }
 
-    private boolean isDone(Step step, PracticeState remembered) {
+    private boolean isDone(Step step, PracticeSnapshot remembered) {
         if (step.done()) {
             return true;
         }
         LocalDate today = planning.today();
-        if (step.kind().equals(PracticeSuggestions.CARDS)) {
+        if (step.kind().equals(PracticeSuggester.CARDS)) {
             int reviews = remembered.on(today).reviews();
             return reviews >= step.exercises().size()
                     || suggestions.queue(remembered).left() == 0;
@@ -295,11 +295,11 @@ public final class TodaysList {
     /// Replaces the next exercise with another one of the same kind: a later one from the plan if
     /// possible.
     synchronized void pickAnother() {
-        PracticeState remembered = practice.now();
+        PracticeSnapshot remembered = practice.now();
         DailyTodoList list = list(remembered);
         List<Step> steps = new ArrayList<>(list.steps());
         Optional<Step> next = open().findFirst();
-        if (next.isEmpty() || next.get().ids().isEmpty() || next.get().kind().equals(PracticeSuggestions.CARDS)) {
+        if (next.isEmpty() || next.get().ids().isEmpty() || next.get().kind().equals(PracticeSuggester.CARDS)) {
             return;
         }
         Set<ExerciseId> offered = new HashSet<>();
@@ -313,7 +313,7 @@ public final class TodaysList {
                 .filter(exercise -> !offered.contains(exercise.id()))
                 .findFirst()
                 .ifPresent(exercise -> {
-                    steps.set(steps.indexOf(next.get()), PracticeSuggestions.step(StudySession.Kind.NEW, exercise));
+                    steps.set(steps.indexOf(next.get()), PracticeSuggester.step(StudySession.Kind.NEW, exercise));
                     keep(new DailyTodoList(steps, list.targetAt()));
                 });
     }

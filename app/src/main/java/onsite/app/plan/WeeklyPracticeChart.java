@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.exercise.text.HumanFormat;
 
@@ -28,7 +28,8 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
         bars = List.copyOf(bars);
     }
 
-    static WeeklyPracticeChart of(PracticeState remembered, Optional<StoredInterviewTarget> target, LocalDate today) {
+    static WeeklyPracticeChart of(
+            PracticeSnapshot remembered, Optional<StoredInterviewTarget> target, LocalDate today) {
         List<LocalDate> days = today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY))
                 .datesUntil(today.with(TemporalAdjusters.next(DayOfWeek.MONDAY)))
                 .toList();
@@ -74,7 +75,7 @@ public record WeeklyPracticeChart(String total, List<Bar> bars) {
                         + (planned == 0 ? "" : " of " + HumanFormat.minutes(planned)));
     }
 
-    private static int done(PracticeState remembered, LocalDate day) {
+    private static int done(PracticeSnapshot remembered, LocalDate day) {
         return remembered.on(day).minutesInAll();
     }
 

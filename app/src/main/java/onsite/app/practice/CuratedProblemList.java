@@ -53,7 +53,7 @@ public record CuratedProblemList(String name, List<Integer> problems, List<Strin
     }
 
     private boolean has(Collection<String> aliases) {
-        return ProblemList.leetCodeNumber(aliases)
+        return FilteredProblemList.leetCodeNumber(aliases)
                 .map(Integer::valueOf)
                 .filter(problems::contains)
                 .isPresent();

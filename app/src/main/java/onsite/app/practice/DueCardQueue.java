@@ -34,7 +34,7 @@ public record DueCardQueue(
     }
 
     public static DueCardQueue of(
-            PracticeState remembered, Decks decks, ExerciseRegistry exercises, Instant now, ZoneId zone) {
+            PracticeSnapshot remembered, Decks decks, ExerciseRegistry exercises, Instant now, ZoneId zone) {
         LocalDate today = StudyDay.of(now, zone);
         List<Card> due = new ArrayList<>();
         List<Card> fresh = new ArrayList<>();

@@ -51,18 +51,18 @@ public final class ExerciseRegistry {
     /// The type id of system design interviews. Each has the slug of the question about the same system.
     public static final String SYSTEM_DESIGN = "design";
 
-    private final List<ExerciseCollection> shelves;
+    private final List<ExercisesOfType> shelves;
 
     /// The exercises of each kind, by their ids.
     private final Map<String, SingleEntryCache<Map<ExerciseId, Exercise>>> indexes = new ConcurrentHashMap<>();
 
     private final SingleEntryCache<Set<ExerciseId>> objectQuestions = new SingleEntryCache<>();
 
-    public ExerciseRegistry(List<ExerciseCollection> shelves) {
+    public ExerciseRegistry(List<ExercisesOfType> shelves) {
         this.shelves = List.copyOf(shelves);
     }
 
-    public List<ExerciseCollection> shelves() {
+    public List<ExercisesOfType> shelves() {
         return shelves;
     }
 
@@ -142,19 +142,19 @@ public final class ExerciseRegistry {
     /// A few words beside an exercise in the plan, such as `Bug squash` or `Medium`.
     public String label(Exercise exercise) {
         return shelf(exercise.id().kind())
-                .map(ExerciseCollection::label)
+                .map(ExercisesOfType::label)
                 .filter(label -> !label.isEmpty())
                 .orElseGet(() -> exercise.id().is(ExerciseId.PROBLEM)
                         ? HumanFormat.capitalize(exercise.difficulty().id())
                         : InterviewSkillArea.of(exercise).label());
     }
 
-    /// @throws HttpErrorException if there is none, as [ExerciseCollection#named] does
+    /// @throws HttpErrorException if there is none, as [ExercisesOfType#named] does
     public Exercise named(String kind, String slug) {
         return shelf(kind).orElseThrow().named(slug);
     }
 
-    public Optional<ExerciseCollection> shelf(String kind) {
+    public Optional<ExercisesOfType> shelf(String kind) {
         return shelves.stream()
                 .filter(collection -> collection.kind().equals(kind))
                 .findFirst();

@@ -11,7 +11,7 @@ import onsite.exercise.Exercise;
 
 /// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeMenuPlacement]s have the
 /// same name.
-public record PracticeArea(List<ExerciseCollection> shelves) {
+public record PracticeArea(List<ExercisesOfType> shelves) {
     public static final String HOME = "/practice";
 
     public record Chapter(String name, List<Exercise> exercises) {}
@@ -22,7 +22,7 @@ public record PracticeArea(List<ExerciseCollection> shelves) {
 
     /// All areas in tile order, including empty ones.
     public static List<PracticeArea> all(ExerciseRegistry exercises) {
-        Map<String, List<ExerciseCollection>> named = new LinkedHashMap<>();
+        Map<String, List<ExercisesOfType>> named = new LinkedHashMap<>();
         Stream.concat(exercises.shelves().stream(), Stream.of(RunnableSystemListing.ALL))
                 .forEach(
                         collection -> named.computeIfAbsent(collection.listing().area(), _ -> new ArrayList<>())
@@ -61,7 +61,7 @@ public record PracticeArea(List<ExerciseCollection> shelves) {
     }
 
     public List<String> kinds() {
-        return shelves.stream().map(ExerciseCollection::kind).toList();
+        return shelves.stream().map(ExercisesOfType::kind).toList();
     }
 
     public List<Exercise> exercises() {
@@ -73,7 +73,7 @@ public record PracticeArea(List<ExerciseCollection> shelves) {
     /// In learning order.
     public List<Chapter> chapters() {
         Map<String, List<Exercise>> named = new LinkedHashMap<>();
-        for (ExerciseCollection collection : shelves) {
+        for (ExercisesOfType collection : shelves) {
             PracticeMenuPlacement listing = collection.listing();
             listing.chapters().forEach(name -> named.putIfAbsent(name, new ArrayList<>()));
             for (Exercise exercise : collection.exercises().get()) {

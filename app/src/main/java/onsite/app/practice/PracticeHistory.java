@@ -39,9 +39,9 @@ public final class PracticeHistory {
     private static final Logger log = LoggerFactory.getLogger(PracticeHistory.class);
 
     private final Journal journal;
-    private final SubmissionRatings ratings;
+    private final SubmissionRater ratings;
     private final MockRoundHistory rounds;
-    private final PracticeStateCache memories;
+    private final PracticeSnapshotCache memories;
     private final ExerciseRegistry exercises;
     private final ReviewScheduler scheduler;
     private final ZoneId zone;
@@ -61,10 +61,10 @@ public final class PracticeHistory {
             ZoneId zone,
             InstantSource clock) {
         this.journal = journal;
-        this.ratings = new SubmissionRatings(journal, id -> exercises.find(id).map(Exercise::expected), zone);
+        this.ratings = new SubmissionRater(journal, id -> exercises.find(id).map(Exercise::expected), zone);
         this.rounds = rounds;
         this.exercises = exercises;
-        this.memories = new PracticeStateCache(
+        this.memories = new PracticeSnapshotCache(
                 journal.done(),
                 this::discipline,
                 scheduler,
@@ -111,7 +111,7 @@ public final class PracticeHistory {
                         .thenRun(this::rate));
     }
 
-    public PracticeState now() {
+    public PracticeSnapshot now() {
         try {
             rate();
         } catch (StoreException e) { // the next call tries again
@@ -141,7 +141,7 @@ public final class PracticeHistory {
     }
 
     /// Looks up an exercise's state, ignoring the candidate's self-assigned grades in mock rounds.
-    public Function<ExerciseId, Optional<ExerciseReviewState>> withoutSelfGrades(PracticeState remembered) {
+    public Function<ExerciseId, Optional<ExerciseReviewState>> withoutSelfGrades(PracticeSnapshot remembered) {
         Map<ExerciseId, Set<String>> graded = rounds.all().stream()
                 .filter(round -> round.interviewer().isEmpty())
                 .flatMap(round -> round.done().stream())
@@ -161,7 +161,7 @@ public final class PracticeHistory {
     ///
     /// @param startedOn the first day of the plan
     public StudyHistory history(LocalDate startedOn, Instant now) {
-        PracticeState remembered = now();
+        PracticeSnapshot remembered = now();
         Map<ExerciseId, Past> past = new HashMap<>();
         remembered.exercises().forEach((id, known) -> past.put(id, past(known)));
         remembered

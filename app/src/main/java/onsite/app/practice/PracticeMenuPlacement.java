@@ -7,7 +7,7 @@ import onsite.app.web.Tab;
 import onsite.exercise.Category;
 import onsite.exercise.Exercise;
 
-/// Places a [ExerciseCollection] under Practice.
+/// Places an [ExercisesOfType] under Practice.
 ///
 /// @param area the name of its tile and tab. Types with the same name share one list, and the first of them decides
 ///     everything but the chapters

@@ -14,7 +14,7 @@ import onsite.systems.run.SystemGuide;
 /// Lists the runnable systems, for lists and search only: they're never planned or rated.
 public final class RunnableSystemListing {
     public static final String KIND = "systems";
-    static final ExerciseCollection ALL = new ExerciseCollection(
+    static final ExercisesOfType ALL = new ExercisesOfType(
             KIND,
             "Systems you can run",
             () -> SystemGuide.all().stream()

@@ -6,13 +6,13 @@
 /// [RankedRecommendations] is the single source of recommendations, which `next.jte` shows on every page.
 /// [QuestionStoriesView] shows the candidate's stories beside a question.
 ///
-/// [PracticeState] decides whether an exercise is done, [ExerciseSearch] matches and ranks search results, and
+/// [PracticeSnapshot] decides whether an exercise is done, [ExerciseSearch] matches and ranks search results, and
 /// [CuratedProblemList] defines lists such as Blind 75.
 ///
 /// [ExerciseReviewState] decides when an exercise is due, and [ClockSkewCorrection] corrects for a clock that ran
 /// ahead.
 ///
-/// A [ExerciseCollection] has the exercises of one type, and an [PracticeArea] the types that share a list.
+/// An [ExercisesOfType] has the exercises of one type, and a [PracticeArea] the types that share a list.
 @NullMarked
 package onsite.app.practice;
 

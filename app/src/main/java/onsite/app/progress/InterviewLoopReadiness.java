@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import onsite.app.plan.StudyPlanService;
 import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.rounds.MockRoundHistory;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntries;
@@ -76,7 +76,7 @@ public final class InterviewLoopReadiness {
     }
 
     /// For each kind of round in the loop, the least ready first.
-    public List<RoundReadiness> rounds(PracticeState remembered) {
+    public List<RoundReadiness> rounds(PracticeSnapshot remembered) {
         Instant now = clock.instant();
         Map<InterviewSkillArea, TopicWeights> demands = demands();
         Map<String, TopicMastery> mastery = history.mastery(history.withoutSelfGrades(remembered), now);
@@ -88,7 +88,7 @@ public final class InterviewLoopReadiness {
     }
 
     /// The rounds whose estimate is based on no mock round, and mostly on self-ratings.
-    public Set<InterviewSkillArea> selfRated(List<RoundReadiness> estimates, PracticeState remembered) {
+    public Set<InterviewSkillArea> selfRated(List<RoundReadiness> estimates, PracticeSnapshot remembered) {
         Function<ExerciseId, Optional<ExerciseReviewState>> counted = history.withoutSelfGrades(remembered);
         Map<InterviewSkillArea, Double> measured = new EnumMap<>(InterviewSkillArea.class);
         for (Exercise exercise : history.exercises().all().toList()) {
@@ -105,7 +105,7 @@ public final class InterviewLoopReadiness {
     }
 
     /// The rounds for which the lists show an exercise as done, whether or not anything graded it.
-    public Set<InterviewSkillArea> tried(PracticeState remembered) {
+    public Set<InterviewSkillArea> tried(PracticeSnapshot remembered) {
         return history.exercises()
                 .all()
                 .filter(exercise -> remembered.isDone(exercise.id()))

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.ProblemQuery;
 import onsite.catalog.Catalog;
 import onsite.exercise.ExerciseId;
@@ -21,7 +21,7 @@ final class MistakeAnalysis {
 
     private MistakeAnalysis() {}
 
-    static List<ProgressView.Mistake> of(PracticeState remembered, Catalog catalog) {
+    static List<ProgressView.Mistake> of(PracticeSnapshot remembered, Catalog catalog) {
         return Stream.of(Verdict.values())
                 .filter(verdict -> verdict != Verdict.ACCEPTED && verdict != Verdict.JUDGE_ERROR)
                 .filter(verdict -> remembered.count(verdict.code()) > 0)
@@ -36,7 +36,7 @@ final class MistakeAnalysis {
 
     /// @param failed how often each problem got that verdict
     private static List<ProgressView.Training> training(
-            Map<ExerciseId, Integer> failed, PracticeState remembered, Catalog catalog) {
+            Map<ExerciseId, Integer> failed, PracticeSnapshot remembered, Catalog catalog) {
         Set<Problem> chosen = new LinkedHashSet<>();
         Map<String, Integer> topics = new HashMap<>();
         failed.entrySet().stream()

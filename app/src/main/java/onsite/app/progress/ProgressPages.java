@@ -25,7 +25,7 @@ import onsite.app.context.UserContext;
 import onsite.app.mock.MedianStageDurations;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DailyPracticeTotals;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -67,7 +67,7 @@ public final class ProgressPages implements Routes {
         UserContext user = app.user(context);
         Instant now = app.now();
         LocalDate today = StudyDay.of(now, user.practice().zone());
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         List<RoundReadiness> rounds = readiness.of(user).rounds(remembered);
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
         Set<InterviewSkillArea> tried = readiness.of(user).tried(remembered);
@@ -95,7 +95,7 @@ public final class ProgressPages implements Routes {
         app.show(context, "progress/progress", "Progress", PageLayout.Section.PROGRESS, view);
     }
 
-    private static List<ProgressView.Week> weeks(PracticeState remembered, LocalDate today) {
+    private static List<ProgressView.Week> weeks(PracticeSnapshot remembered, LocalDate today) {
         LocalDate monday =
                 today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)).minusWeeks(WEEKS - 1L);
         List<ProgressView.Week> weeks = new ArrayList<>();
@@ -131,7 +131,7 @@ public final class ProgressPages implements Routes {
         return new ProgressView.Day(level, words, future);
     }
 
-    private static List<ProgressView.Recall> retention(PracticeState remembered, LocalDate today) {
+    private static List<ProgressView.Recall> retention(PracticeSnapshot remembered, LocalDate today) {
         SortedMap<LocalDate, int[]> weeks = new TreeMap<>();
         remembered.days().tailMap(today.minusWeeks(12)).forEach((day, done) -> {
             int[] week = weeks.computeIfAbsent(
@@ -149,7 +149,7 @@ public final class ProgressPages implements Routes {
                 .toList();
     }
 
-    private List<ProgressView.Coming> coming(UserContext user, PracticeState remembered, LocalDate today) {
+    private List<ProgressView.Coming> coming(UserContext user, PracticeSnapshot remembered, LocalDate today) {
         Map<LocalDate, Integer> due = new HashMap<>();
         remembered.all(ExerciseId.CARD).forEach(card -> {
             LocalDate day = StudyDay.of(

@@ -11,7 +11,7 @@ import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.Store;
 import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextLayout;
@@ -95,7 +95,7 @@ public final class StatsCommand implements Callable<Integer> {
     }
 
     private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
-        PracticeState remembered = history.now();
+        PracticeSnapshot remembered = history.now();
         LocalDate today = StudyDay.of(context.clock().instant(), history.zone());
         DueCardQueue queue = DueCardQueue.of(
                 remembered, decks, history.exercises(), context.clock().instant(), history.zone());

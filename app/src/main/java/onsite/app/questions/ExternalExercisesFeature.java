@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.Feature;
-import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.CustomExercise;
 import onsite.app.store.Journal;
@@ -24,10 +24,10 @@ public final class ExternalExercisesFeature implements Feature {
     private static final int MINUTES_MIN = 5;
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         JournalEntries<CustomExercise> own = journal.entries(JournalEntryKind.OWN_EXERCISE);
         var exercises = new SingleEntryCache<List<Exercise>>();
-        return new ExerciseCollection(
+        return new ExercisesOfType(
                 ExerciseId.OWN,
                 "Exercises on other sites",
                 () -> exercises.of(own.current(), ExternalExercisesFeature::exercises),

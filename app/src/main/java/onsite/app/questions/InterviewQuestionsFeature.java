@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
-import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
@@ -34,12 +34,12 @@ public final class InterviewQuestionsFeature implements Feature {
             .linking(new Tab("Your stories", "/stories"));
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         QuestionBank all = content.interview().questions();
         List<Exercise> questions = all.questions().values().stream()
                 .map(question -> exercise(question, all.theme(question)))
                 .toList();
-        return new ExerciseCollection(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
+        return new ExercisesOfType(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
     }
 
     @Override

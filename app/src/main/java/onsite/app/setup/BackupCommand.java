@@ -8,7 +8,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.store.Backups;
+import onsite.app.store.BackupService;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
@@ -39,7 +39,7 @@ public final class BackupCommand implements Callable<Integer> {
     public Integer call() {
         Path database = context.home().database();
         ZonedDateTime now = context.clock().instant().atZone(ZoneId.systemDefault());
-        var backups = new Backups(database);
+        var backups = new BackupService(database);
         PrintStream out = context.terminal().out();
         if (list) {
             List<BackupsView.Row> rows = BackupsView.of(backups, now).rows();
@@ -49,9 +49,9 @@ public final class BackupCommand implements Callable<Integer> {
             rows.forEach(row -> out.printf("%-23s %9s  %s%n", row.at().exact(), row.size(), row.file()));
             return ExitCode.DONE;
         }
-        Path file = target == null ? backups.folder().resolve(Backups.manualName(now)) : target;
+        Path file = target == null ? backups.folder().resolve(BackupService.manualName(now)) : target;
         if (Files.isDirectory(file)) {
-            file = file.resolve("onsite-" + Backups.manualName(now));
+            file = file.resolve("onsite-" + BackupService.manualName(now));
         }
         if (target != null && Files.exists(file)) {
             throw new BadInputException(file + " already exists. Choose another name, or name a folder.");

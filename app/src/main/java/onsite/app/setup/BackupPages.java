@@ -4,7 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import onsite.app.context.AppContext;
-import onsite.app.store.Backups;
+import onsite.app.store.BackupService;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 
@@ -31,8 +31,8 @@ public final class BackupPages implements Routes {
     }
 
     private void save(Context context) {
-        Backups backups = app.store().backups();
-        String name = Backups.manualName(app.now().atZone(app.zone()));
+        BackupService backups = app.store().backups();
+        String name = BackupService.manualName(app.now().atZone(app.zone()));
         backups.save(app.store(), backups.folder().resolve(name), app.now());
         context.redirect("/setup#backups", HttpStatus.SEE_OTHER);
     }

@@ -3,7 +3,7 @@ package onsite.app.setup;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.List;
-import onsite.app.store.Backups;
+import onsite.app.store.BackupService;
 import onsite.app.web.FormattedTime;
 import onsite.exercise.text.HumanFormat;
 
@@ -14,7 +14,7 @@ import onsite.exercise.text.HumanFormat;
 public record BackupsView(List<Row> rows, Path folder, String failure) {
     public record Row(Path file, String reason, FormattedTime at, String size) {}
 
-    static BackupsView of(Backups backups, ZonedDateTime now) {
+    static BackupsView of(BackupService backups, ZonedDateTime now) {
         return new BackupsView(
                 backups.all().stream()
                         .map(each -> new Row(
@@ -35,6 +35,6 @@ public record BackupsView(List<Row> rows, Path folder, String failure) {
     }
 
     public int days() {
-        return Backups.Reason.DAILY.kept();
+        return BackupService.Reason.DAILY.kept();
     }
 }

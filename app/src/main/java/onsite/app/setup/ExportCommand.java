@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.DiskFullException;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.ReadOnlyStoreOpener;
@@ -35,7 +35,7 @@ public final class ExportCommand implements Callable<Integer> {
                     .ifPresent(losses -> RecoverCommand.print(
                             database, losses, context.terminal().err()));
             Store store = readable.store();
-            var archive = new ExportArchive(store, store.journal(), SessionEventValidator::complaint);
+            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint);
             if (target.equals("-")) {
                 PrintStream out = context.terminal().out();
                 archive.write(out, context.clock().instant());

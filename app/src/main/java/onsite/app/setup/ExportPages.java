@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
 import onsite.app.anki.AnkiImport;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.DatabaseDownException;
 import onsite.app.store.DiskFullException;
 import onsite.app.store.ExportArchive;
@@ -71,7 +71,7 @@ public final class ExportPages implements Routes {
     }
 
     private void send(Context context) {
-        var archive = new ExportArchive(app.store(), app.user(context).journal(), SessionEventValidator::complaint);
+        var archive = new ExportArchive(app.store(), app.user(context).journal(), ImportedRoundValidator::complaint);
         context.contentType("application/json")
                 .header("Content-Disposition", "attachment; filename=onsite-export.json");
         try {
@@ -151,7 +151,7 @@ public final class ExportPages implements Routes {
             return;
         }
         List<String> chosen = context.queryParams("replace");
-        ImportResult imported = new ExportArchive(app.store(), journal, SessionEventValidator::complaint)
+        ImportResult imported = new ExportArchive(app.store(), journal, ImportedRoundValidator::complaint)
                 .read(in, THIS_FILE, each -> chosen.contains(each.key()), app.now());
         show(context, Optional.of(new ImportReport(imported)), List.of(), "");
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import onsite.app.anki.AnkiImport;
 import onsite.app.command.CommandContext;
 import onsite.app.command.InputFile;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.ImportConflict;
 import onsite.app.store.ImportResult;
@@ -64,7 +64,7 @@ public final class ImportCommand implements Callable<Integer> {
             if (Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
                 throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
             }
-            ImportResult imported = new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
+            ImportResult imported = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                     .read(
                             in,
                             file.toString(),

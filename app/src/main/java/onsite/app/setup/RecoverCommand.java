@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.store.Backups;
+import onsite.app.store.BackupService;
 import onsite.app.store.DataLossReport;
 import onsite.app.store.DatabaseRecovery;
 import onsite.app.terminal.ExitCode;
@@ -35,7 +35,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         DataLossReport losses = recovery.get().losses();
         if (!(losses.lost().isEmpty() && losses.complete())
-                && !new Backups(database).all().isEmpty()) {
+                && !new BackupService(database).all().isEmpty()) {
             out.println("Run ./onsite restore to add what's missing from your latest backup.");
         }
         return ExitCode.DONE;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
-import onsite.app.rounds.SessionEventValidator;
-import onsite.app.store.Backups;
+import onsite.app.rounds.ImportedRoundValidator;
+import onsite.app.store.BackupService;
 import onsite.app.store.DataFolder;
 import onsite.app.store.DiskFullException;
 import onsite.app.store.ExportArchive;
@@ -75,7 +75,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private Path backup(Path database) {
-        var backups = new Backups(database);
+        var backups = new BackupService(database);
         if (named == null) {
             return backups.all().stream()
                     .findFirst()
@@ -97,12 +97,12 @@ public final class RestoreCommand implements Callable<Integer> {
         Path export = Files.createTempFile("onsite-restore", ".json");
         try {
             try (OutputStream out = Files.newOutputStream(export)) {
-                new ExportArchive(from, from.journal(), SessionEventValidator::complaint)
+                new ExportArchive(from, from.journal(), ImportedRoundValidator::complaint)
                         .write(out, context.clock().instant());
             }
             try (InputStream in = Files.newInputStream(export)) {
-                ImportResult imported =
-                        new ExportArchive(to, to.journal(), SessionEventValidator::complaint).read(in, name.toString());
+                ImportResult imported = new ExportArchive(to, to.journal(), ImportedRoundValidator::complaint)
+                        .read(in, name.toString());
                 return imported.added().values().stream()
                         .mapToInt(Integer::intValue)
                         .sum();

@@ -35,7 +35,7 @@ final class ArchiveReader implements AutoCloseable {
 
     private final String name;
     private final ArchiveRowValidator check;
-    private final HikariDataSource source = Sqlite.temporary();
+    private final HikariDataSource source = SqliteBackend.temporary();
     private final LegacyExportConverter legacyConverter = new LegacyExportConverter();
     private int version;
 
@@ -63,22 +63,22 @@ final class ArchiveReader implements AutoCloseable {
     /// @return a temporary store with the contents in [Store#journal()]; closed with this reader
     Store load(JsonParser parser) throws IOException {
         int tables = version == LegacyExportConverter.VERSION ? LegacyExportConverter.TABLES : version;
-        if (tables > Integer.parseInt(Migrations.NEWEST)) {
+        if (tables > Integer.parseInt(MigrationRunner.NEWEST)) {
             throw new StoreException(
                     "%s has version %s, but this Onsite reads versions up to %s. Update Onsite, and import it again."
-                            .formatted(name, version, Migrations.NEWEST));
+                            .formatted(name, version, MigrationRunner.NEWEST));
         }
         spans = spans.filter(_ -> version >= ExportJudgementIndex.SINCE);
-        if (!Migrations.run(source, tables)) {
+        if (!MigrationRunner.run(source, tables)) {
             throw damaged(": no Onsite exports version " + version);
         }
         Jdbi.create(source).useTransaction(handle -> loadTables(handle, parser));
         try {
-            Migrations.sqlite(source, "latest").migrate();
+            MigrationRunner.sqlite(source, "latest").migrate();
         } catch (FlywayException e) {
             throw DiskFullException.caused(e) ? e : damaged(": its rows can't be migrated");
         }
-        var store = new Store(new Sqlite(Path.of(name), Duration.ZERO), source);
+        var store = new Store(new SqliteBackend(Path.of(name), Duration.ZERO), source);
         store.read(handle -> {
             for (ArchiveTable part : ArchiveTable.ALL) {
                 boolean passed = spans.isPresent() && part.name().equals("judgements");

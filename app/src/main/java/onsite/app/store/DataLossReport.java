@@ -69,7 +69,7 @@ public record DataLossReport(List<String> lost, boolean complete, int rescued) {
     ///
     /// @return whether it read all rows
     private static boolean read(Path damaged, Source source, String how, Map<String, String> had) {
-        try (Connection connection = Sqlite.connect(damaged, true);
+        try (Connection connection = SqliteBackend.connect(damaged, true);
                 Statement statement = connection.createStatement()) {
             statement.execute("pragma writable_schema = on"); // tolerates a file that's too short
             statement.execute("pragma cell_size_check = on");

@@ -58,10 +58,10 @@ final class DatabaseCircuitBreaker {
     }
 
     private boolean answers() {
-        try (Connection _ = DriverManager.getConnection(url.jdbc(), PostgreSql.properties(url))) {
+        try (Connection _ = DriverManager.getConnection(url.jdbc(), PostgreSqlBackend.properties(url))) {
             return true;
         } catch (SQLException e) {
-            if (PostgreSql.isCrowded(e)) {
+            if (PostgreSqlBackend.isCrowded(e)) {
                 return true;
             }
             if (!down) {

@@ -8,7 +8,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /// The differences between SQLite and PostgreSQL. All other SQL is the same for both.
-sealed interface DatabaseDialect permits Sqlite, PostgreSql {
+sealed interface DatabaseDialect permits SqliteBackend, PostgreSqlBackend {
     /// Where the data is, for messages.
     Path place();
 

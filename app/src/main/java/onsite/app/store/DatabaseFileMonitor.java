@@ -47,7 +47,7 @@ final class DatabaseFileMonitor implements AutoCloseable {
 
     private DatabaseFileMonitor(Path file, Connection watching) throws SQLException, IOException {
         this.file = file;
-        this.wal = Sqlite.wal(file.toRealPath());
+        this.wal = SqliteBackend.wal(file.toRealPath());
         this.watching = watching;
         this.dataVersion = watching.prepareStatement("pragma data_version");
         this.known = mark(watching);
@@ -56,7 +56,7 @@ final class DatabaseFileMonitor implements AutoCloseable {
     }
 
     static DatabaseFileMonitor watch(Path file) throws SQLException, IOException {
-        Connection connection = Sqlite.connect(file, false);
+        Connection connection = SqliteBackend.connect(file, false);
         try {
             return new DatabaseFileMonitor(file, connection);
         } catch (SQLException | IOException e) {
@@ -107,7 +107,7 @@ final class DatabaseFileMonitor implements AutoCloseable {
 
     /// @throws StoreUnusableException if a newer Onsite has migrated the tables in the meantime
     synchronized void checkVersion() {
-        Migrations.version(watching).ifPresent(version -> NewerVersionCheck.refuse(file, version));
+        MigrationRunner.version(watching).ifPresent(version -> NewerVersionCheck.refuse(file, version));
     }
 
     private Optional<StoreUnusableException> loss() {
@@ -119,10 +119,10 @@ final class DatabaseFileMonitor implements AutoCloseable {
             return Optional.of(
                     Files.exists(file) ? StoreUnusableException.replaced(file) : StoreUnusableException.deleted(file));
         } catch (IOException | SQLException e) {
-            if (Sqlite.isDamaged(e)) {
+            if (SqliteBackend.isDamaged(e)) {
                 return Optional.of(StoreUnusableException.damaged(file, e));
             }
-            if (Sqlite.lacksTables(e)) {
+            if (SqliteBackend.lacksTables(e)) {
                 return Optional.of(StoreUnusableException.replaced(file));
             }
             log.debug("{} can't be checked now", file, e);
@@ -139,7 +139,7 @@ final class DatabaseFileMonitor implements AutoCloseable {
         }
         Mark cached = mark(watching);
         Mark fresh;
-        try (Connection connection = Sqlite.connect(file, false)) {
+        try (Connection connection = SqliteBackend.connect(file, false)) {
             fresh = mark(connection);
         }
         boolean nobodyWrote = mark(watching).equals(cached);

@@ -20,14 +20,14 @@ public record DatabaseRecovery(DataLossReport losses, Path damaged, Path list) {
     /// @return empty if it isn't damaged
     /// @throws StoreException if it can't be recovered, which leaves it as it is
     public static Optional<DatabaseRecovery> run(Path database, ZonedDateTime now) {
-        if (!Files.exists(database) || Sqlite.isIntact(database)) {
+        if (!Files.exists(database) || SqliteBackend.isIntact(database)) {
             return Optional.empty();
         }
         Path fresh = Path.of(database + ".recovered-" + ProcessHandle.current().pid());
         try {
             List<Long> before = changes(database);
             DataLossReport losses = CorruptDatabaseSalvager.copy(database, fresh);
-            Path damaged = new Backups(database).damaged(now);
+            Path damaged = new BackupService(database).damaged(now);
             Path list = Files.write(Path.of(damaged + ".lost.txt"), losses.lost());
             if (!changes(database).equals(before)) {
                 Files.delete(list);
@@ -47,7 +47,7 @@ public record DatabaseRecovery(DataLossReport losses, Path damaged, Path list) {
     }
 
     private static List<Long> changes(Path database) {
-        File wal = Sqlite.wal(database).toFile();
+        File wal = SqliteBackend.wal(database).toFile();
         return List.of(database.toFile().lastModified(), wal.length() == 0 ? 0 : wal.lastModified());
     }
 
@@ -59,8 +59,8 @@ public record DatabaseRecovery(DataLossReport losses, Path damaged, Path list) {
         } catch (IOException | UnsupportedOperationException e) {
             Files.copy(database, damaged);
         }
-        if (Files.exists(Sqlite.wal(database))) {
-            Files.move(Sqlite.wal(database), Sqlite.wal(damaged));
+        if (Files.exists(SqliteBackend.wal(database))) {
+            Files.move(SqliteBackend.wal(database), SqliteBackend.wal(damaged));
         }
         Files.deleteIfExists(Path.of(database + "-shm"));
         Files.move(fresh, database, StandardCopyOption.ATOMIC_MOVE);

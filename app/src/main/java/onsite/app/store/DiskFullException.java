@@ -17,7 +17,7 @@ public final class DiskFullException extends StoreException {
 
     /// Whether a full disk caused this failure.
     public static boolean caused(Throwable failure) {
-        return Sqlite.hasNoSpace(failure)
+        return SqliteBackend.hasNoSpace(failure)
                 || Stream.iterate(failure, each -> each != null, Throwable::getCause)
                         .anyMatch(DiskFullException::isFull);
     }

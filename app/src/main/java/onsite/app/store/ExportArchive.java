@@ -100,7 +100,7 @@ public final class ExportArchive {
             json.writeStartObject();
             json.writeStringField("format", FORMAT);
             json.writeFieldName("version");
-            json.writeNumber(Migrations.NEWEST);
+            json.writeNumber(MigrationRunner.NEWEST);
             json.writeStringField("at", at.toString());
             var check = new ArchiveRowValidator(complaint);
             PathRedactor paths = store.paths();

@@ -19,8 +19,9 @@ final class NewerVersionCheck {
 
     /// @throws StoreUnusableException if the tables are newer than ours
     static void refuse(Path database, String version) {
-        if (new BigDecimal(version).compareTo(new BigDecimal(Migrations.NEWEST)) > 0) {
-            throw StoreUnusableException.newer(database, "its format is " + version + ", not " + Migrations.NEWEST);
+        if (new BigDecimal(version).compareTo(new BigDecimal(MigrationRunner.NEWEST)) > 0) {
+            throw StoreUnusableException.newer(
+                    database, "its format is " + version + ", not " + MigrationRunner.NEWEST);
         }
     }
 

@@ -44,7 +44,7 @@ final class PostgresListenConnection {
     }
 
     private void run() {
-        Properties properties = PostgreSql.properties(url);
+        Properties properties = PostgreSqlBackend.properties(url);
         properties.setProperty("socketTimeout", "5");
         while (!closed) {
             try (Connection connection = DriverManager.getConnection(url.jdbc(), properties);

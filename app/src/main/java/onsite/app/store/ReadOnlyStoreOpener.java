@@ -23,7 +23,7 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
 
     /// The database of a data folder, which this creates or migrates as [Store#open(Path)] does.
     public static ReadOnlyStoreOpener ofDatabase(Path file) {
-        return !Files.exists(file) || Sqlite.isIntact(file)
+        return !Files.exists(file) || SqliteBackend.isIntact(file)
                 ? new ReadOnlyStoreOpener(Store.open(file), Optional.empty(), Optional.empty())
                 : ofBackup(file);
     }
@@ -56,7 +56,7 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
     }
 
     private static Optional<DataLossReport> copy(Path file, Path copy) throws IOException, SQLException {
-        if (!Sqlite.isIntact(file)) {
+        if (!SqliteBackend.isIntact(file)) {
             DataLossReport losses = CorruptDatabaseSalvager.copy(file, copy);
             if (losses.rescued() == 0) {
                 throw new StoreException(
@@ -64,11 +64,11 @@ public final class ReadOnlyStoreOpener implements AutoCloseable {
             }
             return Optional.of(losses);
         }
-        try (Connection connection = Sqlite.connect(file, true)) {
-            if (Migrations.version(connection).isEmpty()) {
+        try (Connection connection = SqliteBackend.connect(file, true)) {
+            if (MigrationRunner.version(connection).isEmpty()) {
                 throw new StoreException(file + " isn't an Onsite database.");
             }
-            Sqlite.copy(connection, copy);
+            SqliteBackend.copy(connection, copy);
         }
         return Optional.empty();
     }

@@ -44,7 +44,7 @@ final class SqlitePageScanner implements AutoCloseable {
 
     SqlitePageScanner(Path database) throws IOException {
         file = FileChannel.open(database);
-        Path log = Sqlite.wal(database);
+        Path log = SqliteBackend.wal(database);
         wal = Files.exists(log) ? FileChannel.open(log) : null;
         ByteBuffer header = read(file, 0, 100);
         int size = Short.toUnsignedInt(header.getShort(16));

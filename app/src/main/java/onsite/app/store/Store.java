@@ -29,10 +29,10 @@ public final class Store implements AutoCloseable {
     private final HikariDataSource source;
     private final Jdbi jdbi;
     private final ReentrantLock writing = new ReentrantLock(true);
-    private final SerialRunner imports = new SerialRunner();
-    private final SerialRunner exports = new SerialRunner();
+    private final SerialTaskRunner imports = new SerialTaskRunner();
+    private final SerialTaskRunner exports = new SerialTaskRunner();
     private final Optional<DatabaseFileMonitor> file;
-    private final Backups backups;
+    private final BackupService backups;
     private final QueryCache cache;
     private final DatabasePubSub signals;
     private final Optional<DatabaseCircuitBreaker> outage;
@@ -47,16 +47,16 @@ public final class Store implements AutoCloseable {
         this.dialect = dialect;
         this.source = source;
         this.jdbi = ColumnCodecs.register(Jdbi.create(source));
-        if (dialect instanceof PostgreSql) {
+        if (dialect instanceof PostgreSqlBackend) {
             ColumnCodecs.replaceNul(jdbi);
         }
         this.file = file;
         this.cache = new QueryCache(
                 () -> file.map(DatabaseFileMonitor::commits).orElse(OptionalLong.empty()),
                 writing::isHeldByCurrentThread);
-        this.backups = new Backups(dialect.place());
+        this.backups = new BackupService(dialect.place());
         Optional<DatabaseUrl> shared =
-                dialect instanceof PostgreSql(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
+                dialect instanceof PostgreSqlBackend(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
         this.signals = new DatabasePubSub(this, shared);
         this.outage = shared.map(url -> new DatabaseCircuitBreaker(
                 url, () -> source.getHikariPoolMXBean().softEvictConnections()));
@@ -71,20 +71,20 @@ public final class Store implements AutoCloseable {
 
     /// @param patience how long to wait while another program writes
     static Store open(Path file, Duration patience) {
-        return StoreConnector.open(new Sqlite(file, patience));
+        return StoreConnector.open(new SqliteBackend(file, patience));
     }
 
     /// @param url see [DatabaseUrl]
     /// @throws StoreException if there is no such database, or if it isn't Onsite's
     public static Store open(String url) {
-        return StoreConnector.open(new PostgreSql(DatabaseUrl.parse(url), true));
+        return StoreConnector.open(new PostgreSqlBackend(DatabaseUrl.parse(url), true));
     }
 
     /// For a worker: changes no tables, and reads nobody's journal.
     ///
     /// @throws StoreException unless a server of this version has created the tables
     public static Store join(String url) {
-        return StoreConnector.connect(new PostgreSql(DatabaseUrl.parse(url), false));
+        return StoreConnector.connect(new PostgreSqlBackend(DatabaseUrl.parse(url), false));
     }
 
     /// @throws StoreUnusableException if the file was deleted, replaced, or migrated by a newer version
@@ -101,7 +101,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// Only SQLite has them.
-    public Backups backups() {
+    public BackupService backups() {
         return backups;
     }
 
@@ -116,7 +116,7 @@ public final class Store implements AutoCloseable {
 
     /// Whether it's PostgreSQL.
     boolean isShared() {
-        return dialect instanceof PostgreSql;
+        return dialect instanceof PostgreSqlBackend;
     }
 
     DataSource source() {
@@ -139,11 +139,11 @@ public final class Store implements AutoCloseable {
         return cache;
     }
 
-    SerialRunner imports() {
+    SerialTaskRunner imports() {
         return imports;
     }
 
-    SerialRunner exports() {
+    SerialTaskRunner exports() {
         return exports;
     }
 
@@ -276,11 +276,11 @@ public final class Store implements AutoCloseable {
     /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their
     /// order matters only per person. So on PostgreSQL, they bypass the global write lock.
     <T> T writeDrafts(PersonId person, Function<Handle, T> change) {
-        if (dialect instanceof Sqlite) {
+        if (dialect instanceof SqliteBackend) {
             return write(change);
         }
         return read(connection -> connection.inTransaction(handle -> {
-            PostgreSql.lockDrafts(handle, person);
+            PostgreSqlBackend.lockDrafts(handle, person);
             return change.apply(handle);
         }));
     }
@@ -300,11 +300,11 @@ public final class Store implements AutoCloseable {
 
     /// Translates a failure caused by an outage, corruption, a lock timeout or a full disk.
     RuntimeException explained(RuntimeException e) {
-        if (outage.isPresent() && PostgreSql.isDown(e)) {
+        if (outage.isPresent() && PostgreSqlBackend.isDown(e)) {
             suspectOutage();
             return new DatabaseDownException(e);
         }
-        if (Sqlite.isDamaged(e)) {
+        if (SqliteBackend.isDamaged(e)) {
             return StoreUnusableException.damaged(dialect.place(), e);
         }
         return dialect.isBusy(e)

@@ -18,7 +18,7 @@ final class StoreConnector {
             Optional<String> sign = store.read(NewerVersionCheck::sign);
             if (sign.isPresent()) {
                 // Damage can look like something new.
-                throw dialect instanceof Sqlite && !Sqlite.isIntact(dialect.place())
+                throw dialect instanceof SqliteBackend && !SqliteBackend.isIntact(dialect.place())
                         ? StoreUnusableException.damaged(dialect.place(), null)
                         : StoreUnusableException.newer(dialect.place(), sign.get());
             }
@@ -37,7 +37,7 @@ final class StoreConnector {
             return new Store(
                     dialect,
                     source,
-                    dialect instanceof Sqlite
+                    dialect instanceof SqliteBackend
                             ? Optional.of(DatabaseFileMonitor.watch(dialect.place()))
                             : Optional.empty());
         } catch (FlywayException | PoolInitializationException | StoreException | SQLException | IOException e) {
@@ -52,10 +52,10 @@ final class StoreConnector {
         if (e instanceof StoreException explained) {
             return explained;
         }
-        if (dialect instanceof PostgreSql shared && !dialect.isFull(e)) {
+        if (dialect instanceof PostgreSqlBackend shared && !dialect.isFull(e)) {
             return shared.refusal(e);
         }
-        if (Sqlite.isDamaged(e)) {
+        if (SqliteBackend.isDamaged(e)) {
             return StoreUnusableException.damaged(dialect.place(), e);
         }
         return dialect.isFull(e)

@@ -19,13 +19,13 @@
 ///   the database ([NewerVersionCheck]).
 /// - **One SQL dialect.** [DatabaseDialect] has the few differences between SQLite and PostgreSQL. Both serialize
 ///   writers, so a reader that has seen an entry has missed no earlier one.
-/// - **Write locks are short.** Bulk inserts use [BatchWriter]. Imports run one at a time ([SerialRunner]), and so do
-///   exports.
+/// - **Write locks are short.** Bulk inserts use [BatchWriter]. Imports run one at a time ([SerialTaskRunner]), and so
+///   do exports.
 /// - **Old data.** Only migrations know older schemas. They run on the database in one transaction, after a backup, and
 ///   on old exports, which [ExportArchive] loads into a temporary database first. Judgements stay in the file meanwhile
 ///   ([ExportJudgementIndex]).
-/// - **Recovery.** [DatabaseFileMonitor] detects that the file was deleted or replaced. [Backups] makes copies, which
-///   [DatabaseMaintenance] schedules daily. [DatabaseRecovery] replaces a damaged file with the rows that
+/// - **Recovery.** [DatabaseFileMonitor] detects that the file was deleted or replaced. [BackupService] makes copies,
+///   which [DatabaseMaintenance] schedules daily. [DatabaseRecovery] replaces a damaged file with the rows that
 ///   [CorruptDatabaseSalvager] can read.
 ///
 /// Once a write method returns, its data survives a crash of the process.

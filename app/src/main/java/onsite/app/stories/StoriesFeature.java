@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntries;
@@ -29,11 +29,11 @@ public final class StoriesFeature implements Feature {
     private static final Duration REHEARSAL = Duration.ofMinutes(5);
 
     @Override
-    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         Map<Slug, Question> questions = content.interview().questions().questions();
         JournalEntries<Story> stories = journal.entries(JournalEntryKind.STORY);
         var exercises = new SingleEntryCache<List<Exercise>>();
-        return new ExerciseCollection(
+        return new ExercisesOfType(
                 ExerciseRegistry.STORY,
                 "Your stories",
                 () -> exercises.of(stories.current(), all -> exercises(all, questions)),

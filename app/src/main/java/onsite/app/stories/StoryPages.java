@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.practice.PracticeState;
-import onsite.app.practice.SelfRating;
+import onsite.app.practice.PracticeSnapshot;
+import onsite.app.practice.SelfRatingService;
 import onsite.app.practice.StoryFeedbackView;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
@@ -63,7 +63,7 @@ final class StoryPages implements Routes {
         var coverage = new StoryTopicCoverage(
                 topics.all(), all.stream().map(JournalEntry::body).toList());
         Optional<Story> overused = coverage.overused();
-        PracticeState remembered = user.practice().now();
+        PracticeSnapshot remembered = user.practice().now();
         List<StoriesView.Told> told =
                 all.stream().map(saved -> told(saved, coverage, remembered)).toList();
         String asked = Objects.requireNonNullElse(context.queryParam("open"), "");
@@ -96,21 +96,21 @@ final class StoryPages implements Routes {
         app.show(context, "stories/stories", "Stories", PageLayout.Section.PRACTICE, view);
     }
 
-    private boolean isDue(JournalEntry<Story> saved, PracticeState remembered) {
+    private boolean isDue(JournalEntry<Story> saved, PracticeSnapshot remembered) {
         return remembered
                 .of(StoriesFeature.id(saved))
                 .filter(known -> !known.dueAt(app.zone()).isAfter(app.now()))
                 .isPresent();
     }
 
-    private StoriesView.Told told(JournalEntry<Story> saved, StoryTopicCoverage coverage, PracticeState remembered) {
+    private StoriesView.Told told(JournalEntry<Story> saved, StoryTopicCoverage coverage, PracticeSnapshot remembered) {
         return new StoriesView.Told(
                 saved.id(),
                 saved.body().title(),
                 coverage.uses(saved.body()),
                 remembered
                         .of(StoriesFeature.id(saved))
-                        .map(known -> SelfRating.state(known, app.now(), app.zone()))
+                        .map(known -> SelfRatingService.state(known, app.now(), app.zone()))
                         .orElse(""),
                 StoryFeedbackView.of(saved.body()));
     }

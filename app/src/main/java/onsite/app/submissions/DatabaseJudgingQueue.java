@@ -60,7 +60,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     private int looksStranded;
 
     private static final class Followed {
-        final JudgingEvents events;
+        final JudgingEventBroadcaster events;
 
         /// Whether this server accepted the submission; only that one counts it in metrics.
         final boolean own;
@@ -68,7 +68,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
         boolean started;
         int looksStranded;
 
-        Followed(JudgingEvents events, boolean own) {
+        Followed(JudgingEventBroadcaster events, boolean own) {
             this.events = events;
             this.own = own;
         }
@@ -134,7 +134,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     }
 
     @Override
-    public Optional<JudgingEvents> follow(SubmissionId id) {
+    public Optional<JudgingEventBroadcaster> follow(SubmissionId id) {
         return Optional.ofNullable(followed.get(id))
                 .map(each -> each.events)
                 .or(() -> jobs.has(id) ? Optional.of(watch(id, false)) : Optional.empty());
@@ -142,11 +142,12 @@ final class DatabaseJudgingQueue implements JudgingQueue {
 
     /// Starts following a submission. A worker may already have finished, so this reads the stored state after
     /// subscribing.
-    private JudgingEvents watch(SubmissionId id, boolean own) {
+    private JudgingEventBroadcaster watch(SubmissionId id, boolean own) {
         Followed one = followed.computeIfAbsent(
                 id,
                 _ -> new Followed(
-                        new JudgingEvents(id, Optional.empty(), own ? metrics.waitingStarted() : () -> {}, _ -> true),
+                        new JudgingEventBroadcaster(
+                                id, Optional.empty(), own ? metrics.waitingStarted() : () -> {}, _ -> true),
                         own));
         if (closed) {
             end(id, new SubmissionEvent.Postponed());

@@ -33,7 +33,7 @@ final class InMemoryJudgingQueue implements JudgingQueue {
     private final SubmissionLog kept;
     private final PendingJudgements owed;
     private final JudgingMetrics metrics;
-    private final JudgingThreads live = new JudgingThreads();
+    private final JudgingThreadPool live = new JudgingThreadPool();
 
     /// @param owed closed together with this
     InMemoryJudgingQueue(
@@ -73,7 +73,7 @@ final class InMemoryJudgingQueue implements JudgingQueue {
     }
 
     @Override
-    public Optional<JudgingEvents> follow(SubmissionId id) {
+    public Optional<JudgingEventBroadcaster> follow(SubmissionId id) {
         resume(id, StoredSubmission::owed);
         return live.find(id);
     }
@@ -90,7 +90,7 @@ final class InMemoryJudgingQueue implements JudgingQueue {
 
     @Override
     public void prepare(PersonId person, Submission draft) {
-        inBackground(draft.exercise(), grader -> grader.prepare(draft, JudgingEvents.owner(person)));
+        inBackground(draft.exercise(), grader -> grader.prepare(draft, JudgingEventBroadcaster.owner(person)));
     }
 
     /// Runs on a new thread, because the program runner may still be starting.
@@ -141,11 +141,13 @@ final class InMemoryJudgingQueue implements JudgingQueue {
 
     private void start(
             SubmissionId id, Optional<PersonId> person, Grader grader, Submission submission, TestScope scope) {
-        var judging = new JudgingEvents(id, person, metrics.waitingStarted(), verdict -> owed.announce(id, verdict));
+        var judging = new JudgingEventBroadcaster(
+                id, person, metrics.waitingStarted(), verdict -> owed.announce(id, verdict));
         live.start(judging, () -> run(grader, submission, scope, judging));
     }
 
-    private SubmissionEvent run(Grader grader, Submission submission, TestScope scope, JudgingEvents judging) {
+    private SubmissionEvent run(
+            Grader grader, Submission submission, TestScope scope, JudgingEventBroadcaster judging) {
         SubmissionId id = judging.id();
         Optional<Judgement> judgement;
         try {

@@ -27,7 +27,7 @@ sealed interface JudgingQueue extends AutoCloseable permits InMemoryJudgingQueue
     void add(StoredSubmission stored);
 
     /// @return empty unless a verdict or an explanation is pending
-    Optional<JudgingEvents> follow(SubmissionId id);
+    Optional<JudgingEventBroadcaster> follow(SubmissionId id);
 
     boolean has(SubmissionId id);
 

@@ -36,7 +36,7 @@ public final class SubmissionService implements AutoCloseable {
     private final RandomGenerator random;
 
     /// Runs the command line's submissions, which aren't stored.
-    private final JudgingThreads unstored = new JudgingThreads();
+    private final JudgingThreadPool unstored = new JudgingThreadPool();
 
     private final ScheduledExecutorService recovery = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("recovery").factory());
@@ -170,7 +170,8 @@ public final class SubmissionService implements AutoCloseable {
     private Subscription judge(
             SubmissionId id, Submission submission, Grader grader, Consumer<SubmissionEvent> listener) {
         unstored.admit();
-        var judging = new JudgingEvents(id, Optional.of(PersonId.LOCAL), metrics.waitingStarted(), verdict -> true);
+        var judging =
+                new JudgingEventBroadcaster(id, Optional.of(PersonId.LOCAL), metrics.waitingStarted(), verdict -> true);
         judging.markAwaited();
         judging.listen(listener);
         unstored.start(
@@ -204,7 +205,7 @@ public final class SubmissionService implements AutoCloseable {
 
     /// Keeps measuring the submission's complexity even if the user submits again, or others are waiting.
     public void keepMeasuring(SubmissionId id) {
-        queue.follow(id).ifPresent(JudgingEvents::markScored);
+        queue.follow(id).ifPresent(JudgingEventBroadcaster::markScored);
     }
 
     /// Blocks until an announced verdict is explained, for at most `max`.
@@ -225,8 +226,8 @@ public final class SubmissionService implements AutoCloseable {
     ///
     /// @return empty if it's postponed until the next start, or until there's disk space
     public Optional<Judgement> await(SubmissionId id) {
-        Optional<JudgingEvents> underWay = queue.follow(id);
-        underWay.ifPresent(JudgingEvents::markAwaited);
+        Optional<JudgingEventBroadcaster> underWay = queue.follow(id);
+        underWay.ifPresent(JudgingEventBroadcaster::markAwaited);
         return underWay.map(judging -> judging.end().join() instanceof SubmissionEvent.Judged(var judgement)
                         ? Optional.of(judgement)
                         : Optional.<Judgement>empty())
@@ -239,7 +240,7 @@ public final class SubmissionService implements AutoCloseable {
     ///
     /// @return the subscription; empty if there's no such submission
     public Optional<Subscription> listen(SubmissionId id, Consumer<SubmissionEvent> listener) {
-        Optional<JudgingEvents> judging = queue.follow(id);
+        Optional<JudgingEventBroadcaster> judging = queue.follow(id);
         if (judging.isPresent()) {
             judging.get().listen(listener);
             return Optional.of(() -> judging.get().leave(listener));

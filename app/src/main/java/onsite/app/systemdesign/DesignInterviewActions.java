@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.session.Session;
 import onsite.app.session.SessionRunner;
-import onsite.app.store.SerialRunner;
+import onsite.app.store.SerialTaskRunner;
 import onsite.app.store.SubmissionId;
 import onsite.app.systemdesign.DiagramFormEdits.Edited;
 import onsite.app.web.FormParams;
@@ -33,7 +33,7 @@ import onsite.design.WalkthroughQuiz;
 import onsite.exercise.KebabCaseEnum;
 
 /// POST routes for the candidate's actions in a design interview.
-record DesignInterviewActions(AppContext app, SerialRunner simulations) {
+record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     private static final int WORDS_MAX = 2_000;
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {

@@ -16,7 +16,7 @@ import onsite.app.session.SessionRunner;
 import onsite.app.session.SessionStore;
 import onsite.app.session.SessionType;
 import onsite.app.store.JournalEntryKind;
-import onsite.app.store.SerialRunner;
+import onsite.app.store.SerialTaskRunner;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestGuard;
 import onsite.coach.mock.Scorecard;
@@ -33,7 +33,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
 /// Starts a system design interview, and shows its room and its debrief.
-record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialRunner simulations)
+record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialTaskRunner simulations)
         implements SessionType<DesignEvent, DesignSession> {
     /// Unlike `RecordJson`, it accepts infinite and missing numbers, which stored outcomes can have.
     private static final ObjectMapper JSON = new ObjectMapper();

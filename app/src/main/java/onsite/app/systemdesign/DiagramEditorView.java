@@ -11,9 +11,9 @@ import onsite.app.drawing.DesignCanvas;
 import onsite.design.CandidateDesign;
 import onsite.design.ComponentServiceTimes;
 import onsite.design.DesignSession;
-import onsite.design.DiagramShapes;
-import onsite.design.DiagramShapes.Arrow;
-import onsite.design.DiagramShapes.Shape;
+import onsite.design.DiagramShapeExtractor;
+import onsite.design.DiagramShapeExtractor.Arrow;
+import onsite.design.DiagramShapeExtractor.Shape;
 import onsite.design.HiddenRequirement;
 import onsite.design.MetricFormat;
 import onsite.design.RequestPathRequirement;
@@ -48,7 +48,7 @@ public record DiagramEditorView(
         Optional<CandidateDesign> drawing = now.drawn((line, sentence) -> mistakes.add(mistake(line, sentence)));
         return new DiagramEditorView(
                 now,
-                DiagramShapes.of(now.drawing()).orElse(List.of()),
+                DiagramShapeExtractor.of(now.drawing()).orElse(List.of()),
                 at,
                 drawing,
                 now.hasDrawn() ? mistakes : List.of());

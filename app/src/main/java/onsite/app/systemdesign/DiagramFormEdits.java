@@ -6,7 +6,7 @@ import java.util.Optional;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.design.DiagramEditor;
-import onsite.design.DiagramShapes;
+import onsite.design.DiagramShapeExtractor;
 import onsite.design.PaletteComponent;
 import onsite.exercise.KebabCaseEnum;
 
@@ -36,7 +36,8 @@ final class DiagramFormEdits {
     static Edited add(Context context, String text, boolean isSketch) {
         PaletteComponent part = KebabCaseEnum.of(PaletteComponent.class, FormParams.text(context, "part", NAME_MAX))
                 .orElseThrow(() -> new HttpErrorException(422, "No such part", "Choose a part from the list."));
-        Optional<String> caller = Optional.of(text(context, "caller")).filter(DiagramShapes.names(text)::contains);
+        Optional<String> caller =
+                Optional.of(text(context, "caller")).filter(DiagramShapeExtractor.names(text)::contains);
         DiagramEditor.Added added = DiagramEditor.add(text, part, caller, text(context, "for"), isSketch);
         return new Edited(added.text(), added.name());
     }

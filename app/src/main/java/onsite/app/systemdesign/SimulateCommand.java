@@ -69,7 +69,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 SimulationTerminalFormatter.of(architecture, remedy).forEach(terminal.out()::println);
             }
         }
-        return run.meetsObjectives() || !SimulationFindings.hasObjective(run.architecture())
+        return run.meetsObjectives() || !SimulationResultSentences.hasObjective(run.architecture())
                 ? ExitCode.DONE
                 : ExitCode.NOT_ACCEPTED;
     }

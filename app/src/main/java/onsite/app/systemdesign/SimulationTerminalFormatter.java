@@ -48,9 +48,9 @@ final class SimulationTerminalFormatter {
 
     static List<String> of(SimulationResult run, TerminalColors paint) {
         var text = new SimulationTerminalFormatter(run, paint);
-        String verdict = SimulationFindings.verdict(run);
+        String verdict = SimulationResultSentences.verdict(run);
         text.lines.add(run.meetsObjectives() ? paint.good(verdict) : paint.bad(verdict));
-        SimulationFindings.of(run, text.bottleneck).forEach(text::paragraph);
+        SimulationResultSentences.of(run, text.bottleneck).forEach(text::paragraph);
         text.requests();
         text.components();
         return text.lines;
@@ -121,7 +121,8 @@ final class SimulationTerminalFormatter {
             case ScheduledChange.Setting setting -> setting.component() + "  " + setting.what();
             case ScheduledChange.Flush flush -> flush.component() + "  emptied";
             case ScheduledChange.Jobs jobs -> "%s  %,d more requests".formatted(jobs.component(), jobs.count());
-            case ScheduledChange.Traffic traffic -> SimulationFindings.number(traffic.factor()) + " times the load";
+            case ScheduledChange.Traffic traffic ->
+                SimulationResultSentences.number(traffic.factor()) + " times the load";
         };
     }
 
@@ -129,12 +130,13 @@ final class SimulationTerminalFormatter {
         PhaseReport phase = bottleneck.phase();
         Map<String, QueueingPrediction> theory = QueueingNetworkAnalyzer.of(architecture.at(phase.from()));
         lines.add("");
-        lines.add(paint.faint(TextLayout.padded(phases.size() == 1 ? "" : SimulationFindings.during(phase), NAME_WIDTH)
-                + column("busy")
-                + column("requests")
-                + column("rejected")
-                + column("mean wait")
-                + column("in theory")));
+        lines.add(paint.faint(
+                TextLayout.padded(phases.size() == 1 ? "" : SimulationResultSentences.during(phase), NAME_WIDTH)
+                        + column("busy")
+                        + column("requests")
+                        + column("rejected")
+                        + column("mean wait")
+                        + column("in theory")));
         phase.components()
                 .forEach((name, visits) ->
                         lines.add((TextLayout.padded(TextLayout.cut(name, NAME_WIDTH - 1), NAME_WIDTH)
@@ -155,7 +157,7 @@ final class SimulationTerminalFormatter {
 
     /// Formats the suggested fix.
     static List<String> of(Architecture old, Optional<SuggestedFix> found) {
-        return SimulationFindings.advice(old, found).stream()
+        return SimulationResultSentences.advice(old, found).stream()
                 .flatMap(line -> line.startsWith(" ")
                         ? Stream.of(TextLayout.cut(line, Terminal.WIDTH))
                         : TextLayout.wrapped(line, Terminal.WIDTH).stream())

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
-import onsite.app.store.SerialRunner;
+import onsite.app.store.SerialTaskRunner;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -59,9 +59,9 @@ final class SimulatorRoutes implements Routes {
             """;
 
     private final AppContext app;
-    private final SerialRunner simulations;
+    private final SerialTaskRunner simulations;
 
-    SimulatorRoutes(AppContext app, SerialRunner simulations) {
+    SimulatorRoutes(AppContext app, SerialTaskRunner simulations) {
         this.app = app;
         this.simulations = simulations;
     }
@@ -150,7 +150,7 @@ final class SimulatorRoutes implements Routes {
                 .map(it -> resized(text, it.resized(design)))
                 .orElse("");
         return SimulatorView.Result.of(
-                run, Optional.of(new SimulatorView.Advice(SimulationFindings.advice(design, remedy), advised)));
+                run, Optional.of(new SimulatorView.Advice(SimulationResultSentences.advice(design, remedy), advised)));
     }
 
     /// @return empty if the text can't be edited

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
-import onsite.design.DiagramShapes;
+import onsite.design.DiagramShapeExtractor;
 import onsite.design.MetricFormat;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.design.Architecture;
@@ -47,7 +47,7 @@ public record SimulatorView(
             Bottleneck bottleneck = Bottleneck.of(run);
             var busy = new HashMap<String, Double>();
             bottleneck.phase().components().forEach((name, visits) -> busy.put(name, visits.utilization()));
-            var findings = new ArrayList<>(SimulationFindings.of(run, bottleneck));
+            var findings = new ArrayList<>(SimulationResultSentences.of(run, bottleneck));
             ResponseStats all = run.whole().all();
             if (run.meetsObjectives()) {
                 findings.addFirst("In %s, it served %s with a p99 of %s."
@@ -72,7 +72,8 @@ public record SimulatorView(
                     .distinct()
                     .toList();
             findings.removeAll(summary);
-            return new Result(run.meetsObjectives(), SimulationFindings.verdict(run), summary, findings, busy, advice);
+            return new Result(
+                    run.meetsObjectives(), SimulationResultSentences.verdict(run), summary, findings, busy, advice);
         }
     }
 
@@ -89,7 +90,7 @@ public record SimulatorView(
     }
 
     public List<String> names() {
-        return DiagramShapes.names(text);
+        return DiagramShapeExtractor.names(text);
     }
 
     /// Empty unless every price is known.

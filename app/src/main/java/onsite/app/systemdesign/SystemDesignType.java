@@ -13,7 +13,7 @@ import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
-import onsite.app.store.SerialRunner;
+import onsite.app.store.SerialTaskRunner;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
@@ -33,7 +33,7 @@ import onsite.exercise.interview.RoundType;
 public final class SystemDesignType implements ExerciseType<DesignInterview> {
     static final String KIND = ExerciseRegistry.SYSTEM_DESIGN;
 
-    private final SerialRunner simulations = new SerialRunner();
+    private final SerialTaskRunner simulations = new SerialTaskRunner();
 
     @Override
     public Names names() {

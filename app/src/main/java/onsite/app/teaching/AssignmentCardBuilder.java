@@ -22,13 +22,13 @@ import onsite.exercise.ExerciseId;
 
 /// Builds one member's assignment cards: their progress, and their next action.
 final class AssignmentCardBuilder {
-    private final CourseAssignments course;
+    private final CourseAssignmentLoader course;
     private final PersonId person;
     private final AssignmentProgressQueries work;
     private final AssignmentProgress standings;
     private final Function<ExerciseId, Optional<Exercise>> exercises;
 
-    AssignmentCardBuilder(CourseAssignments course, UserContext user, List<Assignment> assignments) {
+    AssignmentCardBuilder(CourseAssignmentLoader course, UserContext user, List<Assignment> assignments) {
         this.course = course;
         this.person = user.person();
         this.work = course.assignments().own(person);

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.app.practice.CuratedProblemList;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Assignment;
 import onsite.app.web.Form;
@@ -102,7 +102,7 @@ public final class AssignmentForm extends Form {
                 .toList();
     }
 
-    private Choice choice(ExerciseCollection collection, List<Exercise> assignable) {
+    private Choice choice(ExercisesOfType collection, List<Exercise> assignable) {
         PracticeMenuPlacement listing = collection.listing();
         List<Exercise> all = assignable.stream()
                 .filter(each -> each.id().is(collection.kind()))

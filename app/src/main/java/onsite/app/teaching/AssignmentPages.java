@@ -32,11 +32,11 @@ public final class AssignmentPages implements Routes {
     static final String PATH = "/assignments";
 
     private final AppContext app;
-    private final CourseAssignments course;
+    private final CourseAssignmentLoader course;
 
     public AssignmentPages(AppContext app) {
         this.app = app;
-        this.course = new CourseAssignments(app);
+        this.course = new CourseAssignmentLoader(app);
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class AssignmentPages implements Routes {
         return new MemberAssignmentsView(
                 current.stream().map(homework::card).toList(),
                 course.assignments().consent(user.person()),
-                CourseAssignments.names(app.store().members().all().stream()
+                CourseAssignmentLoader.names(app.store().members().all().stream()
                         .filter(member -> member.role().includes(Role.TEACHER))
                         .map(Member::name)
                         .toList()));

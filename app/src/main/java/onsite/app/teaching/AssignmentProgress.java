@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.rounds.InterviewLoopState;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries;
@@ -71,7 +71,7 @@ final class AssignmentProgress {
         return id.is(ExerciseId.PROBLEM)
                 || exercises
                         .shelf(id.kind())
-                        .filter(ExerciseCollection::showsSubmissions)
+                        .filter(ExercisesOfType::showsSubmissions)
                         .isPresent();
     }
 

@@ -25,11 +25,11 @@ public final class TeacherPages implements Routes {
     static final String PATH = "/teaching";
 
     private final AppContext app;
-    private final CourseAssignments course;
+    private final CourseAssignmentLoader course;
 
     public TeacherPages(AppContext app) {
         this.app = app;
-        this.course = new CourseAssignments(app);
+        this.course = new CourseAssignmentLoader(app);
     }
 
     @Override

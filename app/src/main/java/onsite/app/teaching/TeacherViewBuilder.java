@@ -31,7 +31,7 @@ import onsite.exercise.text.HumanFormat;
 final class TeacherViewBuilder {
     private static final int ROWS_UNFOLDED = 12;
 
-    private final CourseAssignments course;
+    private final CourseAssignmentLoader course;
     private final AssignmentProgressQueries work;
     private final List<Assignment> assignments;
     private final Function<ExerciseId, Optional<Exercise>> exercises;
@@ -40,7 +40,7 @@ final class TeacherViewBuilder {
     private final List<Member> sharing;
 
     /// @param students the members who get assignments
-    TeacherViewBuilder(CourseAssignments course, List<Member> students, ExerciseRegistry exercises) {
+    TeacherViewBuilder(CourseAssignmentLoader course, List<Member> students, ExerciseRegistry exercises) {
         this.course = course;
         this.work = course.assignments().shared();
         this.assignments = course.current();
@@ -111,7 +111,7 @@ final class TeacherViewBuilder {
                 byVerdict(tally.stuck()).stream()
                         .map(same -> new TeacherView.Stuck(
                                 same.getFirst().verdict(),
-                                CourseAssignments.names(
+                                CourseAssignmentLoader.names(
                                         same.stream().map(Stuck::name).toList())))
                         .toList());
     }

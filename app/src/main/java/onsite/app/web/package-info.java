@@ -6,7 +6,7 @@
 /// declare their [RouteAccess] instead, and a request has a [RequestIdentity]. Oversized bodies are rejected, too.
 ///
 /// Each request has a platform thread, so a slow one blocks no other, unless it holds a lock or the database's write
-/// lock. CPU-heavy work runs one task at a time ([onsite.app.store.SerialRunner]), or in the background.
+/// lock. CPU-heavy work runs one task at a time ([onsite.app.store.SerialTaskRunner]), or in the background.
 ///
 /// To add a page:
 ///

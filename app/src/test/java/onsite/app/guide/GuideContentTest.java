@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.authoring.CatalogOverviewTable;
 import onsite.app.practice.CuratedProblemList;
-import onsite.app.practice.ProblemList;
+import onsite.app.practice.FilteredProblemList;
 import onsite.catalog.Catalog;
 import onsite.catalog.guide.GuideCoverage;
 import onsite.catalog.guide.Roadmap;
@@ -73,7 +73,7 @@ class GuideContentTest {
         for (CuratedProblemList list : CuratedProblemList.read(TestContent.ALL)) {
             List<Integer> there = CATALOG.problems().values().stream()
                     .filter(list::has)
-                    .map(problem -> ProblemList.leetCodeNumber(problem.aliases()))
+                    .map(problem -> FilteredProblemList.leetCodeNumber(problem.aliases()))
                     .map(number -> Integer.valueOf(number.orElseThrow()))
                     .toList();
             List<Integer> missing = list.missing().stream()

@@ -65,7 +65,7 @@ class RoadmapViewTest {
                 false,
                 RoadmapView.topics(ROADMAP, nothing),
                 Optional.empty(),
-                ProgressBars.of(CATALOG, nothing),
+                SolvedProblemBars.of(CATALOG, nothing),
                 Optional.empty(),
                 "tries");
 
@@ -97,13 +97,15 @@ class RoadmapViewTest {
 
     @Test
     void barsAddUpToTheCatalog() {
-        ProgressBars bars = ProgressBars.of(CATALOG, solved(Stream.of(new Slug("two-sum"))));
+        SolvedProblemBars bars = SolvedProblemBars.of(CATALOG, solved(Stream.of(new Slug("two-sum"))));
         assertThat(bars.total().there()).isEqualTo(CATALOG.problems().size());
         assertThat(bars.total().target()).isEqualTo(200);
         assertThat(bars.total().solved()).isEqualTo(1);
-        assertThat(bars.difficulties()).extracting(ProgressBars.Share::asked).containsExactly("30%", "60%", "10%");
         assertThat(bars.difficulties())
-                .extracting(ProgressBars.Share::solvedShare)
+                .extracting(SolvedProblemBars.Share::asked)
+                .containsExactly("30%", "60%", "10%");
+        assertThat(bars.difficulties())
+                .extracting(SolvedProblemBars.Share::solvedShare)
                 .containsExactly("100%", "0%", "0%");
     }
 }

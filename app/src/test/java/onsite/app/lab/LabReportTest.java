@@ -31,7 +31,9 @@ class LabReportTest {
     }
 
     private static String caveat(Judgement judgement) {
-        return ((StoryFigure) report(judgement, new TestScope.All()).blocks().getFirst()).caveat();
+        return ((LabReplayFigure)
+                        report(judgement, new TestScope.All()).blocks().getFirst())
+                .caveat();
     }
 
     private static Judgement judged(

@@ -195,7 +195,7 @@ class ReplayNarrativeTest {
                             .filter(it -> it.outcome() == CompletedRequest.Outcome.UNKNOWN)
                             .toList());
             assertThat(histories(lines)).isEqualTo(histories(replay));
-            assertThat(LabStoryView.of(ReplayNarrative.of(replay, OptionalInt.empty()), "")
+            assertThat(LabReplayView.of(ReplayNarrative.of(replay, OptionalInt.empty()), "")
                             .servers())
                     .hasSize(3);
         }

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.PracticeMenuPlacement;
-import onsite.app.practice.PracticeState;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.ExerciseThumbnail;
@@ -43,7 +43,7 @@ class ListViewTest {
     private static ListView list(int size) {
         List<Exercise> toys =
                 IntStream.range(0, size).mapToObj(ListViewTest::exercise).toList();
-        var remembered = new PracticeState(
+        var remembered = new PracticeSnapshot(
                 Map.of(),
                 Set.of(exercise(0).id(), exercise(1).id()),
                 new TreeMap<>(),
@@ -64,7 +64,7 @@ class ListViewTest {
                 Optional.empty(),
                 false);
         return ListView.of(
-                new PracticeArea(List.of(new ExerciseCollection(
+                new PracticeArea(List.of(new ExercisesOfType(
                         "toy",
                         "Toys",
                         () -> toys,

@@ -22,7 +22,7 @@ class DoneTest {
     @ValueSource(longs = {1, 2, 3})
     void anyHistoryIsRememberedAlikeAfterAnUpdate(long seed) throws Exception {
         Path file = directory.resolve("onsite.db");
-        PracticeState expected;
+        PracticeSnapshot expected;
         try (Store store = Store.open(file)) {
             var candidate = new RandomPractice(store, seed);
             candidate.go(STEPS);

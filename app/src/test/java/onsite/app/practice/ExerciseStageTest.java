@@ -97,7 +97,7 @@ class ExerciseStageTest {
         assertThat(history.now().unsolved()).isEqualTo(Map.of(LOT, 1));
         submit(stage(1), Judgements.accepted(), 20);
 
-        PracticeState now = history.now();
+        PracticeSnapshot now = history.now();
 
         assertThat(now.isDone(LOT)).isFalse();
         assertThat(now.exercises()).isEmpty();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.Tag;
@@ -39,12 +39,12 @@ class ExportedPracticeTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String export) throws IOException {
-        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                 .read(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }

@@ -126,7 +126,7 @@ class PracticeHistoryTest {
     @Test
     void aGradeThatWasTakenBackLeavesNoTrace() {
         review(Rating.GOOD, NOON);
-        PracticeState before = history.now();
+        PracticeSnapshot before = history.now();
         review(Rating.AGAIN, NOON.plusSeconds(60));
         history.now();
 
@@ -255,7 +255,7 @@ class PracticeHistoryTest {
         done.add(PracticeEntry.rated(question, Rating.GOOD, Duration.ofMinutes(35), later));
         done.add(PracticeEntry.rated(ExerciseId.own("maze"), Rating.EASY, Duration.ofMinutes(25), NOON));
 
-        PracticeState remembered = history.now();
+        PracticeSnapshot remembered = history.now();
 
         ExerciseReviewState known = remembered.of(question).orElseThrow();
         assertThat(known.memory())

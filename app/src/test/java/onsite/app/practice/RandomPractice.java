@@ -73,7 +73,7 @@ final class RandomPractice {
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
     }
 
-    PracticeState remembered() {
+    PracticeSnapshot remembered() {
         return history.now();
     }
 

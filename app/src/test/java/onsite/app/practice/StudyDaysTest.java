@@ -95,7 +95,7 @@ class StudyDaysTest {
         ExerciseReviewState card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
         setClock(time);
 
-        assertThat(SelfRating.state(card, now, history.zone())).endsWith(words);
+        assertThat(SelfRatingService.state(card, now, history.zone())).endsWith(words);
     }
 
     /// Daylight saving time begins on March 29, and ends on October 25.

@@ -100,7 +100,7 @@ class DatabaseFileMonitorTest {
 
     @Test
     void aDeletedLogIsNoticed() throws IOException {
-        Files.delete(Sqlite.wal(file));
+        Files.delete(SqliteBackend.wal(file));
 
         assertRefused("was replaced");
     }
@@ -167,8 +167,8 @@ class DatabaseFileMonitorTest {
     @Test
     void theLatestDailyBackupsAreKeptAndThoseMadeByHand() {
         ZonedDateTime noon = FullJournal.NOON.atZone(ZoneOffset.UTC);
-        Backups backups = store.backups();
-        backups.save(store, backups.folder().resolve(Backups.manualName(noon)), noon.toInstant());
+        BackupService backups = store.backups();
+        backups.save(store, backups.folder().resolve(BackupService.manualName(noon)), noon.toInstant());
         for (int hours = 24; hours <= 10 * 24; hours += 6) {
             backups.daily(store, noon.plusHours(hours));
         }
@@ -197,14 +197,14 @@ class DatabaseFileMonitorTest {
         Path old = folder.resolve("old.db");
         var source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + old);
-        Migrations.sqlite(source, "212").migrate();
+        MigrationRunner.sqlite(source, "212").migrate();
 
         Store.open(old).close();
 
-        Backups.Backup backup = new Backups(old).all().getFirst();
-        assertThat(backup.reason()).isEqualTo(Backups.Reason.UPDATE);
-        try (Connection copy = Sqlite.connect(backup.file(), true)) {
-            assertThat(Migrations.version(copy)).contains("212");
+        BackupService.Backup backup = new BackupService(old).all().getFirst();
+        assertThat(backup.reason()).isEqualTo(BackupService.Reason.UPDATE);
+        try (Connection copy = SqliteBackend.connect(backup.file(), true)) {
+            assertThat(MigrationRunner.version(copy)).contains("212");
         }
     }
 }

@@ -92,7 +92,7 @@ class DatabaseRecoveryTest {
         Path damaged = Files.write(here.resolve("damaged.db"), bytes);
         DataLossReport losses = CorruptDatabaseSalvager.copy(damaged, here.resolve("new.db"));
         assertThat(Arrays.equals(Files.readAllBytes(damaged), bytes)).isTrue();
-        assertThat(Sqlite.isIntact(here.resolve("new.db"))).isTrue();
+        assertThat(SqliteBackend.isIntact(here.resolve("new.db"))).isTrue();
         return new Salvaged(losses, rows(here.resolve("new.db")));
     }
 
@@ -182,9 +182,9 @@ class DatabaseRecoveryTest {
             for (String id : List.of("first", "second")) {
                 store.journal().entries(JournalEntryKind.WIN).put(id, new JournalEntryKind.Text(id), FullJournal.NOON);
             }
-            byte[] wal = Files.readAllBytes(Sqlite.wal(live));
+            byte[] wal = Files.readAllBytes(SqliteBackend.wal(live));
             wal[wal.length - 100] ^= 1;
-            Files.write(Sqlite.wal(copy), wal);
+            Files.write(SqliteBackend.wal(copy), wal);
         }
         byte[] bytes = whole.clone();
         Arrays.fill(bytes, 0, PAGE, (byte) 1);

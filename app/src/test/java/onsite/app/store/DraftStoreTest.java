@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Saved;
 import onsite.app.store.Draft.Text;
@@ -158,13 +158,13 @@ class DraftStoreTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private Map<String, Integer> imported(String export) throws IOException {
         var in = new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8));
-        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                 .read(in, "backup.json")
                 .added();
     }
@@ -189,7 +189,7 @@ class DraftStoreTest {
         type("begun here", "a", 1, 0, NOON);
         String before = exported(store);
         try (Store other = Store.open(directory.resolve("other.db"))) {
-            new ExportArchive(other, other.journal(), SessionEventValidator::complaint)
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint)
                     .read(new ByteArrayInputStream(before.getBytes(StandardCharsets.UTF_8)), "before.json");
             long version = other.journal().drafts().find(EDITOR).orElseThrow().version();
             other.journal()
@@ -229,7 +229,7 @@ class DraftStoreTest {
             other.journal().drafts().save(EDITOR, old, Origin.UNKNOWN, 0, List.of(), NOON.minusSeconds(600_000));
             type("typed here today", "a", 1, 0, NOON);
             var export = new ByteArrayInputStream(exported(store).getBytes(StandardCharsets.UTF_8));
-            new ExportArchive(other, other.journal(), SessionEventValidator::complaint).read(export, "backup.json");
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint).read(export, "backup.json");
             assertThat(text(other)).isEqualTo(old.source());
 
             imported(exported(other));

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.setup.ImportReport;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationOutcome;
@@ -59,12 +59,12 @@ class EditedExportTest {
 
     private String export(Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, journal, SessionEventValidator::complaint).write(out, LATER);
+        new ExportArchive(store, journal, ImportedRoundValidator::complaint).write(out, LATER);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private ImportResult read(byte[] file, Predicate<ImportConflict> replace) throws IOException {
-        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                 .read(new ByteArrayInputStream(file), "mine.json", replace, LATER);
     }
 

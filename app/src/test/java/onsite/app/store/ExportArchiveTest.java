@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.coding.Judgements;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.HintLog.Help;
 import onsite.app.store.JournalEntryKind.Text;
 import onsite.career.application.Application;
@@ -127,12 +127,12 @@ class ExportArchiveTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String text) throws IOException {
-        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
@@ -359,7 +359,7 @@ class ExportArchiveTest {
                 super.write(bytes, offset, length);
             }
         };
-        new ExportArchive(full, full.journal(), SessionEventValidator::complaint).write(export, NOON);
+        new ExportArchive(full, full.journal(), ImportedRoundValidator::complaint).write(export, NOON);
 
         String text = export.toString(StandardCharsets.UTF_8);
         assertThat(text).contains("\"correction\"").doesNotContain(late.text());

@@ -24,8 +24,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.JournalEntryKind.Fields;
 import onsite.career.story.Story;
 import onsite.exercise.Language;
@@ -43,12 +43,12 @@ class JournalTest {
 
     static String exported(Store store, Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, journal, SessionEventValidator::complaint).write(out, NOON);
+        new ExportArchive(store, journal, ImportedRoundValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     static Map<String, Integer> imported(Store store, Journal journal, String text) throws IOException {
-        return new ExportArchive(store, journal, SessionEventValidator::complaint)
+        return new ExportArchive(store, journal, ImportedRoundValidator::complaint)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }

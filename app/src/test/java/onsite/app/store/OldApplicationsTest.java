@@ -27,7 +27,7 @@ class OldApplicationsTest {
     void createTheTablesOfThatTime() {
         old = new SQLiteDataSource();
         old.setUrl("jdbc:sqlite:" + temp.resolve("onsite.db"));
-        Migrations.run(old, 130);
+        MigrationRunner.run(old, 130);
     }
 
     /// @param steps such as `screen passed`, one a day

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// An older Onsite refuses a database only if its version is higher. So the version has to go up
 /// whenever a record gains a kind, a field or a constant.
 class RecordShapesTest {
-    private static final Path RECORDED = Path.of("src/test/recorded/records-" + Migrations.NEWEST + ".txt");
+    private static final Path RECORDED = Path.of("src/test/recorded/records-" + MigrationRunner.NEWEST + ".txt");
 
     @Test
     void recordsChangeOnlyWithTheVersion() throws IOException {
@@ -30,7 +30,7 @@ class RecordShapesTest {
         assertThat(Files.exists(RECORDED) ? Files.readAllLines(RECORDED) : List.<String>of())
                 .as(
                         "If version %s has shipped, add a migration. Then replace %s with the file of that name in target",
-                        Migrations.NEWEST, RECORDED)
+                        MigrationRunner.NEWEST, RECORDED)
                 .containsExactlyElementsOf(shapes);
     }
 

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.SessionEventValidator;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterEach;
@@ -61,12 +61,12 @@ class SessionArchiveTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String text) throws IOException {
-        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
+        return new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }

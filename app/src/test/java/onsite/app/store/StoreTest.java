@@ -56,13 +56,13 @@ class StoreTest {
         var source = new org.sqlite.SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + directory.resolve("onsite.db"));
 
-        assertThat(Migrations.sqlite(source, "latest")
+        assertThat(MigrationRunner.sqlite(source, "latest")
                         .info()
                         .current()
                         .getVersion()
                         .getVersion())
-                .isEqualTo(Migrations.NEWEST);
-        assertThat(Migrations.sqlite(source, "latest").info().pending()).isEmpty();
+                .isEqualTo(MigrationRunner.NEWEST);
+        assertThat(MigrationRunner.sqlite(source, "latest").info().pending()).isEmpty();
     }
 
     @Test

@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import onsite.app.SmallDisk;
 import onsite.app.coding.Judgements;
-import onsite.app.rounds.SessionEventValidator;
+import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.JudgingLocks;
 import onsite.app.store.MockEventLog;
@@ -331,9 +331,9 @@ class SubmissionServiceTest {
     void anImportedSubmissionIsJudgedOnlyWhenSomebodyAsks() throws Exception {
         SubmissionId id = left();
         var export = new ByteArrayOutputStream();
-        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(export, NOON);
+        new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint).write(export, NOON);
         try (Store other = Store.open(directory.resolve("other.db"))) {
-            new ExportArchive(other, other.journal(), SessionEventValidator::complaint)
+            new ExportArchive(other, other.journal(), ImportedRoundValidator::complaint)
                     .read(new ByteArrayInputStream(export.toByteArray()), "backup.json");
             store.close();
             store = other;

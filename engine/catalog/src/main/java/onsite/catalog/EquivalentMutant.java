@@ -21,9 +21,10 @@ public record EquivalentMutant(String line, String mutant, String reason, int at
     public static List<EquivalentMutant> list(Path dir) {
         try {
             UntrustedFolder folder = UntrustedFolder.open(dir);
-            return folder.has(MutantsFile.NAME)
-                    ? MutantsFile.read(
-                            folder.read(MutantsFile.NAME), new Diagnostics().in(dir.resolve(MutantsFile.NAME)))
+            return folder.has(EquivalentMutantsFile.NAME)
+                    ? EquivalentMutantsFile.read(
+                            folder.read(EquivalentMutantsFile.NAME),
+                            new Diagnostics().in(dir.resolve(EquivalentMutantsFile.NAME)))
                     : List.of();
         } catch (UnreadableFileException e) {
             return List.of();

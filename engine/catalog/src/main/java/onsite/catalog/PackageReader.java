@@ -64,7 +64,7 @@ final class PackageReader {
     private void reportUnknownFiles(UntrustedFolder folder) throws UnreadableFileException {
         List<String> known = new ArrayList<>(FILES);
         known.add(ExampleSubmissionReader.NAME);
-        known.add(MutantsFile.NAME);
+        known.add(EquivalentMutantsFile.NAME);
         known.add(KNOWN);
         known.add(TeaserReader.QUESTION);
         known.add(TeaserReader.PICTURE);
@@ -94,9 +94,10 @@ final class PackageReader {
                 .flatMap(t -> new YamlBinder(diagnostics.in(shown.resolve(INTERVIEW)))
                         .defaultValue("phrasings", List.of())
                         .read(t, InterviewerNotes.class));
-        if (folder.has(MutantsFile.NAME)) {
-            text(folder, MutantsFile.NAME)
-                    .ifPresent(t -> MutantsFile.read(t, diagnostics.in(shown.resolve(MutantsFile.NAME))));
+        if (folder.has(EquivalentMutantsFile.NAME)) {
+            text(folder, EquivalentMutantsFile.NAME)
+                    .ifPresent(t ->
+                            EquivalentMutantsFile.read(t, diagnostics.in(shown.resolve(EquivalentMutantsFile.NAME))));
         }
         TeaserReader.read(dir, shown, diagnostics);
         Optional<String> editorial = text(folder, EDITORIAL);

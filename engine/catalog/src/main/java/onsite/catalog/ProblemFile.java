@@ -32,7 +32,7 @@ record ProblemFile(
         Optional<Signature.Method> signature,
         Optional<Signature.Answer> answer,
         Optional<String> className,
-        Optional<SignatureFields.Constructor> constructor,
+        Optional<SignatureFieldParser.Constructor> constructor,
         Optional<List<Signature.Method>> methods,
         Optional<YamlValue> knownAs,
         Optional<YamlValue> letters,
@@ -66,21 +66,21 @@ record ProblemFile(
                 .example("time", "n log n")
                 .example("space", "n")
                 .parser(ComplexityClass.class, ProblemFile::growth)
-                .parser(Signature.Method.class, SignatureFields::method)
-                .parser(Signature.Answer.class, SignatureFields::answer)
-                .parser(SignatureFields.Constructor.class, SignatureFields::constructor);
+                .parser(Signature.Method.class, SignatureFieldParser::method)
+                .parser(Signature.Answer.class, SignatureFieldParser::answer)
+                .parser(SignatureFieldParser.Constructor.class, SignatureFieldParser::constructor);
         return binder.read(text, ProblemFile.class).flatMap(file -> file.facts(binder.lines()));
     }
 
     private Optional<Facts> facts(YamlLocations lines) {
-        Optional<Signature> signature = SignatureFields.read(this, lines)
+        Optional<Signature> signature = SignatureFieldParser.read(this, lines)
                 .map(read -> knownAs.map(value -> ProblemAliasesField.read(value, read))
                         .orElse(read))
                 .map(read -> letters.map(value -> ProblemAliasesField.withLetters(value, read))
                         .orElse(read));
         Optional<AnswerCheckerType> checked = checker.isEmpty()
                 ? Optional.of(new AnswerCheckerType.Exact())
-                : checker.flatMap(value -> CheckerField.read(value, signature));
+                : checker.flatMap(value -> CheckerFieldParser.read(value, signature));
         return signature.flatMap(s -> checked.map(c -> new Facts(
                 name,
                 aliases,

@@ -72,7 +72,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 design = design.with(each.with(new CacheModel.Hits(0)));
             }
         }
-        design = RequestRouting.split(design, rates);
+        design = CallsByRequestType.split(design, rates);
         List<RequestPathRequirement> unmet = new ArrayList<>();
         for (int i = 0; i < interview.requests().size(); i++) {
             RequestType type = interview.requests().get(i);

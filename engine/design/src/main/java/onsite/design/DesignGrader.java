@@ -117,8 +117,8 @@ final class DesignGrader {
     }
 
     private Row estimates() {
-        List<EstimateGrades.Grade> all = work.counted();
-        List<EstimateGrades.Grade> wrong =
+        List<EstimateGrader.Grade> all = work.counted();
+        List<EstimateGrader.Grade> wrong =
                 all.stream().filter(it -> !work.earns(it)).toList();
         String measured = wrong.isEmpty()
                 ? all.stream()
@@ -144,10 +144,10 @@ final class DesignGrader {
     }
 
     /// Lists each wrong estimate with its calculation, then the skipped ones in one sentence.
-    private String mistakes(List<EstimateGrades.Grade> wrong, int asked) {
+    private String mistakes(List<EstimateGrader.Grade> wrong, int asked) {
         List<String> lines = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
-        for (EstimateGrades.Grade grade : wrong) {
+        for (EstimateGrader.Grade grade : wrong) {
             if (grade.written().isEmpty() && isBlank(grade.estimate())) {
                 skipped.add("“" + grade.estimate().label() + "”");
             } else {
@@ -167,7 +167,7 @@ final class DesignGrader {
         return over.estimates().getOrDefault(estimate.id(), "").isBlank();
     }
 
-    private String mistake(EstimateGrades.Grade grade) {
+    private String mistake(EstimateGrader.Grade grade) {
         Estimate estimate = grade.estimate();
         String typed =
                 over.estimatesBeforeDrawing().getOrDefault(estimate.id(), "").strip();
@@ -272,7 +272,7 @@ final class DesignGrader {
                     "A design counts once you've calculated the load and one more of them.",
                     over.drawingBegan()));
         }
-        EstimateGrades.Grade load = work.load();
+        EstimateGrader.Grade load = work.load();
         return Optional.of(new Flaw(
                 load.written().isEmpty()
                         ? "You drew without knowing the load."

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import onsite.design.DesignSession.DiveRun;
 import onsite.design.DesignSession.Line;
-import onsite.design.EstimateGrades.Grade;
+import onsite.design.EstimateGrader.Grade;
 import onsite.exercise.interview.Level;
 
 /// Generates the interviewer's lines. The interviewer never praises free text, and never raises an objection twice.
@@ -72,7 +72,7 @@ final class DesignInterviewer {
     }
 
     /// @param strong the model answer
-    void hearAnswer(String text, FreeTextAnswers.Heard heard, String strong, Instant at) {
+    void hearAnswer(String text, FreeTextAnswerTracker.Heard heard, String strong, Instant at) {
         lines.add(new Line(true, text, at, List.of()));
         say(
                 switch (heard) {

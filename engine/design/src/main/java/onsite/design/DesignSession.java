@@ -29,7 +29,7 @@ public final class DesignSession implements SessionState {
     private final Level level;
     private final SystemScale scale;
     private final DesignInterviewer interviewer;
-    private final FreeTextAnswers spoken;
+    private final FreeTextAnswerTracker spoken;
     private final Set<String> asked = new LinkedHashSet<>();
     private final Set<String> passed = new HashSet<>();
     private final Map<String, String> estimates = new LinkedHashMap<>();
@@ -72,7 +72,7 @@ public final class DesignSession implements SessionState {
         level = first.level().orElse(Level.SENIOR);
         scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
         interviewer = new DesignInterviewer(interview, level, scale);
-        spoken = new FreeTextAnswers(interview);
+        spoken = new FreeTextAnswerTracker(interview);
         walkthrough = new WalkthroughQuiz(
                 interview.walkthrough().stream()
                         .filter(it -> first.walkthrough().contains(it.id()))
@@ -131,9 +131,9 @@ public final class DesignSession implements SessionState {
                         && walkthrough.open().isEmpty();
         if (isStatement && (wrapsUp || open.isPresent())) {
             String question = open.map(dive -> "dive " + dive.id()).orElse("trade-offs");
-            FreeTextAnswers.Heard heard =
+            FreeTextAnswerTracker.Heard heard =
                     spoken.hear(question, open.map(DeepDiveQuestion::ask).orElse(DesignInterviewer.WRAP_UP), text);
-            if (heard != FreeTextAnswers.Heard.GIBBERISH) {
+            if (heard != FreeTextAnswerTracker.Heard.GIBBERISH) {
                 written.merge(question, text, (old, more) -> old + "\n" + more);
             }
             String strong = open.map(DeepDiveQuestion::strong).orElse(String.join(" ", interview.tradeOffs()));
@@ -258,8 +258,8 @@ public final class DesignSession implements SessionState {
     }
 
     /// Grades the candidate's estimates, as far as they can be evaluated.
-    public List<EstimateGrades.Grade> grades() {
-        return EstimateGrades.ofTexts(interview, scale, estimates);
+    public List<EstimateGrader.Grade> grades() {
+        return EstimateGrader.ofTexts(interview, scale, estimates);
     }
 
     private RequiredEstimates groundwork(Map<String, String> texts) {
@@ -293,7 +293,9 @@ public final class DesignSession implements SessionState {
     }
 
     public boolean hasDrawn() {
-        return DiagramShapes.of(drawing).map(shapes -> !shapes.isEmpty()).orElse(true);
+        return DiagramShapeExtractor.of(drawing)
+                .map(shapes -> !shapes.isEmpty())
+                .orElse(true);
     }
 
     /// Runs all scored simulations on the current design, for [DesignEvent.Measure]. Takes seconds. Empty

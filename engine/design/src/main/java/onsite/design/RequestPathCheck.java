@@ -31,7 +31,7 @@ final class RequestPathCheck {
     /// @param queued whether calls may be asynchronous from here on
     private record Place(String component, int passed, boolean queued) {}
 
-    /// @param design after [RequestRouting#split]
+    /// @param design after [CallsByRequestType#split]
     RequestPathCheck(Architecture design, RequestKind request, RequestPathRequirement need) {
         this(design, request, need, false);
     }

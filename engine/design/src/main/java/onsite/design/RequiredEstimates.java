@@ -3,7 +3,7 @@ package onsite.design;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import onsite.design.EstimateGrades.Grade;
+import onsite.design.EstimateGrader.Grade;
 
 /// The estimates that a candidate must make before drawing. Any stock design survives a small load, so a design only
 /// counts if it was sized for this interview: the load and one more estimate must be close, and calculated from the
@@ -17,7 +17,7 @@ record RequiredEstimates(List<Grade> counted, Set<String> derived, boolean isDem
     /// @param texts what the candidate typed, by the id of the estimate
     static RequiredEstimates of(
             DesignInterview interview, SystemScale scale, Map<String, String> texts, boolean isDemanded) {
-        List<Grade> all = EstimateGrades.ofTexts(interview, scale, texts);
+        List<Grade> all = EstimateGrader.ofTexts(interview, scale, texts);
         return new RequiredEstimates(
                 all.stream().filter(grade -> interview.counts(grade.estimate())).toList(),
                 UncalculatedEstimateDetector.derived(interview, scale, texts, all),

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.design.EstimateGrades.Grade;
+import onsite.design.EstimateGrader.Grade;
 
 /// Tells an estimate that was calculated from the interview's numbers from a lucky guess.
 ///

@@ -42,7 +42,7 @@ public final class UnitCalculator {
             1e12,
             "trillion",
             1e12);
-    private static final Map<String, Quantity> UNITS = UnitWords.units();
+    private static final Map<String, Quantity> UNITS = UnitVocabulary.units();
 
     private final String text;
     private final Map<String, Quantity> names;

@@ -2,7 +2,7 @@
 /// [DesignInterviewer] replies to them.
 ///
 /// - [ScaleRandomizer] randomizes each interview's numbers, and [ReferenceDesign] sizes the reference design for them.
-/// - [UnitCalculator] and [CalculationStep] parse estimates, and [EstimateGrades] grades them.
+/// - [UnitCalculator] and [CalculationStep] parse estimates, and [EstimateGrader] grades them.
 ///   [UncalculatedEstimateDetector] tells calculations from guesses, and [RequiredEstimates] says which ones must
 ///   precede a design.
 /// - [DiagramEditor] edits a design. [CandidateDesign] applies the interviewer's load, speeds and prices, which are the

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.design.EstimateGrades.Grade;
+import onsite.design.EstimateGrader.Grade;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import org.assertj.core.data.Percentage;
@@ -33,7 +33,7 @@ class DesignInterviewCatalogTest {
     @MethodSource("interviews")
     void formulasGiveTheAuthorsNumbers(DesignInterview interview) {
         for (Level level : Level.values()) {
-            for (Grade grade : EstimateGrades.of(interview, interview.scale(level), Map.of())) {
+            for (Grade grade : EstimateGrader.of(interview, interview.scale(level), Map.of())) {
                 Estimate estimate = grade.estimate();
                 assertThat(grade.right().inBaseUnits() / estimate.one().inBaseUnits())
                         .as("%s, %s", estimate.label(), level)
@@ -47,7 +47,7 @@ class DesignInterviewCatalogTest {
                 Optional.ofNullable(ALL.interviews().get(new Slug("news-feed"))).orElseThrow();
         var results = new HashMap<String, Quantity>();
         written.forEach((name, text) -> results.put(name, UnitCalculator.calculate(text, Map.of())));
-        return EstimateGrades.of(interview, interview.scale(Level.SENIOR), results).stream()
+        return EstimateGrader.of(interview, interview.scale(Level.SENIOR), results).stream()
                 .filter(grade -> grade.estimate().id().equals(id))
                 .findFirst()
                 .orElseThrow();

@@ -79,7 +79,8 @@ class DiagramEditorTest {
     @Test
     void removesEveryCallToWhatIsGone() {
         assertThat(DiagramEditor.remove(FEED, "db")).doesNotContain("db").doesNotContain("misses");
-        assertThat(DiagramShapes.names(DiagramEditor.remove(FEED, "db"))).containsExactly("api", "cache");
+        assertThat(DiagramShapeExtractor.names(DiagramEditor.remove(FEED, "db")))
+                .containsExactly("api", "cache");
     }
 
     @Test

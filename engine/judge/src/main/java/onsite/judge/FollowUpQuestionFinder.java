@@ -14,7 +14,7 @@ import onsite.exercise.Verdict;
 import onsite.judge.VerdictExplainer.JudgedRun;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
@@ -39,7 +39,7 @@ final class FollowUpQuestionFinder {
     private final FunctionSubmissionRunner runner;
     private final UnoptimizedJavaRunner quickRuns;
     private final AnswerChecker checker;
-    private final CpuLimits cpuLimits;
+    private final CpuLimitCalibrator cpuLimits;
     private final VerdictExplainer explainer;
     private final BannedTechniqueCheck banEnforcer;
 
@@ -47,7 +47,7 @@ final class FollowUpQuestionFinder {
             FunctionSubmissionRunner runner,
             UnoptimizedJavaRunner quickRuns,
             AnswerChecker checker,
-            CpuLimits cpuLimits,
+            CpuLimitCalibrator cpuLimits,
             VerdictExplainer explainer,
             BannedTechniqueCheck banEnforcer) {
         this.runner = runner;

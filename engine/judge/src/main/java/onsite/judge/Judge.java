@@ -26,7 +26,7 @@ import onsite.judge.explain.ReducedSizeInputs;
 import onsite.judge.explain.TimeComplexityMeter;
 import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuitePool;
 import onsite.judge.verify.PackageCheck;
@@ -88,7 +88,8 @@ public final class Judge implements AutoCloseable {
         String harness = programRunner.jdk().harnessVersion();
         var tests = new TestCaseCache(generated, harness, suites, reference::answer);
         reference.use(tests);
-        var limits = new CpuLimits(generated, language -> version(programRunner, language), reference::slowestMicros);
+        var limits = new CpuLimitCalibrator(
+                generated, language -> version(programRunner, language), reference::slowestMicros);
         this.warmup = new ProblemWarmup(programRunner, tests, suites, reference, limits, runner);
         var smaller = new ReducedSizeInputs(suites, tests);
         var explainer = new VerdictExplainer(

@@ -21,7 +21,7 @@ import onsite.exercise.Verdict;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.explain.ExtraMemoryMeter;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.workshop.ExecutionSlot;
@@ -40,7 +40,7 @@ final class JudgingPipeline {
     private final FunctionSubmissionRunner runner;
     private final AnswerChecker checker;
     private final TestCaseCache tests;
-    private final CpuLimits cpuLimits;
+    private final CpuLimitCalibrator cpuLimits;
     private final ReferenceSolutionRunner reference;
     private final VerdictExplainer explainer;
     private final TimeoutRecheck timeoutRecheck;
@@ -56,7 +56,7 @@ final class JudgingPipeline {
             FunctionSubmissionRunner runner,
             AnswerChecker checker,
             TestCaseCache tests,
-            CpuLimits cpuLimits,
+            CpuLimitCalibrator cpuLimits,
             ReferenceSolutionRunner reference,
             VerdictExplainer explainer,
             UnoptimizedJavaRunner quickRuns,

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuitePool;
@@ -30,7 +30,7 @@ final class ProblemWarmup implements AutoCloseable {
     private final TestCaseCache tests;
     private final TestSuitePool suites;
     private final ReferenceSolutionRunner solutions;
-    private final CpuLimits limits;
+    private final CpuLimitCalibrator limits;
     private final FunctionSubmissionRunner runner;
     private final LinkedBlockingDeque<Runnable> waiting = new LinkedBlockingDeque<>() {
         @Override
@@ -51,7 +51,7 @@ final class ProblemWarmup implements AutoCloseable {
             TestCaseCache tests,
             TestSuitePool suites,
             ReferenceSolutionRunner solutions,
-            CpuLimits limits,
+            CpuLimitCalibrator limits,
             FunctionSubmissionRunner runner) {
         this.programRunner = programRunner;
         this.tests = tests;

@@ -13,7 +13,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.run.RunLog;
 
@@ -37,10 +37,10 @@ final class TimeoutRecheck {
     /// Below this, most of the time is overhead.
     private static final long MICROS_MIN = 2_000;
 
-    private final CpuLimits limits;
+    private final CpuLimitCalibrator limits;
     private final VerdictExplainer explainer;
 
-    TimeoutRecheck(CpuLimits limits, VerdictExplainer explainer) {
+    TimeoutRecheck(CpuLimitCalibrator limits, VerdictExplainer explainer) {
         this.limits = limits;
         this.explainer = explainer;
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.Program;
@@ -27,9 +27,9 @@ final class UnoptimizedJavaRunner {
     private static final Duration PATIENCE = Duration.ofMillis(400);
 
     private final FunctionSubmissionRunner runner;
-    private final CpuLimits cpuLimits;
+    private final CpuLimitCalibrator cpuLimits;
 
-    UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimits cpuLimits) {
+    UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimitCalibrator cpuLimits) {
         this.runner = runner;
         this.cpuLimits = cpuLimits;
     }

@@ -3,9 +3,9 @@ package onsite.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import onsite.workshop.language.CompileWorkers;
-import onsite.workshop.language.CompileWorkers.Mode;
-import onsite.workshop.language.CompileWorkers.Outcome;
+import onsite.workshop.language.JavacProcessPool;
+import onsite.workshop.language.JavacProcessPool.Mode;
+import onsite.workshop.language.JavacProcessPool.Outcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +32,8 @@ class KeptCompilerTest {
 
     @Test
     void aKeptCompilerForgetsEarlierSourcesAndAgreesWithAFreshOne() throws Exception {
-        try (var kept = new CompileWorkers(Fixture.workshop().jdk(), 1, true);
-                var fresh = new CompileWorkers(Fixture.workshop().jdk(), 1, false)) {
+        try (var kept = new JavacProcessPool(Fixture.workshop().jdk(), 1, true);
+                var fresh = new JavacProcessPool(Fixture.workshop().jdk(), 1, false)) {
             for (String line : SOURCES.lines().toList()) {
                 String[] parts = line.split(" ", 2);
                 Map<String, String> files = Map.of("Solution.java", parts[1]);

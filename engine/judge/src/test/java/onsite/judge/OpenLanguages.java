@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import onsite.exercise.Language;
 import onsite.judge.tests.TestSuitePool;
-import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.GoSupport;
 import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.PythonSupport;
 import onsite.workshop.sandbox.Sandbox;
@@ -21,7 +21,7 @@ import onsite.workshop.sandbox.SharedLibraries;
 /// would generate every test and measure the limits of each problem first.
 public final class OpenLanguages implements AutoCloseable {
     private final Sandbox sandbox;
-    private final CompileWorkers compiler;
+    private final JavacProcessPool compiler;
     private final TestSuitePool suites;
     private final List<LanguageSupport> languages;
 
@@ -31,7 +31,7 @@ public final class OpenLanguages implements AutoCloseable {
         sandbox = SandboxSelector.open(cache, libraries, new ArrayList<>());
         var jdk = new JavaToolchain(sandbox, libraries, cache);
         jdk.train();
-        compiler = new CompileWorkers(jdk, 1, true);
+        compiler = new JavacProcessPool(jdk, 1, true);
         suites = new TestSuitePool(compiler, jdk);
         languages = List.of(
                 new JavaSupport(jdk, compiler, 1),

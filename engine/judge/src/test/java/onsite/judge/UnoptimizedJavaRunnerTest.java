@@ -14,7 +14,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +39,7 @@ class UnoptimizedJavaRunnerTest {
     static void open(@TempDir Path generated) throws IOException {
         Files.createSymbolicLink(
                 generated.resolve("tests"), Fixture.workshop().cache().resolve("tests"));
-        var limits = new CpuLimits(
+        var limits = new CpuLimitCalibrator(
                 generated, language -> Judge.version(Fixture.workshop(), language), (_, _) -> OptionalLong.empty());
         limits.remember(PROBLEM, Language.PYTHON, 200_000); // any more would be measured again
         limits.remember(PROBLEM, Language.JAVA, 1);

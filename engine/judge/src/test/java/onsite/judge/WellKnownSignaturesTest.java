@@ -20,7 +20,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.Type;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.GoDeclarations;
+import onsite.workshop.language.GoDeclarationParser;
 import onsite.workshop.language.GoSignatureMismatches;
 import onsite.workshop.language.Program;
 import onsite.workshop.language.SnakeCase;
@@ -108,7 +108,7 @@ class WellKnownSignaturesTest {
         Submission submission = SignatureAdapters.adapted(problem, Submission.of(problem.slug(), language, template));
         String source = submission.files().firstEntry().getValue();
         if (language == Language.GO) { // without compiling, which would take much longer
-            return changes(GoSignatureMismatches.of(problem.signature(), new GoDeclarations(source)));
+            return changes(GoSignatureMismatches.of(problem.signature(), new GoDeclarationParser(source)));
         }
         Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         try (Program program = ((Compilation.Done<Program>) compilation).program()) {

@@ -62,7 +62,7 @@ final class KattisReader {
         var outputs = new ArrayList<>(tests.outputs("valid_output", true));
         outputs.addAll(tests.outputs("invalid_output", false));
         if (!metadata.format().isLegacy()) {
-            outputs.addAll(new SampleOutputs(tree, findings).read(all));
+            outputs.addAll(new SampleOutputCollector(tree, findings).read(all));
         }
         List<ProgramSource> validators = validators(tree, metadata);
         if (validators.isEmpty()) {

@@ -120,7 +120,7 @@ record ProblemMetadata(
                 validation.contains("interactive"),
                 validation.getFirst().equals("custom"),
                 words(yaml.text("validator_flags").orElse("")),
-                LimitsFile.read(yaml.mapping("limits"), true, tree, findings),
+                LimitsReader.read(yaml.mapping("limits"), true, tree, findings),
                 EnumSet.allOf(Language.class),
                 PackageConstants.NONE);
     }
@@ -199,7 +199,7 @@ record ProblemMetadata(
                 types.contains("interactive"),
                 tree.hasFolder("output_validator") || tree.hasFolder("output_validators"),
                 List.of(),
-                LimitsFile.read(yaml.mapping("limits"), false, tree, findings),
+                LimitsReader.read(yaml.mapping("limits"), false, tree, findings),
                 languages(yaml, findings),
                 new PackageConstants(values));
     }

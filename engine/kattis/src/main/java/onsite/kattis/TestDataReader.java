@@ -176,12 +176,12 @@ final class TestDataReader {
         }
         YamlSettings yaml = settings.of(folder);
         if (!metadata.scoring()) {
-            return GradingFile.unscored(yaml, "the problem has no scores", findings);
+            return GradingSettingsParser.unscored(yaml, "the problem has no scores", findings);
         }
         if (!folder.startsWith(DATA + "/secret")) {
-            return GradingFile.unscored(yaml, "only secret tests are scored", findings);
+            return GradingSettingsParser.unscored(yaml, "only secret tests are scored", findings);
         }
-        return GradingFile.points(yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
+        return GradingSettingsParser.points(yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
     }
 
     private Optional<KattisTestCase> test(
@@ -214,7 +214,7 @@ final class TestDataReader {
         YamlSettings yaml = settings.of(folder);
         if (metadata.format().isLegacy()) {
             return around.withWords(yaml, metadata.flags())
-                    .withFlags(GradingFile.flags(yaml, around.flags(), findings));
+                    .withFlags(GradingSettingsParser.flags(yaml, around.flags(), findings));
         }
         if (yaml.has("static_validation_score")
                 || !yaml.text("static_validation").orElse("false").equals("false")

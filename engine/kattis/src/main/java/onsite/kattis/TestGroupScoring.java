@@ -93,7 +93,7 @@ final class TestGroupScoring {
         Optional<TestOutcome> outcome = walk.of(test);
         return outcome.isEmpty()
                 ? Part.NOT_RUN
-                : Part.of(outcome.get(), scoring ? TestScores.byFlags(outcome.get(), flags) : 0);
+                : Part.of(outcome.get(), scoring ? TestScoreReader.byFlags(outcome.get(), flags) : 0);
     }
 
     private static Verdict verdict(GradingRule.Flags flags, List<Verdict> verdicts) {
@@ -195,7 +195,7 @@ final class TestGroupScoring {
         }
         // A score for a sample is ignored (2025-09, Samples for judging team submissions).
         boolean scored = scoring && !test.sample();
-        return Part.of(outcome.get(), scored ? TestScores.byPoints(outcome.get(), points) : 0);
+        return Part.of(outcome.get(), scored ? TestScoreReader.byPoints(outcome.get(), points) : 0);
     }
 
     private static boolean isSample(TestTreeNode node) {

@@ -12,10 +12,10 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.GoSupport;
 import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.PythonSupport;
 import onsite.workshop.language.StdioLanguages;
@@ -44,7 +44,7 @@ public final class ProgramRunner implements AutoCloseable {
     private final Sandbox sandbox;
     private final List<String> warnings;
     private final JavaToolchain jdk;
-    private final CompileWorkers compiler;
+    private final JavacProcessPool compiler;
     private final JavaSupport java;
     private final PythonSupport python;
     private final GoSupport go;
@@ -63,7 +63,7 @@ public final class ProgramRunner implements AutoCloseable {
         int warm = settings.only().isPresent() ? 0 : settings.workers();
         this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
         jdk.train();
-        this.compiler = new CompileWorkers(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
+        this.compiler = new JavacProcessPool(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
         this.java = new JavaSupport(jdk, compiler, warm);
         this.python = new PythonSupport(sandbox, libraries, toolchains, warm);
         this.go = new GoSupport(sandbox, libraries, toolchains, cache, settings.go());
@@ -154,7 +154,7 @@ public final class ProgramRunner implements AutoCloseable {
         return jdk;
     }
 
-    public CompileWorkers compiler() {
+    public JavacProcessPool compiler() {
         return compiler;
     }
 

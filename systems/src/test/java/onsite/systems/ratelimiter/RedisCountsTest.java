@@ -12,7 +12,7 @@ import onsite.systems.blocks.database.Redis;
 import onsite.systems.blocks.ratelimit.Limit;
 import onsite.systems.blocks.ratelimit.SlidingWindow;
 import onsite.systems.run.BackingService;
-import onsite.systems.run.OwnEngine;
+import onsite.systems.run.DisposableBackingService;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +25,9 @@ class RedisCountsTest {
 
     @Test
     void aSlowRedisLetsExtraRequestsThroughUnlessServersWaitForIt() throws Exception {
-        Assumptions.assumeTrue(OwnEngine.installed(), "install Redis");
+        Assumptions.assumeTrue(DisposableBackingService.installed(), "install Redis");
         var one = new SlidingWindow(Limit.parse("1/24h"));
-        try (var engine = new OwnEngine(BackingService.REDIS)) {
+        try (var engine = new DisposableBackingService(BackingService.REDIS)) {
             engine.start();
             try (var redis = new Redis(engine.address());
                     var patient = counts(engine, Duration.ofMinutes(10));
@@ -53,7 +53,7 @@ class RedisCountsTest {
         }
     }
 
-    private RedisCounts counts(OwnEngine engine, Duration timeout) {
+    private RedisCounts counts(DisposableBackingService engine, Duration timeout) {
         return new RedisCounts(engine.address(), "test", timeout, clock);
     }
 

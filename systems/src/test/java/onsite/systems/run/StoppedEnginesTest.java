@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class StoppedEnginesTest {
     @BeforeAll
     static void installed() {
-        Assumptions.assumeTrue(OwnEngine.installed(), "apt-get install " + BackingService.PACKAGES);
+        Assumptions.assumeTrue(DisposableBackingService.installed(), "apt-get install " + BackingService.PACKAGES);
     }
 
     private static void await(BooleanSupplier condition) {
@@ -44,7 +44,7 @@ class StoppedEnginesTest {
 
     @Test
     void postgresqlIsDownRatherThanBusyAndComesBack() throws Exception {
-        try (var engine = new OwnEngine(BackingService.POSTGRESQL)) {
+        try (var engine = new DisposableBackingService(BackingService.POSTGRESQL)) {
             engine.start();
             try (var database = Database.postgres(engine.address(), "test")) {
                 database.write(db -> db.execute("CREATE TABLE kept AS SELECT 7"));
@@ -69,7 +69,7 @@ class StoppedEnginesTest {
         }
     }
 
-    private static void stop(OwnEngine engine) {
+    private static void stop(DisposableBackingService engine) {
         try {
             engine.stop();
         } catch (Exception e) {
@@ -79,7 +79,7 @@ class StoppedEnginesTest {
 
     @Test
     void redisRefusesCommandsInsteadOfCollectingThemAndComesBack() throws Exception {
-        try (var engine = new OwnEngine(BackingService.REDIS)) {
+        try (var engine = new DisposableBackingService(BackingService.REDIS)) {
             engine.start();
             try (var redis = new Redis(engine.address())) {
                 var connection = redis.client().connect();

@@ -24,7 +24,7 @@ import java.util.zip.ZipOutputStream;
 import onsite.exercise.JudgingListener;
 import onsite.incident.drill.ReleaseSources;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.CompileWorkers;
+import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
 
@@ -124,9 +124,9 @@ final class ShopCompiler {
         var all = new TreeMap<>(sources);
         all.put("ProgressHandler.java", SQLITE);
         try (var _ = programRunner.acquire(JudgingListener.NONE)) {
-            return switch (programRunner.compiler().compile(CompileWorkers.Mode.PLAIN, all)) {
-                case CompileWorkers.Compiled(Map<String, byte[]> classes) -> classes;
-                case CompileWorkers.Rejected(var messages) -> {
+            return switch (programRunner.compiler().compile(JavacProcessPool.Mode.PLAIN, all)) {
+                case JavacProcessPool.Compiled(Map<String, byte[]> classes) -> classes;
+                case JavacProcessPool.Rejected(var messages) -> {
                     var first = messages.stream()
                             .filter(each -> each.error())
                             .findFirst()

@@ -25,7 +25,7 @@ final class EdgeListShrinker {
         var smaller = new ArrayList<JsonNode>();
         List<Parameter> parameters = function.method().parameters();
         for (int table = 0; table < parameters.size(); table++) {
-            if (ShrinkCandidates.isTable(parameters.get(table).type())) {
+            if (ShrinkCandidateGenerator.isTable(parameters.get(table).type())) {
                 smaller.addAll(smaller(parameters, input, table));
             }
         }

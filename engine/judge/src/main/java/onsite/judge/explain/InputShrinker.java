@@ -37,7 +37,7 @@ final class InputShrinker {
     private static final int GENERATIONS_MAX = 300;
 
     private final Signature signature;
-    private final ShrinkCandidates reductions;
+    private final ShrinkCandidateGenerator reductions;
     private final ShrinkCandidateRunner oracle;
     private final BooleanSupplier outOfTime;
     private final Set<Long> tried = new HashSet<>();
@@ -48,7 +48,7 @@ final class InputShrinker {
     /// @param outOfTime checked before each batch
     InputShrinker(Signature signature, ShrinkCandidateRunner oracle, BooleanSupplier outOfTime) {
         this.signature = signature;
-        this.reductions = new ShrinkCandidates(signature);
+        this.reductions = new ShrinkCandidateGenerator(signature);
         this.oracle = oracle;
         this.outOfTime = outOfTime;
     }
@@ -97,7 +97,7 @@ final class InputShrinker {
         }
         int stage = 0;
         int again = 0; // rounds without success on what thinning left over
-        ShrinkCandidates.Stage[] stages = ShrinkCandidates.Stage.values();
+        ShrinkCandidateGenerator.Stage[] stages = ShrinkCandidateGenerator.Stage.values();
         for (int i = 0; i < GENERATIONS_MAX && stage < stages.length; i++) {
             if (outOfTime.getAsBoolean()) {
                 break;
@@ -157,7 +157,7 @@ final class InputShrinker {
     }
 
     /// The untried candidates, simplest first. If there are too many, takes an even sample.
-    private List<InputSimplicityOrder> guesses(JsonNode input, ShrinkCandidates.Stage stage) {
+    private List<InputSimplicityOrder> guesses(JsonNode input, ShrinkCandidateGenerator.Stage stage) {
         InputSimplicityOrder bound = InputSimplicityOrder.of(signature, input);
         var ordered = new TreeSet<InputSimplicityOrder>();
         for (JsonNode guess : reductions.of(input, stage)) {

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import onsite.exercise.Problem;
-import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.language.JavacProcessPool;
 import org.jspecify.annotations.Nullable;
 
 /// An LRU pool of running `Tests.java` processes, so that checkers respond immediately. Thread-safe; requests for
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class TestSuitePool implements AutoCloseable {
     private static final int RUNNING_MAX = 4;
 
-    private final CompileWorkers compiler;
+    private final JavacProcessPool compiler;
     private final JavaToolchain jdk;
     private final Map<String, PoolEntry> places = new LinkedHashMap<>(16, 0.75f, true);
 
-    public TestSuitePool(CompileWorkers compiler, JavaToolchain jdk) {
+    public TestSuitePool(JavacProcessPool compiler, JavaToolchain jdk) {
         this.compiler = compiler;
         this.jdk = jdk;
     }

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Problem;
-import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.language.SignatureWireFormat;
 import onsite.workshop.sandbox.ProcessDeadline;
 import onsite.workshop.sandbox.SandboxedProcess;
@@ -52,16 +52,16 @@ public final class TestSuiteProcess implements AutoCloseable {
     }
 
     /// @throws BrokenPackageException if `Tests.java` is missing or does not compile
-    static TestSuiteProcess open(Problem problem, CompileWorkers compiler, JavaToolchain jdk)
+    static TestSuiteProcess open(Problem problem, JavacProcessPool compiler, JavaToolchain jdk)
             throws IOException, InterruptedException, BrokenPackageException {
         Path file = problem.directory().resolve("Tests.java");
         if (!Files.isRegularFile(file)) {
             throw new BrokenPackageException("Tests.java is missing");
         }
-        var outcome = compiler.compile(CompileWorkers.Mode.AUTHOR, Map.of("Tests.java", Files.readString(file)));
+        var outcome = compiler.compile(JavacProcessPool.Mode.AUTHOR, Map.of("Tests.java", Files.readString(file)));
         Map<String, byte[]> classes = switch (outcome) {
-            case CompileWorkers.Compiled compiled -> compiled.classes();
-            case CompileWorkers.Rejected(List<CompilerMessage> messages) ->
+            case JavacProcessPool.Compiled compiled -> compiled.classes();
+            case JavacProcessPool.Rejected(List<CompilerMessage> messages) ->
                 throw new BrokenPackageException(
                         messages.isEmpty()
                                 ? "Tests.java does not compile"

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.exercise.Problem;
-import onsite.judge.tiny.TinyInputs;
-import onsite.judge.tiny.TinyInputs.TinyInput;
+import onsite.judge.tiny.TinyInputGenerator;
+import onsite.judge.tiny.TinyInputGenerator.TinyInput;
 import onsite.judge.tiny.TinyTestSelector;
 
 /// The valid tiny inputs of a problem, and the tests selected from them. All are within the problem's standard version,
@@ -31,7 +31,7 @@ final class TinyTests {
     /// @param tests the other tests of the problem
     static TinyTests of(Problem problem, List<TestCase> tests, TestSuitePool suites)
             throws IOException, InterruptedException, BrokenPackageException {
-        var source = new TinyInputs(problem.signature());
+        var source = new TinyInputGenerator(problem.signature());
         List<TestCase> small = tests.stream().filter(TestCase::isSmall).toList();
         for (TestCase test : known(problem, small, TestCase::input, suites)) {
             source.see(test.input(), test.kind() == TestCase.Kind.RANDOM);

@@ -1,6 +1,6 @@
 package onsite.judge.tiny;
 
-import static onsite.judge.tiny.TinyValues.NODES;
+import static onsite.judge.tiny.TinyValueBuilder.NODES;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -88,7 +88,7 @@ final class InputEnumerator {
     }
 
     private static boolean hasLength(Parameter parameter) {
-        return TinyValues.depth(parameter.type()) > 0;
+        return TinyValueBuilder.depth(parameter.type()) > 0;
     }
 
     /// False if a parameter has floating-point values, which correct solutions may round differently.
@@ -100,7 +100,7 @@ final class InputEnumerator {
                         type.constructor().stream(),
                         type.methods().stream().flatMap(method -> method.parameters().stream()));
         };
-        return parameters.allMatch(parameter -> TinyValues.supports(parameter.type()));
+        return parameters.allMatch(parameter -> TinyValueBuilder.supports(parameter.type()));
     }
 
     JsonNode input(int size, EnumerableSequenceKind style, GeneratorChoiceSource choices) {
@@ -138,7 +138,7 @@ final class InputEnumerator {
         int length = -1;
         for (Parameter parameter : parameters) {
             ParameterDomain domain = domain(new Place(NO_METHOD, parameter.name()));
-            var values = new TinyValues(domain, all, style, choices);
+            var values = new TinyValueBuilder(domain, all, style, choices);
             if (Variants.isEdgeList(parameter)) {
                 length = size;
                 arguments.add(values.edges(size, nodes));
@@ -155,7 +155,7 @@ final class InputEnumerator {
                 arguments.add(nodes);
             } else {
                 int most = isGraph ? nodes : amountMax;
-                arguments.add(TinyValues.number(domain.amount(most, choices)));
+                arguments.add(TinyValueBuilder.number(domain.amount(most, choices)));
             }
         }
         return arguments;
@@ -178,10 +178,10 @@ final class InputEnumerator {
             for (Parameter parameter : method.parameters()) {
                 var place = new Place(method.name(), parameter.name());
                 ParameterDomain domain = domain(place);
-                var values = new TinyValues(domain, all, style, choices);
-                if (!falling.contains(place) && TinyValues.isNumber(parameter.type())) {
+                var values = new TinyValueBuilder(domain, all, style, choices);
+                if (!falling.contains(place) && TinyValueBuilder.isNumber(parameter.type())) {
                     clock += choices.between(style == EnumerableSequenceKind.TWO ? 0 : 1, 2);
-                    call.add(TinyValues.number(clock));
+                    call.add(TinyValueBuilder.number(clock));
                 } else if (hasLength(parameter)) {
                     int longest = Math.min(domain.longest(0), Math.min(small, WORD_LENGTH_MAX));
                     call.add(values.of(parameter.type(), choices.between(domain.shortest(0), longest)));

@@ -1,6 +1,6 @@
 package onsite.judge.tiny;
 
-import static onsite.judge.tiny.TinyValues.NODES;
+import static onsite.judge.tiny.TinyValueBuilder.NODES;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -53,7 +53,7 @@ final class InputMutator {
     /// Adds or subtracts 1, unless the value isn't an int or could overflow.
     private static JsonNode nudged(JsonNode value, GeneratorChoiceSource choices) {
         return value.isInt() && Math.abs(value.longValue()) < Integer.MAX_VALUE
-                ? TinyValues.number(value.longValue() + 2L * choices.below(2) - 1)
+                ? TinyValueBuilder.number(value.longValue() + 2L * choices.below(2) - 1)
                 : value;
     }
 

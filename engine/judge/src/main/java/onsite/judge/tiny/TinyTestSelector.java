@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import onsite.judge.tiny.TinyInputs.TinyInput;
+import onsite.judge.tiny.TinyInputGenerator.TinyInput;
 
 /// Selects the tiny inputs that every verdict runs by stratified sampling: equally many for each kind of answer at each
 /// size, so that rare answers are tested as well as common ones.
@@ -55,7 +55,7 @@ public final class TinyTestSelector {
                                 .map(shorter -> decisions.getOrDefault(shorter, answer))
                                 .anyMatch(other -> !other.equals(answer));
                 var group = new Group(input.size(), kind(answer), isNearMiss);
-                (input.size() == TinyInputs.EDITED ? edited : enumerated)
+                (input.size() == TinyInputGenerator.EDITED ? edited : enumerated)
                         .computeIfAbsent(group, _ -> new ArrayList<>())
                         .add(i);
             }
@@ -84,7 +84,7 @@ public final class TinyTestSelector {
     /// Classifies an answer: a small number or a boolean by its value, and a string or list by its length and
     /// number of distinct elements.
     private static String kind(String text) throws IOException {
-        JsonNode answer = TinyInputs.JSON.readTree(text);
+        JsonNode answer = TinyInputGenerator.JSON.readTree(text);
         if (answer.isNumber()) {
             return Integer.toString(Math.clamp(answer.longValue(), -NUMBER_MAX, NUMBER_MAX));
         }

@@ -28,7 +28,7 @@ import onsite.judge.ReferenceSolutionRunner;
 import onsite.judge.SignatureAdapters;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.workshop.language.JavaSupport;
@@ -46,7 +46,7 @@ public final class PackageCheck {
     private final TestCaseCache tests;
     private final ReferenceSolutionRunner solutions;
     private final AnswerChecker checker;
-    private final CpuLimits limits;
+    private final CpuLimitCalibrator limits;
     private final FunctionSubmissionRunner runner;
     private final MutationTesting mutation;
     private final DeclaredComplexityCheck complexityCheck;
@@ -60,7 +60,7 @@ public final class PackageCheck {
             Judge judge,
             TestCaseCache tests,
             ReferenceSolutionRunner solutions,
-            CpuLimits limits,
+            CpuLimitCalibrator limits,
             AnswerChecker checker,
             JavaSupport java,
             FunctionSubmissionRunner runner) {

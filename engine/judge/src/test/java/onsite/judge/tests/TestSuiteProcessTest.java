@@ -10,8 +10,8 @@ import java.util.Optional;
 import onsite.catalog.Catalog;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
-import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SharedLibraries;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class TestSuiteProcessTest {
         var libraries = new SharedLibraries(cache);
         try (var sandbox = SandboxSelector.open(cache, libraries, new ArrayList<>())) {
             var jdk = new JavaToolchain(sandbox, libraries, cache);
-            try (var compiler = new CompileWorkers(jdk, 1, true);
+            try (var compiler = new JavacProcessPool(jdk, 1, true);
                     var suites = new TestSuitePool(compiler, jdk)) {
                 assertThatThrownBy(() -> suites.ask(TWO_SUM, suite -> suite.tests(1_000)))
                         .isInstanceOf(BrokenPackageException.class)

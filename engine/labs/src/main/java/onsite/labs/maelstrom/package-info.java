@@ -1,8 +1,8 @@
 /// Tests programs that speak the protocol of Jepsen's Maelstrom, in real time, with one sandboxed process for each
 /// node.
 ///
-/// In: a [NodeLaunchSpec] and [RunSettings]. Out: a [RunReport] from [Maelstrom]. Its [RunVerdict] is invalid only if
-/// the nodes did something wrong, and unknown if one of our limits got in the way.
+/// In: a [NodeLaunchSpec] and [RunSettings]. Out: a [RunReport] from [MaelstromRunner]. Its [RunVerdict] is invalid
+/// only if the nodes did something wrong, and unknown if one of our limits got in the way.
 ///
 ///     Workload ◀─▶ ClientPool ◀─▶ MessageRouter ◀─▶ NodeProcess, Services
 ///

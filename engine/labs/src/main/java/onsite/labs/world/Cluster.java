@@ -36,7 +36,7 @@ final class Cluster {
     private final EventScheduler agenda;
     private final FaultSchedule faults;
     private final ReplayRecorder recording;
-    private final DiskOperations disks;
+    private final DiskOperationExecutor disks;
     private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
     private Optional<HandlerCall> waiting = Optional.empty();
 

@@ -27,7 +27,7 @@ public final class SimulatedRun {
     final ReplayRecorder recording;
     final FaultSchedule faults = new FaultSchedule();
     final SimulatedClients clients = new SimulatedClients(this);
-    final DiskOperations disks;
+    final DiskOperationExecutor disks;
     final FaultInjector strikes;
     final Cluster cluster;
     private Story story;
@@ -43,7 +43,7 @@ public final class SimulatedRun {
         this.story = story;
         this.agenda = new EventScheduler(story.seed());
         this.recording = new ReplayRecorder(shown);
-        this.disks = new DiskOperations(this);
+        this.disks = new DiskOperationExecutor(this);
         this.strikes = new FaultInjector(this, chaos);
         this.cluster = new Cluster(this);
         story.faults().forEach(strikes::add);

@@ -58,7 +58,7 @@ final class AnemicClassRule implements DesignReviewRule {
         }
         return only(method) instanceof ReturnTree result
                 && result.getExpression() != null
-                && FieldMutations.field(result.getExpression(), FieldMutations.locals(method))
+                && FieldMutationFinder.field(result.getExpression(), FieldMutationFinder.locals(method))
                         .isPresent();
     }
 

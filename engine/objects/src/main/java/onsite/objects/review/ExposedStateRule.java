@@ -90,7 +90,7 @@ final class ExposedStateRule implements DesignReviewRule {
 
     /// Flags final but non-private collections, which any class can modify.
     private static Stream<DesignFlaw> open(ParsedProgram program, SourceType type) {
-        Set<String> filled = FieldMutations.filled(type);
+        Set<String> filled = FieldMutationFinder.filled(type);
         return type.fields().stream()
                 .filter(field -> ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
                         && !ParsedProgram.has(field.getModifiers(), Modifier.PRIVATE)
@@ -168,7 +168,7 @@ final class ExposedStateRule implements DesignReviewRule {
                         && COLLECTIONS.contains(ParsedProgram.simpleName(field.getType())))
                 .map(field -> field.getName().toString())
                 .collect(Collectors.toSet());
-        return FieldMutations.filled(type).stream()
+        return FieldMutationFinder.filled(type).stream()
                 .filter(name -> collections.contains(name.replace("…", "")))
                 .collect(Collectors.toSet());
     }
@@ -180,9 +180,9 @@ final class ExposedStateRule implements DesignReviewRule {
                     || !COLLECTIONS.contains(ParsedProgram.simpleName(method.getReturnType()))) {
                 continue;
             }
-            Set<String> locals = FieldMutations.locals(method);
+            Set<String> locals = FieldMutationFinder.locals(method);
             var stored = new HashSet<>(changed);
-            stored.removeAll(FieldMutations.in(method)); // what it just made is a result
+            stored.removeAll(FieldMutationFinder.in(method)); // what it just made is a result
             new TreeScanner<@Nullable Void, @Nullable Void>() {
                 @Override
                 public @Nullable Void visitLambdaExpression(LambdaExpressionTree tree, @Nullable Void nothing) {
@@ -197,7 +197,7 @@ final class ExposedStateRule implements DesignReviewRule {
                 @Override
                 public @Nullable Void visitReturn(ReturnTree tree, @Nullable Void nothing) {
                     Optional.ofNullable(tree.getExpression())
-                            .flatMap(value -> FieldMutations.field(value, locals))
+                            .flatMap(value -> FieldMutationFinder.field(value, locals))
                             .filter(stored::contains)
                             .map(_ -> leak(program, type, method, tree))
                             .ifPresent(findings::add);
@@ -241,7 +241,7 @@ final class ExposedStateRule implements DesignReviewRule {
                 public @Nullable Void visitAssignment(AssignmentTree tree, @Nullable Void nothing) {
                     if (tree.getExpression() instanceof IdentifierTree value
                             && parameters.contains(value.getName().toString())
-                            && FieldMutations.field(tree.getVariable(), parameters)
+                            && FieldMutationFinder.field(tree.getVariable(), parameters)
                                     .filter(changed::contains)
                                     .isPresent()) {
                         findings.add(kept(program, type, tree, value));

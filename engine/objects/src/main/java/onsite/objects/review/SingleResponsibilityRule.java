@@ -193,7 +193,7 @@ final class SingleResponsibilityRule implements DesignReviewRule {
             this.all = all;
             methods.add(method);
             calls.add(method.getName().toString());
-            changes.addAll(FieldMutations.in(method));
+            changes.addAll(FieldMutationFinder.in(method));
             changes.retainAll(all);
             scan(method.getBody(), null);
             calls.remove("this");

@@ -12,7 +12,7 @@ final class StaticStateRule implements DesignReviewRule {
         return program.own().stream()
                 .filter(SourceType::isClass)
                 .flatMap(type -> {
-                    Set<String> filled = FieldMutations.filled(type);
+                    Set<String> filled = FieldMutationFinder.filled(type);
                     return type.statics().stream()
                             .filter(field -> !ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
                                     || filled.contains(field.getName().toString()))

@@ -48,7 +48,7 @@ final class GoCompilerMessages {
         if (!path.lookingAt()) {
             return Optional.empty();
         }
-        String sentence = GoImports.isRefused(path.group(1))
+        String sentence = GoImportFinder.isRefused(path.group(1))
                 ? "Onsite leaves out the package "
                         + path.group(1)
                         + " on purpose: code here can't use the network, C, other programs or the host's files"

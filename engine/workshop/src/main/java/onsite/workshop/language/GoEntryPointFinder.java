@@ -6,13 +6,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.exercise.Signature;
 import onsite.harness.Identifiers;
-import onsite.workshop.language.GoDeclarations.Function;
+import onsite.workshop.language.GoDeclarationParser.Function;
 
 /// Finds the functions and types that a signature requires in Go source, by our name or their well-known name.
 final class GoEntryPointFinder {
-    private final GoDeclarations declared;
+    private final GoDeclarationParser declared;
 
-    GoEntryPointFinder(GoDeclarations declared) {
+    GoEntryPointFinder(GoDeclarationParser declared) {
         this.declared = declared;
     }
 

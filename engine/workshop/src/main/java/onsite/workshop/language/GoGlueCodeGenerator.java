@@ -14,7 +14,7 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.language.GoDeclarations.Function;
+import onsite.workshop.language.GoDeclarationParser.Function;
 
 /// Generates the Go code between the harness and a submission: it decodes arguments, calls the
 /// submission, and encodes the result.
@@ -28,7 +28,7 @@ final class GoGlueCodeGenerator {
     private final GoEntryPointFinder callees;
     private final StringBuilder out = new StringBuilder();
 
-    private GoGlueCodeGenerator(GoDeclarations declared) {
+    private GoGlueCodeGenerator(GoDeclarationParser declared) {
         this.callees = new GoEntryPointFinder(declared);
     }
 
@@ -36,7 +36,7 @@ final class GoGlueCodeGenerator {
     ///
     /// @param declared by the submission: the bridge follows its names and types, and adds only the
     ///   node types that it lacks
-    static SortedMap<String, String> files(Signature signature, GoDeclarations declared) {
+    static SortedMap<String, String> files(Signature signature, GoDeclarationParser declared) {
         var files = new TreeMap<String, String>();
         String head = "package main\n\nimport " + HARNESS + " \"onsite/harness\"\n";
         var bridge = new GoGlueCodeGenerator(declared);
@@ -101,7 +101,7 @@ final class GoGlueCodeGenerator {
     }
 
     /// Declares the node type under our name, and under its well-known name if the submission uses that.
-    private static String declaration(Type.Linked node, GoDeclarations declared) {
+    private static String declaration(Type.Linked node, GoDeclarationParser declared) {
         String ours = resource(SnakeCase.of(node.toString()) + ".go.txt");
         String usual = node.knownAs();
         if (usual.equals(node.toString()) || !declared.mentions(usual)) {

@@ -46,7 +46,7 @@ final class GoImportFixer {
     private GoImportFixer() {}
 
     /// @param declared by the whole submission; names that it declares itself are not imported
-    static String completed(String source, GoDeclarations declared) {
+    static String completed(String source, GoDeclarationParser declared) {
         String bare = SourceBlanker.go(source);
         Matcher clause = PACKAGE.matcher(bare);
         boolean hasPackage = clause.lookingAt();
@@ -84,7 +84,8 @@ final class GoImportFixer {
                 : OUR_PACKAGE + ";/*line :1:1*/" + source.substring(0, end) + added + source.substring(end);
     }
 
-    private static List<String> missing(String bare, int from, Map<String, String> imported, GoDeclarations declared) {
+    private static List<String> missing(
+            String bare, int from, Map<String, String> imported, GoDeclarationParser declared) {
         Set<String> used = new TreeSet<>();
         Matcher use = USE.matcher(bare).region(from, bare.length());
         while (use.find()) {

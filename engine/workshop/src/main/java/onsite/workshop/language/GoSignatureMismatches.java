@@ -9,23 +9,23 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.language.GoDeclarations.Function;
+import onsite.workshop.language.GoDeclarationParser.Function;
 
 /// Lists what has to change in Go source to match a signature, in the candidate's terms instead of
 /// the bridge's. Used only if the compiler rejects the source.
 public final class GoSignatureMismatches {
-    private final GoDeclarations declared;
+    private final GoDeclarationParser declared;
     private final GoEntryPointFinder callees;
     private final List<Function> used = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
 
-    private GoSignatureMismatches(GoDeclarations declared) {
+    private GoSignatureMismatches(GoDeclarationParser declared) {
         this.declared = declared;
         this.callees = new GoEntryPointFinder(declared);
     }
 
     /// @return a sentence with every required change; empty if nothing seems to be missing
-    public static Optional<String> of(Signature signature, GoDeclarations declared) {
+    public static Optional<String> of(Signature signature, GoDeclarationParser declared) {
         var misfits = new GoSignatureMismatches(declared);
         switch (signature) {
             case Signature.Function function -> {
@@ -48,7 +48,7 @@ public final class GoSignatureMismatches {
                 asked.name(),
                 asked.parameters(),
                 result(asked.result()),
-                "func " + asked.name() + GoStarter.shape(asked));
+                "func " + asked.name() + GoStarterCode.shape(asked));
     }
 
     private void type(Signature.ClassOf original) {
@@ -69,7 +69,7 @@ public final class GoSignatureMismatches {
                 "New" + asked.name(),
                 asked.constructor(),
                 returned -> returned.equals(type) || returned.equals("*" + type),
-                GoStarter.constructor(asked));
+                GoStarterCode.constructor(asked));
         for (Signature.Method method : asked.methods()) {
             compare(
                     callees.method(type, method),
@@ -77,7 +77,7 @@ public final class GoSignatureMismatches {
                     HumanFormat.capitalize(method.name()),
                     method.parameters(),
                     result(method.result()),
-                    GoStarter.head(asked, method));
+                    GoStarterCode.head(asked, method));
         }
     }
 

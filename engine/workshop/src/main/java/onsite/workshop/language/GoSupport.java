@@ -84,7 +84,8 @@ public final class GoSupport implements LanguageSupport {
                         name, "names that begin with _cgo_ or onsite_ are taken: rename the file");
             }
         }
-        var declared = new GoDeclarations(String.join("\n", submission.files().values()));
+        var declared =
+                new GoDeclarationParser(String.join("\n", submission.files().values()));
         String packageName = declared.packageName().orElse("solution");
         var files = new TreeMap<>(submission.files());
         files.replaceAll((name, source) -> name.endsWith(".go")

@@ -112,7 +112,7 @@ final class GoToolchain implements AutoCloseable {
     /// @param sources by name, with other files that the program reads
     SandboxedCompiler.Call call(Map<String, String> sources) throws IOException, InterruptedException {
         var importcfg = new StringBuilder(importcfg(folder.resolve(PACKAGES)));
-        for (String path : GoImports.standard(sources.values(), root(), COMMON)) {
+        for (String path : GoImportFinder.standard(sources.values(), root(), COMMON)) {
             if (importcfg.indexOf("packagefile " + path + "=") < 0) {
                 importcfg.append(importcfg(compiledStandard(path)));
             }

@@ -17,13 +17,13 @@ public final class JavaSupport implements LanguageSupport {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++[^;{}]{1,1000}+;");
 
     private final JavaToolchain jdk;
-    private final CompileWorkers compiler;
+    private final JavacProcessPool compiler;
     private final PrestartedProcessPool optimizing;
     private final PrestartedProcessPool plain;
     private final int warm;
 
     /// @param warm how many run workers wait for submissions; 0 starts each one on demand
-    public JavaSupport(JavaToolchain jdk, CompileWorkers compiler, int warm) {
+    public JavaSupport(JavaToolchain jdk, JavacProcessPool compiler, int warm) {
         this.jdk = jdk;
         this.compiler = compiler;
         this.warm = warm;
@@ -53,12 +53,12 @@ public final class JavaSupport implements LanguageSupport {
             boolean isMentioned = mentions(bare, node.toString());
             String name = isAsked && !isMentioned && mentions(bare, node.knownAs()) ? node.knownAs() : node.toString();
             if ((isAsked || isMentioned) && bare.stream().noneMatch(code -> declares(code, name))) {
-                files.put(name + ".java", JavaStarter.node(node, name, packageLine));
+                files.put(name + ".java", JavaStarterCode.node(node, name, packageLine));
             }
         }
-        return switch (compiler.compile(CompileWorkers.Mode.SOLUTION, files)) {
-            case CompileWorkers.Rejected(var messages) -> new Compilation.Rejected<>(messages);
-            case CompileWorkers.Compiled(Map<String, byte[]> classes) ->
+        return switch (compiler.compile(JavacProcessPool.Mode.SOLUTION, files)) {
+            case JavacProcessPool.Rejected(var messages) -> new Compilation.Rejected<>(messages);
+            case JavacProcessPool.Compiled(Map<String, byte[]> classes) ->
                 new Compilation.Done<>(new JavaProgram(classes, signature, optimizing, plain));
         };
     }

@@ -9,9 +9,9 @@ public final class StarterCode {
 
     public static String of(Signature signature, Language language) {
         return switch (language) {
-            case JAVA -> JavaStarter.of(signature);
-            case PYTHON -> PythonStarter.of(signature);
-            case GO -> GoStarter.of(signature);
+            case JAVA -> JavaStarterCode.of(signature);
+            case PYTHON -> PythonStarterCode.of(signature);
+            case GO -> GoStarterCode.of(signature);
         };
     }
 }

@@ -31,10 +31,10 @@ final class StdioJava implements StdioLanguage {
     private static final int THREADS = 40;
 
     private final JavaToolchain jdk;
-    private final CompileWorkers compiler;
+    private final JavacProcessPool compiler;
     private final Path builds;
 
-    StdioJava(JavaToolchain jdk, CompileWorkers compiler, Path builds) {
+    StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) {
         this.jdk = jdk;
         this.compiler = compiler;
         this.builds = builds;
@@ -50,9 +50,9 @@ final class StdioJava implements StdioLanguage {
             throws IOException, InterruptedException {
         var sources = new TreeMap<>(files);
         sources.keySet().removeIf(name -> !name.endsWith(".java"));
-        return switch (compiler.compile(CompileWorkers.Mode.PLAIN, sources)) {
-            case CompileWorkers.Rejected(var messages) -> new Compilation.Rejected<>(messages);
-            case CompileWorkers.Compiled(Map<String, byte[]> classes) ->
+        return switch (compiler.compile(JavacProcessPool.Mode.PLAIN, sources)) {
+            case JavacProcessPool.Rejected(var messages) -> new Compilation.Rejected<>(messages);
+            case JavacProcessPool.Compiled(Map<String, byte[]> classes) ->
                 linked(files, sources, classes, entry, memoryBytes);
         };
     }

@@ -17,7 +17,7 @@ public final class StdioLanguages {
 
     public StdioLanguages(
             JavaToolchain jdk,
-            CompileWorkers compiler,
+            JavacProcessPool compiler,
             PythonSupport python,
             GoSupport go,
             Sandbox sandbox,

@@ -20,14 +20,14 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /// server that runs as root gives each process its own unprivileged UID; otherwise it creates a user namespace.
 final class Bubblewrap implements Sandbox {
     private final BubblewrapScript script;
-    private final ResourceGroups groups;
+    private final ResourceGroupFactory groups;
     private final SingleThreadProcessSpawner spawner = new SingleThreadProcessSpawner();
     private final SharedLibraries libraries;
     private final Set<SandboxedProcess> running = ConcurrentHashMap.newKeySet();
     private final ReentrantReadWriteLock starting = new ReentrantReadWriteLock();
     private volatile boolean closed;
 
-    private Bubblewrap(BubblewrapScript script, ResourceGroups groups, SharedLibraries libraries) {
+    private Bubblewrap(BubblewrapScript script, ResourceGroupFactory groups, SharedLibraries libraries) {
         this.script = script;
         this.groups = groups;
         this.libraries = libraries;
@@ -58,8 +58,10 @@ final class Bubblewrap implements Sandbox {
         }
         boolean root = "root".equals(System.getProperty("user.name"));
         Optional<Path> setpriv = root ? ExecutableFinder.find("setpriv") : Optional.empty();
-        ResourceGroups groups =
-                CgroupV2.open().<ResourceGroups>map(g -> g).or(CgroupV1::open).orElseGet(RlimitResourceGroups::new);
+        ResourceGroupFactory groups = CgroupV2.open()
+                .<ResourceGroupFactory>map(g -> g)
+                .or(CgroupV1::open)
+                .orElseGet(RlimitResourceGroups::new);
         if (groups instanceof RlimitResourceGroups) {
             complaints.add("control groups can't be written: memory and processes are bounded by rlimits alone");
             // A control group counts the files in /tmp as memory.

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Resource limits with cgroup v1: separate hierarchies for memory, pids and cpuacct.
 ///
 /// Source: the kernel's Documentation/admin-guide/cgroup-v1.
-final class CgroupV1 implements ResourceGroups {
+final class CgroupV1 implements ResourceGroupFactory {
     private static final String PREFIX = "onsite-";
 
     /// Static, because several judges in one process share a parent group.

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///
 /// A group that contains processes can't delegate controllers, so new groups are siblings of the server's own, if its
 /// parent is writable (as root or with delegation). Source: the kernel's Documentation/admin-guide/cgroup-v2.
-final class CgroupV2 implements ResourceGroups {
+final class CgroupV2 implements ResourceGroupFactory {
     private static final String PREFIX = "onsite-";
 
     /// Static, because several judges in one process share a parent group.

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The fallback without cgroups. Sums usage over the process tree from `/proc`, or from the JDK without `/proc`. The
 /// only limits are the rlimits that the process sets for itself.
-final class RlimitResourceGroups implements ResourceGroups {
+final class RlimitResourceGroups implements ResourceGroupFactory {
     private static final boolean KERNEL_LISTS_CHILDREN = Files.exists(Path.of("/proc/thread-self/children"));
 
     /// A run asks for the CPU time after each of hundreds of tests, but the kernel counts it only

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Starts processes without isolation, for a user's own code on a machine without bubblewrap. They have the user's file
 /// access, and only rlimits and the judge's watchdog limit them.
 final class UnsandboxedProcesses implements Sandbox {
-    private final ResourceGroups groups = new RlimitResourceGroups();
+    private final ResourceGroupFactory groups = new RlimitResourceGroups();
     private final SingleThreadProcessSpawner spawner = new SingleThreadProcessSpawner();
 
     @Override

@@ -13,7 +13,7 @@ class GoSignatureMismatchesTest {
     void theConstructorIsRenamedWithItsType() {
         var asked = new Signature.ClassOf(
                 "HitCounter", Signature.parseParameters(""), List.of(Method.parse("hits() -> int")));
-        var declared = new GoDeclarations("""
+        var declared = new GoDeclarationParser("""
                         package main
 
                         type Counter struct{ n int }

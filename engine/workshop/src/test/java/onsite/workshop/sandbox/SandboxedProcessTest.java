@@ -53,11 +53,11 @@ class SandboxedProcessTest {
     @Tag("slow")
     @Tag("root")
     void whoIsLeftInTheGroupEndsWithItsLeader() throws Exception {
-        Optional<ResourceGroups> groups = CgroupV1.open()
-                .map(ResourceGroups.class::cast)
-                .or(() -> CgroupV2.open().map(ResourceGroups.class::cast));
+        Optional<ResourceGroupFactory> groups = CgroupV1.open()
+                .map(ResourceGroupFactory.class::cast)
+                .or(() -> CgroupV2.open().map(ResourceGroupFactory.class::cast));
         assumeTrue(groups.isPresent(), "needs control groups that can be written");
-        try (ResourceGroups opened = groups.get()) {
+        try (ResourceGroupFactory opened = groups.get()) {
             ResourceGroup group = opened.create(64L << 20, 16);
             var script = new StringBuilder();
             group.membership()

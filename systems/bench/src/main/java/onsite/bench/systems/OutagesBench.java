@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import onsite.systems.run.BackingService;
-import onsite.systems.run.OwnEngine;
+import onsite.systems.run.DisposableBackingService;
 
 /// Stops each engine for a while, under the systems that use it. See `bench/outages`.
 public final class OutagesBench {
@@ -72,20 +72,20 @@ public final class OutagesBench {
         // Engines are daemons, so they would outlive a Ctrl+C.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> closeAll(started)));
         try {
-            var engines = new EnumMap<BackingService, OwnEngine>(BackingService.class);
+            var engines = new EnumMap<BackingService, DisposableBackingService>(BackingService.class);
             var options = new HashMap<String, String>();
             for (BackingService engine : BackingService.values()) {
-                var own = new OwnEngine(engine);
+                var own = new DisposableBackingService(engine);
                 started.push(own);
                 own.start();
                 engines.put(engine, own);
                 options.putAll(own.option());
             }
             for (BackingService engine : chosen) {
-                var systems = new ArrayList<OutageRun>();
+                var systems = new ArrayList<OutageExperiment>();
                 try {
                     for (String slug : USERS.getOrDefault(engine, List.of())) {
-                        systems.add(new OutageRun(slug, options));
+                        systems.add(new OutageExperiment(slug, options));
                     }
                     stop(engine.title(), Objects.requireNonNull(engines.get(engine)), systems);
                 } finally {
@@ -107,8 +107,8 @@ public final class OutagesBench {
         }
     }
 
-    private void stop(String title, OwnEngine engine, List<OutageRun> systems) throws Exception {
-        systems.forEach(OutageRun::begin);
+    private void stop(String title, DisposableBackingService engine, List<OutageExperiment> systems) throws Exception {
+        systems.forEach(OutageExperiment::begin);
         Thread.sleep(BEFORE);
         System.out.println("stopping " + title + " for " + down.toSeconds() + " s");
         int linesBefore = Files.readAllLines(log).size();
@@ -118,13 +118,13 @@ public final class OutagesBench {
         engine.start();
         long back = System.nanoTime();
         Thread.sleep(AFTER);
-        systems.forEach(OutageRun::end);
+        systems.forEach(OutageExperiment::end);
         logged.add("| %s | %d | %,d |"
                 .formatted(
                         title,
-                        systems.size() * OutageRun.SERVERS,
+                        systems.size() * OutageExperiment.SERVERS,
                         Files.readAllLines(log).size() - linesBefore));
-        for (OutageRun system : systems) {
+        for (OutageExperiment system : systems) {
             rows.add("| " + title + " | " + system.cells(stopped, back) + " |");
         }
     }

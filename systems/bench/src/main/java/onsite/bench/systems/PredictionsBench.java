@@ -62,11 +62,12 @@ public final class PredictionsBench {
         System.err.println("measuring: " + slug);
         var guide = SystemGuide.find(slug).orElseThrow();
         Path folder = Files.createTempDirectory("onsite-bench");
-        var launch = new LaunchOptions(SystemRun.freePorts(), SystemRun.SERVERS, folder, false, Map.of());
+        var launch = new LaunchOptions(
+                SystemUnderBenchmark.freePorts(), SystemUnderBenchmark.SERVERS, folder, false, Map.of());
         try (var system = RunningSystem.start(guide, launch);
                 var traffic = system.traffic()) {
-            SystemRun.fullSpeed(traffic); // Java is still compiling
-            double fullSpeed = SystemRun.fullSpeed(traffic);
+            SystemUnderBenchmark.fullSpeed(traffic); // Java is still compiling
+            double fullSpeed = SystemUnderBenchmark.fullSpeed(traffic);
             int low = (int) Math.max(1, fullSpeed * LOW_LOAD);
             var kinds = slug.equals("news-feed") ? newsFeed(system, low) : urlShortener(system, traffic, low);
             var model = new SimulationModel(kinds, Runtime.getRuntime().availableProcessors()).calibrated(fullSpeed);

@@ -25,7 +25,7 @@ final class RedisComparison {
     static String compare() throws Exception {
         System.err.println("measuring: the distributed cache beside Redis");
         Path folder = Files.createTempDirectory("onsite-bench");
-        int port = SystemRun.freePorts();
+        int port = SystemUnderBenchmark.freePorts();
         // Neither saves anything to disk.
         Process redis = new ProcessBuilder(
                         "redis-server",
@@ -53,7 +53,7 @@ final class RedisComparison {
             redis.waitFor(10, TimeUnit.SECONDS);
         }
         for (int nodes : List.of(1, 3)) {
-            var launch = new LaunchOptions(SystemRun.freePorts(), nodes, folder, false, Map.of());
+            var launch = new LaunchOptions(SystemUnderBenchmark.freePorts(), nodes, folder, false, Map.of());
             var cache = SystemGuide.find("distributed-cache").orElseThrow();
             try (var system = RunningSystem.start(cache, launch)) {
                 columns.add(perSecond(system.clientPorts().getFirst()));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import onsite.systems.run.BackingService;
-import onsite.systems.run.OwnEngine;
+import onsite.systems.run.DisposableBackingService;
 import onsite.systems.run.SystemGuide;
 
 /// Measures all systems, prints the tables, and writes them to `bench/results/systems.md`.
@@ -35,14 +35,14 @@ public final class SystemsBench {
     public static void main(String[] words) throws Exception {
         var names = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
         boolean embedded = names.contains(EMBEDDED) || !names.contains(REAL);
-        boolean real = names.contains(REAL) || (!names.contains(EMBEDDED) && OwnEngine.installed());
+        boolean real = names.contains(REAL) || (!names.contains(EMBEDDED) && DisposableBackingService.installed());
         names.removeAll(List.of(EMBEDDED, REAL));
         for (String name : names) {
             if (SystemGuide.find(name).isEmpty()) {
                 refuse("There is no system " + name + ". ./onsite system list");
             }
         }
-        if (real && !OwnEngine.installed()) {
+        if (real && !DisposableBackingService.installed()) {
             refuse("Install these packages first: " + BackingService.PACKAGES);
         }
         String machine = ResultsDocument.machine();
@@ -96,8 +96,8 @@ public final class SystemsBench {
     }
 
     /// An engine is a daemon, so it would outlive a Ctrl+C.
-    private static OwnEngine engine(BackingService kind) throws IOException {
-        var engine = new OwnEngine(kind);
+    private static DisposableBackingService engine(BackingService kind) throws IOException {
+        var engine = new DisposableBackingService(kind);
         Runnable stop = () -> {
             try {
                 if (Files.exists(engine.folder())) {
@@ -117,7 +117,7 @@ public final class SystemsBench {
         System.err.println("measuring: " + guide.slug() + ", " + storage);
         int lines = SourceLines.of(guide, root.resolve("systems/src/main/java"));
         Path folder = Files.createTempDirectory("onsite-bench");
-        try (var run = SystemRun.start(guide, engines, folder)) {
+        try (var run = SystemUnderBenchmark.start(guide, engines, folder)) {
             String name = "| " + guide.name() + " | " + storage + " | ";
             var measured = run.measure();
             speeds.add(name + lines + " | " + measured.speed() + " |");

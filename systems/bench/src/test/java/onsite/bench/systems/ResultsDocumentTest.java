@@ -37,9 +37,13 @@ class ResultsDocumentTest {
         var failing = new LoadGenerator.Second(90, 10, 1, 10);
         var stalled = new LoadGenerator.Second(0, 0, 0, 0);
         var before = List.of(normal, normal);
-        assertThat(SystemRun.recovery(before, List.of(normal, normal))).isEqualTo("at once");
-        assertThat(SystemRun.recovery(before, List.of(failing, normal))).isEqualTo("after 1 s");
-        assertThat(SystemRun.recovery(before, List.of(normal, slow, normal))).isEqualTo("after 2 s");
-        assertThat(SystemRun.recovery(before, List.of(normal, stalled))).isEqualTo("not within 2 s");
+        assertThat(SystemUnderBenchmark.recovery(before, List.of(normal, normal)))
+                .isEqualTo("at once");
+        assertThat(SystemUnderBenchmark.recovery(before, List.of(failing, normal)))
+                .isEqualTo("after 1 s");
+        assertThat(SystemUnderBenchmark.recovery(before, List.of(normal, slow, normal)))
+                .isEqualTo("after 2 s");
+        assertThat(SystemUnderBenchmark.recovery(before, List.of(normal, stalled)))
+                .isEqualTo("not within 2 s");
     }
 }

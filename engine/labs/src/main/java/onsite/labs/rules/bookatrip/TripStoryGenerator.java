@@ -3,7 +3,7 @@ package onsite.labs.rules.bookatrip;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
@@ -19,7 +19,7 @@ final class TripStoryGenerator {
 
     private final StoryRandom random;
     private final int stage;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<ClientRequest> trips = new ArrayList<>();
     private int clients;
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -93,7 +93,7 @@ public record DelayedJobsRules(int stage) implements LabRules {
     @Override
     public List<Measurement> measurements() {
         int due = 1_010;
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         load.request(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10);
         for (int at = due - 100; at < due + 2 * JobQueueModel.SLACK; at += 20) {
             load.request(at, 2, Downtime.SERVER, TAKE, "w1");

@@ -15,8 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import onsite.labs.rules.toolkit.Downtime;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
@@ -42,7 +42,7 @@ final class DelayedJobsStoryGenerator {
 
     private final StoryRandom random;
     private final int stage;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<ClientRequest> scheduled = new ArrayList<>();
 
     DelayedJobsStoryGenerator(StoryRandom random, int stage) {
@@ -53,7 +53,7 @@ final class DelayedJobsStoryGenerator {
     Story of(int size) {
         Collections.shuffle(names, random);
         int start = 10 + random.pause();
-        if (Scenarios.forSize(size, Scenario.values()) == Scenario.CROWD && random.nextBoolean()) {
+        if (ScenarioSelector.forSize(size, Scenario.values()) == Scenario.CROWD && random.nextBoolean()) {
             crowd(start);
         } else if (stage > 1 && size % 2 == 0) {
             for (int i = size < 8 ? 0 : random.nextInt(3); i >= 0; i--) {

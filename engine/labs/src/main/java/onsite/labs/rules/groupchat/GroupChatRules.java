@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -74,7 +74,7 @@ public record GroupChatRules(int stage) implements LabRules {
     @Override
     public List<Measurement> measurements() {
         int posts = GroupChatStoryGenerator.POSTS_MAX;
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int i = 0; i < posts; i++) {
             load.request(10 + 10 * i, 1 + i % 8, "n" + (1 + i % servers()), POST, GroupChatStoryGenerator.text(i));
         }
@@ -91,7 +91,7 @@ public record GroupChatRules(int stage) implements LabRules {
     /// Returns a story with one post, and a reader on each server that polls every 20 ms.
     private Story watched() {
         int posted = 1_010;
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         load.request(posted, servers() + 1, "n2", POST, GroupChatStoryGenerator.text(0));
         for (int at = posted + 20; at <= posted + SPREAD; at += 20) {
             for (ClientRequest read : ClientRequest.toEach(servers(), 1, READ)) {

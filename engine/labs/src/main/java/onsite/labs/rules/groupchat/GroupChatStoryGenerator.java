@@ -2,8 +2,8 @@ package onsite.labs.rules.groupchat;
 
 import java.util.List;
 import java.util.TreeSet;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
@@ -40,7 +40,7 @@ final class GroupChatStoryGenerator {
     /// The servers, shuffled. The first ones get most of the posts.
     private final List<String> cast;
 
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private int at;
     private int posts;
 
@@ -54,7 +54,7 @@ final class GroupChatStoryGenerator {
     }
 
     Story story(int size) {
-        Scenario scenario = Scenarios.forSize(size, Scenario.values());
+        Scenario scenario = ScenarioSelector.forSize(size, Scenario.values());
         if (scenario == Scenario.BUSY) {
             return busy();
         }

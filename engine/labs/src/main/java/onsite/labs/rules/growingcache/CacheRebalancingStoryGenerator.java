@@ -3,8 +3,8 @@ package onsite.labs.rules.growingcache;
 import java.util.List;
 import java.util.function.Supplier;
 import onsite.labs.rules.toolkit.NetworkFaultBursts;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.SimulatedNetwork;
@@ -46,13 +46,13 @@ final class CacheRebalancingStoryGenerator {
     private final String prefix;
     private final List<String> servers;
     private final List<String> busyKeys;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private int values;
 
     CacheRebalancingStoryGenerator(int stage, StoryRandom random, int size) {
         this.stage = stage;
         this.random = random;
-        this.large = Scenarios.forSize(size, Scenario.values()) == Scenario.MANY_KEYS;
+        this.large = ScenarioSelector.forSize(size, Scenario.values()) == Scenario.MANY_KEYS;
         this.prefix = random.pick(PREFIXES);
         this.joins = stage == 1 ? 0 : large ? JOINS_MAX : 1 + random.nextInt(1 + random.nextInt(JOINS_MAX));
         // A spare server never joins.

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -32,7 +32,7 @@ public record LikeCounterRules(int stage) implements LabRules {
 
     @Override
     public Story story(StoryRandom random, int size) {
-        var story = new StoryBuilder();
+        var story = new WorkloadAndFaultBuilder();
         int at = 10;
         for (int i = 0; i < size; i++) {
             at += random.pause();
@@ -131,7 +131,7 @@ public record LikeCounterRules(int stage) implements LabRules {
 
     @Override
     public List<Measurement> measurements() {
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int i = 0; i < 100; i++) {
             load.request(10 + 20 * i, "n" + (1 + i % servers()), i % 2 == 0 ? LIKE : TOTAL);
         }

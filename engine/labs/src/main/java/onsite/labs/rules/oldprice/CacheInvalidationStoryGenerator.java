@@ -1,7 +1,7 @@
 package onsite.labs.rules.oldprice;
 
 import java.util.List;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
@@ -20,7 +20,7 @@ final class CacheInvalidationStoryGenerator {
     private final int stage;
     private final List<String> servers;
     private final String product;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private int at = 10;
     private int changes;
 

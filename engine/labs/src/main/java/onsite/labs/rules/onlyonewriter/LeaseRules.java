@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -97,7 +97,7 @@ public record LeaseRules(int stage) implements LabRules {
     @Override
     public List<Measurement> measurements() {
         int start = 2 * LeaseChecker.FREE;
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         load.request(start, 1, LOCK, ACQUIRE);
         for (int i = 1; i <= 10; i++) {
             load.request(start + 300 * i, 1, LOCK, RENEW);

@@ -12,8 +12,8 @@ import static onsite.labs.rules.onlyonewriter.LeaseRules.WRITE;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -34,7 +34,7 @@ final class LeaseStoryGenerator {
     private final boolean writes;
     private final boolean crashes;
     private final boolean repeatsTexts;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<Integer> former = new ArrayList<>();
     private int at;
     private int clients;
@@ -53,7 +53,7 @@ final class LeaseStoryGenerator {
     }
 
     Story story(int servers, int size) {
-        Scenario scenario = Scenarios.forSize(size, Scenario.values());
+        Scenario scenario = ScenarioSelector.forSize(size, Scenario.values());
         if (scenario == Scenario.MANY_HOLDERS) {
             for (int left = random.logUniform(9, 110); left > 0; left--) {
                 acquire();

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
@@ -36,7 +36,7 @@ public record RaftRules(int stage) implements LabRules {
     @Override
     public Story story(StoryRandom random, int size) {
         var clients = new RaftRequestGenerator(stage, random);
-        var story = new StoryBuilder();
+        var story = new WorkloadAndFaultBuilder();
         int at = size % 4 == 0 ? RaftLivenessChecker.AFTER_THE_START : 250;
         for (int i = 0; i < size; i++) {
             at += random.pause();
@@ -98,7 +98,7 @@ public record RaftRules(int stage) implements LabRules {
     public List<Measurement> measurements() {
         var recovery = new Measurement("Time to replace a leader", "ms", silences(), RaftRules::replacement);
         var clients = new RaftRequestGenerator(stage, new StoryRandom(1));
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int i = 0; i < 40; i++) {
             RaftRequestGenerator.RequestTemplate wish = i % 2 == 0 ? clients.write() : clients.read();
             load.add(wish.request(RaftLivenessChecker.AFTER_THE_START + 50 * i, 1 + i % 4, "n" + (1 + i % SERVERS)));
@@ -113,7 +113,7 @@ public record RaftRules(int stage) implements LabRules {
 
     /// Returns a story that silences each server in turn, so the leader is hit at least once.
     private static Story silences() {
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         int at = RaftLivenessChecker.AFTER_THE_START;
         for (String from : Story.names(SERVERS)) {
             for (String to : Story.names(SERVERS)) {

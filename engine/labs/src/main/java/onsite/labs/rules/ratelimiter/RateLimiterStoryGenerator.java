@@ -3,7 +3,7 @@ package onsite.labs.rules.ratelimiter;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
@@ -18,7 +18,7 @@ final class RateLimiterStoryGenerator {
     private final StoryRandom random;
     private final int stage;
     private final List<String> servers;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private int at;
 
     RateLimiterStoryGenerator(StoryRandom random, int stage) {

@@ -5,8 +5,8 @@ import static onsite.labs.rules.shiponce.OrderBroker.WAREHOUSE;
 import java.util.ArrayList;
 import java.util.List;
 import onsite.labs.rules.toolkit.Downtime;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
@@ -44,7 +44,7 @@ final class ShippingStoryGenerator {
 
     private final StoryRandom random;
     private final int stage;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<ClientRequest> purchases = new ArrayList<>();
 
     ShippingStoryGenerator(StoryRandom random, int stage) {
@@ -54,7 +54,7 @@ final class ShippingStoryGenerator {
 
     Story of(int size) {
         buy(20 + random.pause());
-        if (Scenarios.forSize(size, Scenario.values()) == Scenario.CROWD && random.oneIn(3)) {
+        if (ScenarioSelector.forSize(size, Scenario.values()) == Scenario.CROWD && random.oneIn(3)) {
             crowd();
         } else if (random.oneIn(30)) {
             ages();

@@ -10,7 +10,7 @@ import java.util.Set;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -116,7 +116,7 @@ public record SmallKafkaRules(int stage) implements LabRules {
     @Override
     public List<Measurement> measurements() {
         List<String> consumers = SmallKafkaStoryGenerator.CONSUMERS.subList(0, stage == 1 ? 1 : 4);
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         load.request(10, 1, Downtime.SERVER, PUBLISH, "order-1", "paid");
         for (int members = 1; members <= consumers.size(); members++) {
             for (int i = 0; i < 4 * members; i++) {

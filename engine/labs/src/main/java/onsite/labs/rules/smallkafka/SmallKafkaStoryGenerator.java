@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import onsite.labs.rules.toolkit.Downtime;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -37,7 +37,7 @@ final class SmallKafkaStoryGenerator {
 
     private final StoryRandom random;
     private final int stage;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<Consumer> active = new ArrayList<>();
     private final List<Consumer> gone = new ArrayList<>();
     private int at = 10;
@@ -50,7 +50,7 @@ final class SmallKafkaStoryGenerator {
 
     Story of(int size) {
         keys = random.logUniform(1, 14);
-        if (Scenarios.forSize(size, Scenario.values()) == Scenario.MANY_KEYS && random.nextInt(3) > 0) {
+        if (ScenarioSelector.forSize(size, Scenario.values()) == Scenario.MANY_KEYS && random.nextInt(3) > 0) {
             for (int key = 1; key <= MANY_KEYS; key++) {
                 ask(PRODUCER, PUBLISH, "order-" + key, "placed-" + key);
             }

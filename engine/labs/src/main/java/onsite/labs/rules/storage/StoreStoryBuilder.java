@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
@@ -23,7 +23,7 @@ final class StoreStoryBuilder {
     private static final List<String> SPECIAL = List.of("-", "0", "null", "deleted", "remove");
 
     private final StoryRandom random;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<ClientRequest> last = new ArrayList<>();
 
     /// All keys that were ever put, in the order of their first `put`.

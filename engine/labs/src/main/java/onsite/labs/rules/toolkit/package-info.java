@@ -1,9 +1,9 @@
 /// The parts that several labs' rules share.
 ///
-/// For generators: [StoryBuilder] collects requests and faults, [Scenarios] picks a named scenario by size,
-/// [NetworkFaultBursts] adds bounded faults, and [StoryPlayback] plays a story with few injected ones. For checkers:
-/// [ConsistencyChecks] and [PossibleStatesChecker] check histories, and [Downtime] and [FaultWindow] tell when a fault
-/// excuses a server. Nothing here depends on a particular lab.
+/// For generators: [WorkloadAndFaultBuilder] collects requests and faults, [ScenarioSelector] picks a named scenario by
+/// size, [NetworkFaultBursts] adds bounded faults, and [StoryPlayback] plays a story with few injected ones. For
+/// checkers: [ConsistencyChecks] and [PossibleStatesChecker] check histories, and [Downtime] and [FaultWindow] tell
+/// when a fault excuses a server. Nothing here depends on a particular lab.
 @NullMarked
 package onsite.labs.rules.toolkit;
 

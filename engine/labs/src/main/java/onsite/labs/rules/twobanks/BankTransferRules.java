@@ -3,7 +3,7 @@ package onsite.labs.rules.twobanks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
@@ -109,7 +109,7 @@ public record BankTransferRules(int stage) implements LabRules {
 
     @Override
     public List<Measurement> measurements() {
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int i = 0; i < 20; i++) {
             load.add(new Transfer("n1", "n2", 1).request(10 + 200 * i, 1, "n3"));
         }
@@ -128,7 +128,7 @@ public record BankTransferRules(int stage) implements LabRules {
     /// Returns a story in which n3 crashes a little later in each transfer, while clients keep reading n1's
     /// balance.
     private static Story outages() {
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int i = 0; i < 4; i++) {
             int at = 10 + 4_000 * i;
             load.add(new Transfer("n1", "n2", 1).request(at, 1, "n3"));

@@ -3,7 +3,7 @@ package onsite.labs.rules.twobanks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
@@ -24,7 +24,7 @@ final class TransferStoryGenerator {
     /// Whether the permanently crashed bank is only ever a coordinator, so that nobody may block on it.
     private final boolean onlyCoordinates;
 
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<ClientRequest> transfers = new ArrayList<>();
     private int clients;
 

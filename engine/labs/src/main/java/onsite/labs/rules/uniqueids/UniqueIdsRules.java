@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.JsonValues;
@@ -176,7 +176,7 @@ public record UniqueIdsRules(int stage) implements LabRules {
     /// Every 100 ms, eight clients ask the same server.
     @Override
     public List<Measurement> measurements() {
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int i = 0; i < 160; i++) {
             load.request(100 + i / 8 * 100, 1 + i % 8, "n1", UniqueIdsStoryGenerator.NEW_ID);
         }

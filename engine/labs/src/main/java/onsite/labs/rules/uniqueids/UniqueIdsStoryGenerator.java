@@ -1,8 +1,8 @@
 package onsite.labs.rules.uniqueids;
 
 import java.util.List;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
@@ -29,7 +29,7 @@ final class UniqueIdsStoryGenerator {
     private final StoryRandom random;
     private final boolean sorted;
     private final String target;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private int at;
 
     UniqueIdsStoryGenerator(StoryRandom random, boolean sorted) {
@@ -40,7 +40,7 @@ final class UniqueIdsStoryGenerator {
     }
 
     Story story(int size) {
-        Scenario scenario = Scenarios.forSize(size, Scenario.values());
+        Scenario scenario = ScenarioSelector.forSize(size, Scenario.values());
         if (scenario == Scenario.RUSH) {
             rush();
         } else if (scenario == Scenario.CRASH_LOOP && sorted && random.nextBoolean()) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.NetworkFaultBursts;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
@@ -154,7 +154,7 @@ public record FailureDetectorRules(int stage) implements LabRules {
     public List<Measurement> measurements() {
         int servers = stage == 1 ? FailureDetectorStoryGenerator.FEW : FailureDetectorStoryGenerator.MANY;
         Fault crash = Fault.crash(1_050, Fault.FOREVER, "n" + servers);
-        var load = new StoryBuilder();
+        var load = new WorkloadAndFaultBuilder();
         for (int at = crash.at(); at <= crash.at() + FailureDetectorStoryGenerator.NOTICE; at += 100) {
             for (int i = 1; i < servers; i++) {
                 load.request(at, i, "n" + i, FailureDetectorStoryGenerator.LIST);

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import onsite.labs.rules.toolkit.NetworkFaultBursts;
-import onsite.labs.rules.toolkit.Scenarios;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.SimulatedNetwork;
@@ -43,7 +43,7 @@ final class FailureDetectorStoryGenerator {
     /// All servers; the first three get the faults.
     private final List<String> servers;
 
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
 
     /// The times at which a server crashes or returns, or a link breaks.
     private final List<Integer> changes = new ArrayList<>();
@@ -51,7 +51,7 @@ final class FailureDetectorStoryGenerator {
     FailureDetectorStoryGenerator(int stage, StoryRandom random, int size) {
         this.stage = stage;
         this.random = random;
-        Scenario scenario = Scenarios.forSize(size, Scenario.values());
+        Scenario scenario = ScenarioSelector.forSize(size, Scenario.values());
         this.lingers = scenario == Scenario.LONG_AFTERMATH;
         this.servers = new ArrayList<>(Story.names(stage == 1 ? FEW : count(random, scenario)));
         // Programs give special jobs to the first servers, and to neighbors.

@@ -1,7 +1,7 @@
 package onsite.labs.rules.writelater;
 
 import java.util.List;
-import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
@@ -15,7 +15,7 @@ final class WriteBehindStoryGenerator {
 
     private final StoryRandom random;
     private final int stage;
-    private final StoryBuilder story = new StoryBuilder();
+    private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private List<String> videos;
     private int at;
 

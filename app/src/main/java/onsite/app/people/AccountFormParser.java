@@ -1,0 +1,81 @@
+package onsite.app.people;
+
+import io.javalin.http.Context;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import onsite.app.store.AuthTokenStore;
+import onsite.app.web.Form;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+
+/// Parses and sanitizes the fields of account forms.
+final class AccountFormParser {
+    static final int NAME_MAX = 80;
+    private static final int EMAIL_MAX = 200;
+    private static final Pattern EMAIL_IN_LINE = Pattern.compile("[ ,;<(]*([^ ,;<>()@]+@[^ ,;<>()@]+)[ ,;>)]*");
+
+    private AccountFormParser() {}
+
+    /// Omits passwords, so that no page echoes one.
+    static Form form(Context context) {
+        return new Form(Map.of(
+                "name", line(FormParams.field(context, "name"), NAME_MAX),
+                "email", line(FormParams.field(context, "email"), EMAIL_MAX).toLowerCase(Locale.ROOT)));
+    }
+
+    /// Splits an invitee such as `Ines <ines@example.org>` into a name and an email.
+    static Form invited(String line) {
+        Matcher email = EMAIL_IN_LINE.matcher(line);
+        String found = email.find() ? email.group(1).toLowerCase(Locale.ROOT) : "";
+        return new Form(Map.of("name", email.replaceFirst(" ").strip(), "email", found));
+    }
+
+    /// Reads the field `email`; adds a form error if it's invalid.
+    static String email(Form form) {
+        if (!form.value("email").matches("[^@ ]+@[^@ ]+")) {
+            form.complain("email", "Enter an email, such as ines@example.org.");
+        }
+        return form.value("email");
+    }
+
+    /// Not trimmed.
+    static String password(Context context, String field) {
+        return Objects.requireNonNullElse(context.formParam(field), "");
+    }
+
+    /// Reads the field `password`; adds a form error if it's too weak.
+    static String newPassword(Context context, Form form, String email) {
+        String password = password(context, "password");
+        PasswordHasher.objection(password, email).ifPresent(why -> form.complain("password", why));
+        return password;
+    }
+
+    /// Reduces text to one line, without control characters or bidi overrides.
+    static String line(String text, int lengthMax) {
+        String plain = text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Z}\\u202a-\\u202e\\u2066-\\u2069]+", " ")
+                .strip();
+        int length = Math.min(plain.codePointCount(0, plain.length()), lengthMax);
+        return plain.substring(0, plain.offsetByCodePoints(0, length));
+    }
+
+    /// Validates the secret at the end of a link.
+    ///
+    /// @throws HttpErrorException if it's malformed
+    static String whole(String secret) {
+        if (!AuthTokenStore.isWellFormed(secret)) {
+            throw new HttpErrorException(
+                    404,
+                    "This link is broken",
+                    "Part of it is missing, or something was added. Copy it again from the message that you got.");
+        }
+        return secret;
+    }
+
+    /// The redirect target after signing in: always a local path, to prevent open redirects.
+    static String next(String wanted) {
+        return wanted.matches("/(?![/\\\\])[!-~]{0,1000}") ? wanted : "/";
+    }
+}

@@ -1,0 +1,69 @@
+package onsite.app.people;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.store.AuthToken;
+import onsite.app.store.Member;
+import onsite.app.store.Role;
+import onsite.app.store.Store;
+import onsite.app.web.HttpErrorException;
+
+/// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
+public record InvitationService(Store store, Clock clock) {
+    public static final int AT_ONCE_MAX = 500;
+    static final String PATH = "/join/";
+    private static final String FIRST = "The first administrator";
+
+    /// The path of a new administrator invitation; empty once the group has an administrator.
+    public Optional<String> first() {
+        return store.members().all().stream().anyMatch(each -> each.role() == Role.ADMINISTRATOR)
+                ? Optional.empty()
+                : Optional.of(send(Optional.empty(), Role.ADMINISTRATOR, FIRST));
+    }
+
+    /// The path of a new invitation that no member sent.
+    public String fromCommandLine(Role role) {
+        return send(Optional.empty(), role, "From the command line");
+    }
+
+    /// @param sender empty for the command line
+    /// @return the path of the invitation
+    String send(Optional<Member> sender, Role role, String note) {
+        return PATH + store.authTokens().invite(sender.map(Member::person), role, note, clock.instant());
+    }
+
+    /// The pending invitations that a member may see and revoke: a teacher's own, or all for an administrator.
+    List<AuthToken> managedBy(Member member) {
+        return member.role() == Role.ADMINISTRATOR
+                ? store.authTokens().invitations(clock.instant())
+                : store.authTokens().of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
+    }
+
+    Optional<AuthToken> find(String secret) {
+        return store.authTokens().find(AuthToken.Kind.INVITATION, secret, clock.instant());
+    }
+
+    /// @throws HttpErrorException if it's malformed, used, revoked or expired
+    AuthToken open(String secret) {
+        return find(AccountFormParser.whole(secret))
+                .orElseThrow(() -> new HttpErrorException(
+                        404,
+                        "This invitation no longer works",
+                        "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
+                                .formatted(AuthToken.Kind.INVITATION.life().toDays())));
+    }
+
+    /// Consumes the invitation. Call this inside a transaction that also stores the member's credentials.
+    Member accept(String secret, String name) {
+        AuthToken invitation = open(secret);
+        store.authTokens().withdraw(invitation);
+        if (invitation.role() == Role.ADMINISTRATOR) {
+            // Revoke the other bootstrap invitations: every start logged one, and logs are kept for a long time.
+            store.authTokens().invitations(clock.instant()).stream()
+                    .filter(other -> other.person().isEmpty() && other.note().equals(FIRST))
+                    .forEach(store.authTokens()::withdraw);
+        }
+        return store.members().add(name, invitation.role(), clock.instant());
+    }
+}

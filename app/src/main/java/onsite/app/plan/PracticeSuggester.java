@@ -1,0 +1,135 @@
+package onsite.app.plan;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DueCardQueue;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.PracticeSnapshot;
+import onsite.app.store.DailyTodoList.Step;
+import onsite.app.store.Journal;
+import onsite.catalog.Decks;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
+
+/// Suggests practice when there's no plan, or beyond it.
+final class PracticeSuggester {
+    static final String CARDS = "cards";
+
+    private final Decks decks;
+    private final Journal journal;
+    private final StudyPlanService planning;
+    private final ExerciseRanking ranking;
+    private final ZoneId zone;
+    private final ExerciseRegistry exercises;
+
+    PracticeSuggester(Journal journal, Decks decks, PracticeHistory practice, StudyPlanService planning) {
+        this.decks = decks;
+        this.journal = journal;
+        this.planning = planning;
+        this.ranking = new ExerciseRanking(journal, practice, planning);
+        this.zone = practice.zone();
+        this.exercises = practice.exercises();
+    }
+
+    /// Cards, one exercise to repeat, one to finish, and a new problem. Before an interview, also a
+    /// behavioral question.
+    List<Step> steps(PracticeSnapshot remembered) {
+        DueCardQueue queue = queue(remembered);
+        List<Exercise> untried = untried(remembered).toList();
+        boolean interview = interviewDay().isPresent();
+        return Stream.of(
+                        cards(queue),
+                        due(queue),
+                        unfinished(remembered),
+                        fresh(untried, each -> each.id().is(ExerciseId.PROBLEM)),
+                        fresh(untried, each -> interview && each.rounds().contains(RoundType.BEHAVIORAL)))
+                .flatMap(steps -> steps.limit(1))
+                .toList();
+    }
+
+    private static Stream<Step> fresh(List<Exercise> untried, Predicate<Exercise> suits) {
+        return untried.stream().filter(suits).map(each -> step(StudySession.Kind.NEW, each));
+    }
+
+    /// All possible steps, best first.
+    Stream<Step> more(PracticeSnapshot remembered) {
+        DueCardQueue queue = queue(remembered);
+        return Stream.of(
+                        unfinished(remembered),
+                        untried(remembered).map(each -> step(StudySession.Kind.NEW, each)),
+                        cards(queue),
+                        due(queue))
+                .flatMap(steps -> steps);
+    }
+
+    private static Stream<Step> cards(DueCardQueue queue) {
+        List<ExerciseId> cards = Stream.concat(queue.due().stream(), queue.fresh().stream())
+                .map(card -> ExerciseId.card(card.id()))
+                .toList();
+        return queue.left() == 0 ? Stream.empty() : Stream.of(cards(cards, Math.ceilDiv(cards.size() * 2, 3)));
+    }
+
+    private Stream<Step> due(DueCardQueue queue) {
+        Function<ExerciseId, Optional<Exercise>> finder = exercises.finder();
+        return queue.exercises().stream()
+                .flatMap(known -> finder.apply(known.exercise()).stream())
+                .map(exercise -> step(StudySession.Kind.REVIEW, exercise));
+    }
+
+    private Stream<Step> unfinished(PracticeSnapshot remembered) {
+        return remembered.unsolved().keySet().stream()
+                .sorted()
+                .flatMap(id -> exercises.find(id).stream())
+                .map(exercise -> step(StudySession.Kind.NEW, exercise));
+    }
+
+    Stream<Exercise> untried(PracticeSnapshot remembered) {
+        return ranking.open(remembered).stream()
+                .filter(exercise -> !remembered.unsolved().containsKey(exercise.id()));
+    }
+
+    /// The start of the day of the next interview among the applications.
+    Optional<Instant> interviewDay() {
+        return ranking.sooner()
+                .map(interview -> interview.date().atStartOfDay(zone).toInstant());
+    }
+
+    Optional<Company> company() {
+        return ranking.company();
+    }
+
+    DueCardQueue queue(PracticeSnapshot remembered) {
+        return DueCardQueue.of(remembered, CustomCardDeck.with(decks, journal), exercises, planning.now(), zone);
+    }
+
+    static Step step(StudySession.Kind kind, Exercise exercise) {
+        return new Step(
+                kind.id(),
+                exercise.name(),
+                ExerciseRegistry.address(exercise.id()),
+                List.of(exercise.id().text()),
+                exercise.minutes(),
+                false);
+    }
+
+    static Step cards(List<ExerciseId> cards, int minutes) {
+        return new Step(
+                CARDS,
+                HumanFormat.count(cards.size(), "card"),
+                "/review",
+                cards.stream().map(ExerciseId::text).toList(),
+                minutes,
+                false);
+    }
+}

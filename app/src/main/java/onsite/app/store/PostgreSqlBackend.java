@@ -1,0 +1,143 @@
+package onsite.app.store;
+
+import com.zaxxer.hikari.HikariConfig;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
+
+/// A database on a server, for a group. It starts with the tables of V211.
+///
+/// @param migrates false for a worker, which must not change the tables under a running server
+record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseDialect {
+    private static final int CONNECTIONS = 10;
+
+    /// How long a query waits for a connection. During an [DatabaseCircuitBreaker], it doesn't wait at all.
+    private static final int PATIENCE_MILLIS = 3000;
+
+    /// The advisory lock key for writers; any number that nothing else locks would do.
+    private static final long WRITING = 0x6f6e73697465L;
+
+    @Override
+    public Path place() {
+        return Path.of(url.name());
+    }
+
+    @Override
+    public HikariConfig config() {
+        var config = new HikariConfig();
+        config.setPoolName("store");
+        config.setJdbcUrl(url.jdbc());
+        config.setDataSourceProperties(properties(url));
+        config.setConnectionTimeout(PATIENCE_MILLIS);
+        config.setValidationTimeout(PATIENCE_MILLIS / 3);
+        config.setMaximumPoolSize(CONNECTIONS);
+        config.setMinimumIdle(1);
+        return config;
+    }
+
+    /// The options in the address take precedence.
+    static Properties properties(DatabaseUrl url) {
+        Properties properties = url.properties();
+        properties.putIfAbsent("ApplicationName", "onsite");
+        properties.putIfAbsent("connectTimeout", "2");
+        properties.putIfAbsent("socketTimeout", "60");
+        properties.putIfAbsent("tcpKeepAlive", "true");
+        return properties;
+    }
+
+    @Override
+    public void migrate(DataSource source) {
+        Optional<String> version = MigrationRunner.knownVersion(source, place());
+        if (migrates) {
+            MigrationRunner.postgreSql(source).migrate();
+        } else if (version.filter(MigrationRunner.NEWEST::equals).isEmpty()) {
+            throw new StoreException("The database "
+                    + url
+                    + " has no tables of this version of Onsite that this user"
+                    + " may read. Start a server first, with ./onsite serve --database.");
+        }
+    }
+
+    @Override
+    public <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries) {
+        return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, handle -> queries.apply(handle));
+    }
+
+    /// If a machine vanishes while it holds the lock, PostgreSQL ends its session, so that the
+    /// others can go on.
+    @Override
+    public void lock(Handle handle) {
+        lock(handle, WRITING);
+    }
+
+    /// Locks this person's drafts until the transaction ends.
+    static void lockDrafts(Handle handle, PersonId person) {
+        lock(handle, -person.n());
+    }
+
+    private static void lock(Handle handle, long key) {
+        handle.select(
+                        "select set_config('idle_in_transaction_session_timeout', '10s', true) as idle,"
+                                + " set_config('lock_timeout', '30s', true) as waiting, pg_advisory_xact_lock(?)",
+                        key)
+                .mapToMap()
+                .list();
+    }
+
+    @Override
+    public boolean isBusy(Throwable failure) {
+        return hasState(failure, "55P03"); // lock_not_available
+    }
+
+    @Override
+    public boolean isFull(Throwable failure) {
+        return hasState(failure, "53100"); // disk_full
+    }
+
+    /// Whether the connection failed, or the database is starting or stopping.
+    static boolean isDown(Throwable failure) {
+        return hasState(failure, "08")
+                || hasState(failure, "57P")
+                || hasState(failure, "25P03") // idle_in_transaction_session_timeout
+                || Stream.iterate(failure, each -> each != null, Throwable::getCause)
+                        .anyMatch(SQLTransientConnectionException.class::isInstance);
+    }
+
+    static boolean isCrowded(Throwable failure) {
+        return hasState(failure, "53300"); // too_many_connections
+    }
+
+    /// Explains why the first connection failed.
+    StoreException refusal(Exception failure) {
+        String reason;
+        if (hasState(failure, "28") || hasState(failure, "08004")) {
+            reason = "it refused the user or the password";
+        } else if (hasState(failure, "3D000")) {
+            reason = "it doesn't exist. Create it with createdb " + url.name();
+        } else if (hasState(failure, "42501")) {
+            reason = "this user may not create tables in it";
+        } else if (isCrowded(failure)) {
+            reason = "it has too many connections already";
+        } else if (isDown(failure)) {
+            reason = "PostgreSQL doesn't answer there";
+        } else {
+            reason = "it isn't empty, and isn't from Onsite";
+        }
+        return new StoreException("The database " + url + " can't be used: " + reason + ".", failure);
+    }
+
+    /// @param state an SQLSTATE, or its beginning
+    private static boolean hasState(Throwable failure, String state) {
+        return Stream.iterate(failure, each -> each != null, Throwable::getCause)
+                .anyMatch(each -> each instanceof SQLException cause
+                        && String.valueOf(cause.getSQLState()).startsWith(state));
+    }
+}

@@ -1,0 +1,33 @@
+package onsite.labs.maelstrom;
+
+import java.io.IOException;
+import java.util.Random;
+import java.util.function.Consumer;
+import onsite.exercise.JudgingListener;
+import onsite.workshop.ExecutionSlot;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.ProgramGroup;
+
+/// Runs a workload against a candidate's nodes.
+public final class MaelstromRunner {
+    private MaelstromRunner() {}
+
+    /// @param random decides requests, delays and partitions. Runs differ anyway, because they depend on real time
+    /// @param progress gets a short description of each phase
+    /// @throws IOException if our own infrastructure failed
+    public static RunReport run(
+            ProgramRunner programRunner,
+            NodeLaunchSpec command,
+            RunSettings settings,
+            Random random,
+            Consumer<String> progress)
+            throws IOException, InterruptedException {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE);
+                StdioProgram program = NodeSandboxMounts.program(command, programRunner);
+                ProgramGroup job = slot.runner().job();
+                var run = new MaelstromRun(settings, random, progress)) {
+            return run.play(job, program);
+        }
+    }
+}

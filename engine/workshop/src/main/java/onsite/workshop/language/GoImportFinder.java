@@ -1,0 +1,42 @@
+package onsite.workshop.language;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Finds the standard library packages that a Go program imports and is allowed to use.
+final class GoImportFinder {
+    private static final Pattern STATEMENT =
+            Pattern.compile("(?m)(?:^|;|\\*/)[ \\t]*+import\\b(?:\\s*+\\([^)]{0,4000}+|[^\\n;]{0,200}+)");
+    private static final Pattern PATH = Pattern.compile("[\"`]([a-z][a-z0-9/]{0,40})[\"`]");
+    private static final Pattern REFUSED = Pattern.compile(
+            "C|embed|plugin|os/exec|runtime/(?:cgo|race|[am]san)|expvar|log/syslog|crypto/tls|net(?:/(?!url|netip).*)?");
+    private static final Pattern PRIVATE = Pattern.compile("\\b(?:internal|vendor|testdata|cmd|builtin)\\b|//|/$");
+
+    private GoImportFinder() {}
+
+    /// Whether the package needs something that the sandbox doesn't have.
+    static boolean isRefused(String path) {
+        return REFUSED.matcher(path).matches();
+    }
+
+    static List<String> standard(Collection<String> sources, Path goRoot, Collection<String> except) {
+        return sources.stream()
+                .flatMap(source -> STATEMENT.matcher(source).results())
+                .flatMap(statement -> PATH.matcher(statement.group()).results())
+                .map(path -> path.group(1))
+                .distinct()
+                .filter(path -> !except.contains(path)
+                        && !isRefused(path)
+                        && !PRIVATE.matcher(path).find())
+                .filter(path -> hasSources(goRoot.resolve("src").resolve(path).toFile()))
+                .toList();
+    }
+
+    private static boolean hasSources(File folder) {
+        String[] names = folder.list((_, name) -> name.endsWith(".go"));
+        return names != null && names.length > 0;
+    }
+}
