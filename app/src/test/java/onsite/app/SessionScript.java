@@ -22,7 +22,7 @@ import onsite.incident.drill.DrillCatalog;
 @SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
 enum SessionScript {
     CODE_REVIEW("reviews:threads", JournalEntryKind.CODE_REVIEW, Map.of("language", "java"), "4 of ", "") {
-        /// Three answers earn a vote. The form for an answer would run the program.
+        // Three answers earn a vote. The form for an answer would run the program.
         @Override
         void work(Candidate candidate, String room) throws Exception {
             for (int i = 0; i < 3; i++) {
@@ -80,7 +80,7 @@ enum SessionScript {
             candidate.clock().pass(LONG_ENOUGH);
         }
 
-        /// No round changes the code, so only the first one runs the hidden tests.
+        // No round changes the code, so only the first one runs the hidden tests.
         @Override
         Form lastForm(Candidate candidate, String room) throws Exception {
             var replay = new Form(room + "/replay", Map.of());

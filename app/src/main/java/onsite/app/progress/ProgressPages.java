@@ -170,7 +170,7 @@ public final class ProgressPages implements Routes {
                 .only()
                 .map(target -> ChronoUnit.DAYS.between(today, target.date()))
                 .filter(days -> days > 0)
-                .map(days -> HumanFormat.count(days.intValue(), "day") + " to " + name)
+                .map(days -> HumanFormat.count(days, "day") + " to " + name)
                 .orElse("");
     }
 }

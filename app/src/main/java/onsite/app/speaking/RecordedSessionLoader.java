@@ -201,9 +201,10 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     }
 
     private static String words(DesignStep step) {
-        return step instanceof DesignStep.Go go
-                ? "You moved on to “" + go.step().label() + "”."
-                : "You ran your design.";
+        return switch (step) {
+            case DesignStep.Run _ -> "You ran your design.";
+            case DesignStep.Go go -> "You moved on to “" + go.step().label() + "”.";
+        };
     }
 
     private static long onClock(Instant at, List<Leg> legs) {
