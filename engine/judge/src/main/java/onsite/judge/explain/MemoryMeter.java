@@ -35,6 +35,7 @@ public final class MemoryMeter {
     private static final int REHEARSALS = 3;
     private static final int LOOKS = 3;
     private static final int PATIENCE = 4;
+    private static final int INPUT_PER_EXTRA_BYTE = 8;
     private static final int SIZES_LOOKED_AT = 5;
     private static final long BYTES_TO_LOOK_AT = 64 << 10;
 
@@ -105,7 +106,20 @@ public final class MemoryMeter {
         MeasuredMemory total = isExact || most.measured().equals(Optional.of(least))
                 ? memory(expected, most, kind)
                 : lookedAt(subject, weighed, expected, most, left);
-        return Optional.of(total.withExtra(extra(subject.problem(), sizes, weighed, kind, total)));
+        MeasuredMemory extra = extra(subject.problem(), sizes, weighed, kind, total);
+        if (extra.measured().isEmpty() && isNearlyInPlace(weighed) && budget.equals(this.budget)) {
+            // Too few sizes fit into the budget, or the runtime allocated something of its own during a test.
+            return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
+        }
+        return Optional.of(total.withExtra(extra));
+    }
+
+    /// Whether each family's largest test needed little memory besides its input.
+    private static boolean isNearlyInPlace(List<List<HeapUsage>> families) {
+        return families.stream()
+                .filter(family -> !family.isEmpty())
+                .map(List::getLast)
+                .allMatch(last -> last.extra() * INPUT_PER_EXTRA_BYTE <= last.input());
     }
 
     /// Fits the extra space. Allocations include garbage, so Java and Go are only reported as worse than expected
