@@ -54,11 +54,16 @@ class GoLeaksTest {
             }
             """;
 
+    @Test
+    void acceptsGoroutineThatWaitsOnAField() throws Exception {
+        acceptsGoroutineThatWaitsForMoreWork("chan func()", "work", "c.work <- next");
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "chan func() | work | c.work <- next",
                 "map[int]chan func() | map[int]chan func(){1: work} | c.work[1] <- next",
                 "func(func()) | func(f func()) { work <- f } | c.work(next)",
             })
