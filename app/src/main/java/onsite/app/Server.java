@@ -42,7 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The web app with everything it needs, wired by hand.
-final class Server implements AutoCloseable {
+///
+/// @param stops shutdown actions, in order
+record Server(Deployment deployment, Store store, WebServer web, List<Runnable> stops) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Server.class);
 
     private static final Duration RECOVERY_PAUSE = Duration.ofSeconds(30);
@@ -54,20 +56,6 @@ final class Server implements AutoCloseable {
     /// Without an AOT cache, the first page takes longer. The program runner probably also has to build its own
     /// caches and Go's library, which keeps every core busy.
     private static final Duration UNTRAINED_HEAD_START = Duration.ofSeconds(3);
-
-    private final Deployment deployment;
-    private final Store store;
-    private final WebServer web;
-
-    /// Shutdown actions, in order.
-    private final List<Runnable> stops;
-
-    private Server(Deployment deployment, Store store, WebServer web, List<Runnable> stops) {
-        this.deployment = deployment;
-        this.store = store;
-        this.web = web;
-        this.stops = stops;
-    }
 
     static Server start(CommandContext context, int port) {
         return start(context, port, Optional.empty());
@@ -211,14 +199,6 @@ final class Server implements AutoCloseable {
 
     AccessToken token() {
         return web.token();
-    }
-
-    WebServer web() {
-        return web;
-    }
-
-    Store store() {
-        return store;
     }
 
     /// The lines to print once the server is ready.

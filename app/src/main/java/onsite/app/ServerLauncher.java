@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
 import org.slf4j.LoggerFactory;
@@ -23,26 +22,20 @@ final class ServerLauncher {
         if (LoggerFactory.getLogger("onsite") instanceof ch.qos.logback.classic.Logger logger) {
             logger.setLevel(Level.INFO);
         }
-        var ended = new CountDownLatch(1);
+
         Optional<Path> templates =
                 Optional.ofNullable(System.getProperty("onsite.templates")).map(Path::of);
         Optional<GroupSettings> group = GroupSettings.of(settings);
         Server server = group.isPresent()
                 ? Server.start(context, new GroupDeployment(context, group.get(), port), templates)
                 : Server.start(context, port, templates);
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(
-                        () -> {
-                            server.close();
-                            ended.countDown();
-                        },
-                        "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(server::close, "shutdown"));
         server.startupMessage().forEach(context.terminal().out()::println);
         if (group.isEmpty()) { // a group's heap can be so large that people would notice the pause
             IdleGarbageCollector.watch();
         }
         try {
-            ended.await();
+            Thread.currentThread().join(); // until the JVM exits
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -12,12 +12,7 @@ import onsite.app.web.Routes;
 import onsite.exercise.Problem;
 
 /// The API routes that list problems and return one problem.
-public final class CatalogRoutes implements Routes {
-    private final AppContext app;
-
-    public CatalogRoutes(AppContext app) {
-        this.app = app;
-    }
+public record CatalogRoutes(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -17,14 +17,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
 /// The API routes that save and load editor drafts. With `?round=`, they use the draft of that mock round.
-public final class DraftRoutes implements Routes {
+public record DraftRoutes(AppContext app) implements Routes {
     private static final String PATH = "/api/v1/drafts/{slug}/{language}";
-
-    private final AppContext app;
-
-    public DraftRoutes(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -42,19 +42,9 @@ import picocli.CommandLine;
 /// anything, and formats the output.
 ///
 /// It never reports an error. It declines the command instead, and the client runs it itself.
-public final class RemoteCommandRoutes implements Routes {
+public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, DataFolder home) implements Routes {
     private static final Logger log = LoggerFactory.getLogger(RemoteCommandRoutes.class);
     private static final int HEARTBEAT_SECONDS = 15;
-
-    private final AppContext app;
-    private final CommandContext surroundings;
-    private final DataFolder home;
-
-    public RemoteCommandRoutes(AppContext app, CommandContext surroundings, DataFolder home) {
-        this.app = app;
-        this.surroundings = surroundings;
-        this.home = home;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

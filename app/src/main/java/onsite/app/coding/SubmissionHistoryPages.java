@@ -24,14 +24,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 
 /// Routes for the submission history, and for a single submission.
-public final class SubmissionHistoryPages implements Routes {
+public record SubmissionHistoryPages(AppContext app) implements Routes {
     private static final int PAGE = 50;
-
-    private final AppContext app;
-
-    public SubmissionHistoryPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

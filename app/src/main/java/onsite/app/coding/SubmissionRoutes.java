@@ -3,16 +3,13 @@ package onsite.app.coding;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.CustomInputValidator;
 import onsite.app.submissions.SubmissionEventStream;
-import onsite.app.submissions.SubmissionService;
 import onsite.app.text.JudgementJson;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.JsonResponses;
@@ -25,20 +22,8 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 
 /// The API routes for submitting code, running it on samples or custom input, and streaming the verdict.
-public final class SubmissionRoutes implements Routes {
+public record SubmissionRoutes(AppContext app) implements Routes {
     private static final int INPUTS_MAX = 20;
-
-    private final AppContext app;
-    private final SubmissionService submissions;
-    private final CustomInputValidator inputCheck;
-    private final Path content;
-
-    public SubmissionRoutes(AppContext app) {
-        this.app = app;
-        this.submissions = app.submissions();
-        this.inputCheck = app.inputCheck();
-        this.content = app.content().root();
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -63,14 +48,14 @@ public final class SubmissionRoutes implements Routes {
         Submission submission = user.lookup().submission(body);
         String version = submission.exercise().is(ExerciseId.PROBLEM)
                 ? user.lookup().problem(submission.exercise().slug().text()).version()
-                : content.toString();
+                : app.content().root().toString();
         if (!version.equals(RequestBody.text(body, "version"))) {
             throw new HttpErrorException(
                     409, "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
         }
-        SubmissionId id = submissions.nextId();
+        SubmissionId id = app.submissions().nextId();
         new SubmissionEventStream(context, id)
-                .follow(listener -> Optional.of(submissions.judge(id, submission, listener)));
+                .follow(listener -> Optional.of(app.submissions().judge(id, submission, listener)));
     }
 
     /// Runs the samples, or the custom `inputs` if there are any.
@@ -85,13 +70,13 @@ public final class SubmissionRoutes implements Routes {
     }
 
     private List<String> inputs(UserContext user, ExerciseId exercise, String text) {
-        return submissions.grader(exercise).takesStandardInput()
+        return app.submissions().grader(exercise).takesStandardInput()
                 ? List.of(text)
-                : inputCheck.inputs(user.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
+                : app.inputCheck().inputs(user.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
     }
 
     private void handIn(UserContext user, Context context, Submission submission, TestScope scope) {
-        SubmissionId id = submissions.submit(user.person(), submission, scope);
+        SubmissionId id = app.submissions().submit(user.person(), submission, scope);
         String address = "/api/v1/submissions/" + id;
         context.header("Location", address);
         if ("false".equals(context.queryParam("wait"))) {
@@ -99,7 +84,7 @@ public final class SubmissionRoutes implements Routes {
             JsonResponses.send(context.status(202), json);
             return;
         }
-        Judgement judgement = submissions
+        Judgement judgement = app.submissions()
                 .await(id)
                 .orElseThrow(() -> new HttpErrorException(
                         503,
@@ -114,7 +99,7 @@ public final class SubmissionRoutes implements Routes {
     private void follow(Context context) throws InterruptedException {
         UserContext user = app.user(context);
         SubmissionId id = user.lookup().submission(context).id();
-        new SubmissionEventStream(context, id).follow(submissions);
+        new SubmissionEventStream(context, id).follow(app.submissions());
     }
 
     private void get(Context context) {

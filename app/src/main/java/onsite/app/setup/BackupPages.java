@@ -9,12 +9,7 @@ import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 
 /// Makes a backup from the Setup page, and checks before each page load that data can still be saved.
-public final class BackupPages implements Routes {
-    private final AppContext app;
-
-    public BackupPages(AppContext app) {
-        this.app = app;
-    }
+public record BackupPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -113,11 +113,9 @@ final class ArchiveImporter {
     }
 
     private void compareSubmissions() {
-        Set<String> known = store.read(handle -> handle.select(
-                        "select id from submissions where person = ?",
-                        to.person().n())
-                .mapTo(String.class)
-                .set());
+        String ours = "select id from submissions where person = ?";
+        var known = new HashSet<>(
+                store.list(ours, (row, _) -> row.getString(1), to.person().n()));
         each("select id, files from submissions order by n", row -> {
             if (known.contains(String.valueOf(row.get(0)))) {
                 compare(String.valueOf(row.get(0)), String.valueOf(row.get(1)));
@@ -126,9 +124,8 @@ final class ArchiveImporter {
     }
 
     private void compare(String id, String files) {
-        String ours = store.read(handle -> handle.select("select files from submissions where id = ?", id)
-                .mapTo(String.class)
-                .one());
+        String ours = store.value(String.class, "select files from submissions where id = ?", id)
+                .orElseThrow();
         if (!ours.equals(files) && !ColumnCodecs.json(ours).equals(ColumnCodecs.json(files))) {
             differences.add(ImportConflict.of(number(), "submission", id, false, ours, files));
         }

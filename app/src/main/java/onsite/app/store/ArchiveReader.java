@@ -78,7 +78,7 @@ final class ArchiveReader implements AutoCloseable {
         } catch (FlywayException e) {
             throw DiskFullException.caused(e) ? e : damaged(": its rows can't be migrated");
         }
-        var store = new Store(new SqliteBackend(Path.of(name), Duration.ZERO), source);
+        var store = new Store(new SqliteBackend(Path.of(name), Duration.ZERO), source, Optional.empty());
         store.read(handle -> {
             for (ArchiveTable part : ArchiveTable.ALL) {
                 boolean passed = spans.isPresent() && part.name().equals("judgements");

@@ -45,7 +45,7 @@ public final class AssignmentProgressQueries {
     public record FailedTest(String name, Optional<String> input, Optional<String> expected) {}
 
     public List<PersonId> people() {
-        return list("select n from people where n " + whose, query -> query, row -> new PersonId(row.getLong(1)));
+        return store.list("select n from people where n " + whose, (row, _) -> new PersonId(row.getLong(1)));
     }
 
     /// The time of the first accepted submission, per person and exercise.
@@ -166,17 +166,9 @@ public final class AssignmentProgressQueries {
                 .collect(Collectors.joining(" or ", "(", ")"));
         Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> events = new HashMap<>();
         entries(JournalEntryKind.SESSION, "at >= " + since.toEpochMilli() + " and " + mayBeWanted, (person, row) -> {
-            Optional<MockEventLog.Happened> happened = row.body().filter(each -> wanted.contains(each.kind()));
-            Optional<SessionId> id = SessionId.of(row.id());
-            if (happened.isPresent() && id.isPresent()) {
-                List<MockEventLog.Event> session = events.computeIfAbsent(person, _ -> new LinkedHashMap<>())
-                        .computeIfAbsent(id.get(), _ -> new ArrayList<>());
-                session.add(new MockEventLog.Event(
-                        id.get(),
-                        session.size(),
-                        happened.get().kind(),
-                        happened.get().body(),
-                        row.at()));
+            if (row.body().filter(each -> wanted.contains(each.kind())).isPresent()
+                    && SessionId.of(row.id()).isPresent()) {
+                MockEventLog.add(row, events.computeIfAbsent(person, _ -> new LinkedHashMap<>()));
             }
         });
         return events;

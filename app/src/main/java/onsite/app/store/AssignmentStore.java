@@ -68,31 +68,23 @@ public final class AssignmentStore {
     /// @param withdrawn false restores it
     /// @return whether there is such an assignment
     public boolean setWithdrawn(long n, boolean withdrawn) {
-        return store.write(handle ->
-                handle.execute("update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n) == 1);
+        return store.update("update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n) == 1;
     }
 
     public void setDue(long n, LocalDate due) {
-        store.write(handle -> handle.execute("update assignments set due = ? where n = ?", due.toString(), n));
+        store.update("update assignments set due = ? where n = ?", due.toString(), n);
     }
 
     /// Whether a person agreed to share their progress; empty if they haven't answered.
     public Optional<Boolean> consent(PersonId person) {
-        return store.read(handle -> handle.select("select shares from consents where person = ?", person.n())
-                .mapTo(Integer.class)
-                .findOne()
-                .map(shares -> shares == 1));
+        return store.value(Integer.class, "select shares from consents where person = ?", person.n())
+                .map(shares -> shares == 1);
     }
 
     public void setConsent(PersonId person, boolean shares, Instant at) {
-        store.write(
-                handle -> handle.createUpdate("insert into consents (person, shares, at) values (:person, :shares, :at)"
-                                + " on conflict (person) do update"
-                                + " set shares = excluded.shares, at = excluded.at")
-                        .bind("person", person.n())
-                        .bind("shares", shares ? 1 : 0)
-                        .bind("at", at)
-                        .execute());
+        String upsert = "insert into consents (person, shares, at) values (?, ?, ?)"
+                + " on conflict (person) do update set shares = excluded.shares, at = excluded.at";
+        store.update(upsert, person.n(), shares ? 1 : 0, at);
     }
 
     /// The teachers' view. Each query includes only the people who consent at that moment.

@@ -38,18 +38,12 @@ public final class AuthTokenStore {
         byte[] bytes = new byte[SECRET_BYTES];
         RANDOM.nextBytes(bytes);
         String secret = HexFormat.of().formatHex(bytes);
-        store.write(handle -> {
-            handle.execute("delete from tickets where expires <= ?", now.toEpochMilli());
-            return handle.createUpdate("insert into tickets (hash, kind, person, role, note, at, expires)"
-                            + " values (:hash, :kind, :person, :role, :note, :at, :expires)")
-                    .bind("hash", hash(secret))
-                    .bind("kind", kind.word())
-                    .bind("person", person.map(PersonId::n).orElse(null))
-                    .bind("role", role.word())
-                    .bind("note", note)
-                    .bind("at", now)
-                    .bind("expires", now.plus(kind.life()))
-                    .execute();
+        String insert =
+                "insert into tickets (hash, kind, person, role, note, at, expires) values (?, ?, ?, ?, ?, ?, ?)";
+        Long owner = person.map(PersonId::n).orElse(null);
+        store.inTransaction(() -> {
+            store.update("delete from tickets where expires <= ?", now);
+            store.update(insert, hash(secret), kind.word(), owner, role.word(), note, now, now.plus(kind.life()));
         });
         return secret;
     }
@@ -75,13 +69,8 @@ public final class AuthTokenStore {
     }
 
     private List<AuthToken> valid(AuthToken.Kind kind, Instant now, String condition, Object value) {
-        return store.read(handle -> handle.select(
-                        "select * from tickets where kind = ? and expires > ? and " + condition + " order by n desc",
-                        kind.word(),
-                        now.toEpochMilli(),
-                        value)
-                .map(AuthTokenStore::ticket)
-                .list());
+        String query = "select * from tickets where kind = ? and expires > ? and " + condition + " order by n desc";
+        return store.list(query, AuthTokenStore::ticket, kind.word(), now, value);
     }
 
     private static AuthToken ticket(ResultSet row, StatementContext unused) throws SQLException {
@@ -96,17 +85,16 @@ public final class AuthTokenStore {
 
     /// @return false if it was already gone
     public boolean withdraw(AuthToken ticket) {
-        return store.write(handle -> handle.execute("delete from tickets where n = ?", ticket.n())) > 0;
+        return store.update("delete from tickets where n = ?", ticket.n()) > 0;
     }
 
     public void withdrawAll(PersonId person, AuthToken.Kind kind) {
-        store.write(
-                handle -> handle.execute("delete from tickets where person = ? and kind = ?", person.n(), kind.word()));
+        store.update("delete from tickets where person = ? and kind = ?", person.n(), kind.word());
     }
 
     /// Revokes everyone's tokens of this kind.
     public void withdrawAll(AuthToken.Kind kind) {
-        store.write(handle -> handle.execute("delete from tickets where kind = ?", kind.word()));
+        store.update("delete from tickets where kind = ?", kind.word());
     }
 
     static String hash(String secret) {

@@ -1,7 +1,7 @@
 package onsite.app.store;
 
 import java.util.List;
-import org.jdbi.v3.core.statement.SqlStatement;
+import org.jdbi.v3.core.mapper.RowMapper;
 
 /// A collaboratively edited text in a round. The database orders the edits: each has a sequence number, and if two
 /// claim the same one, one wins. The other browser rebases its edit, and claims the next number. So a retry can't
@@ -15,7 +15,7 @@ public record CollaborativeText(Store store, SessionId round, String name) {
     /// Overhead charged per edit, because reading a text replays them all, however small.
     private static final int EDIT_BYTES = 128;
 
-    private static final String OF = " from round_edits where round = :round and name = :name ";
+    private static final String OF = " from round_edits where round = ? and name = ? ";
 
     /// @param id lets a browser recognize its own edit
     /// @param side who made it; empty for the text that a round starts with
@@ -28,9 +28,10 @@ public record CollaborativeText(Store store, SessionId round, String name) {
     /// @throws IllegalArgumentException with a sentence if it doesn't fit the text
     public boolean add(int n, Edit edit) {
         String changes = edit.change().json();
-        return store.write(handle -> {
-            Last last = at(handle.createQuery("select n, length, total" + OF + "order by n desc limit 1"))
-                    .map((row, _) -> new Last(row.getInt(1), row.getInt(2), row.getLong(3)))
+        return store.callInTransaction(() -> {
+            RowMapper<Last> mapper = (row, _) -> new Last(row.getInt(1), row.getInt(2), row.getLong(3));
+            String newest = "select n, length, total" + OF + "order by n desc limit 1";
+            Last last = store.list(newest, mapper, round.text(), name).stream()
                     .findFirst()
                     .orElse(new Last(-1, 0, 0));
             if (n <= last.n()) {
@@ -43,17 +44,10 @@ public record CollaborativeText(Store store, SessionId round, String name) {
             if (total > BYTES_MAX) {
                 throw new IllegalArgumentException("This text has had too many edits.");
             }
-            return at(handle.createUpdate("insert into round_edits (round, name, n, id, side, changes, length, total)"
-                                    + " values (:round, :name, :n, :id, :side, :changes, :length, :total)"
-                                    + " on conflict do nothing"))
-                            .bind("n", n)
-                            .bind("id", edit.id())
-                            .bind("side", edit.side())
-                            .bind("changes", changes)
-                            .bind("length", edit.change().after())
-                            .bind("total", total)
-                            .execute()
-                    == 1;
+            String insert = "insert into round_edits (round, name, n, id, side, changes, length, total)"
+                    + " values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+            int length = edit.change().after();
+            return store.update(insert, round.text(), name, n, edit.id(), edit.side(), changes, length, total) == 1;
         });
     }
 
@@ -64,10 +58,9 @@ public record CollaborativeText(Store store, SessionId round, String name) {
 
     /// The edit with this number, and all later ones.
     public List<Edit> since(int n) {
-        return store.read(handle -> at(handle.createQuery("select id, side, changes" + OF + "and n >= :n order by n"))
-                .bind("n", n)
-                .map((row, _) -> new Edit(row.getString(1), row.getString(2), TextChangeSet.read(row.getString(3))))
-                .list());
+        RowMapper<Edit> edit =
+                (row, _) -> new Edit(row.getString(1), row.getString(2), TextChangeSet.read(row.getString(3)));
+        return store.list("select id, side, changes" + OF + "and n >= ? order by n", edit, round.text(), name, n);
     }
 
     /// The text after all edits.
@@ -77,9 +70,5 @@ public record CollaborativeText(Store store, SessionId round, String name) {
             text = edit.change().apply(text);
         }
         return text;
-    }
-
-    private <S extends SqlStatement<S>> S at(S statement) {
-        return statement.bind("round", round.text()).bind("name", name);
     }
 }

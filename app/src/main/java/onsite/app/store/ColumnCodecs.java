@@ -3,11 +3,8 @@ package onsite.app.store;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.Types;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +41,7 @@ final class ColumnCodecs {
     }
 
     static String files(Map<String, String> files) {
-        ObjectNode json = JSON.createObjectNode();
-        files.forEach(json::put);
-        return json.toString();
+        return JSON.valueToTree(files).toString();
     }
 
     static SortedMap<String, String> readFiles(String text) {
@@ -117,12 +112,9 @@ final class ColumnCodecs {
     }
 
     static @Nullable String inputs(TestScope scope) {
-        if (!(scope instanceof TestScope.Custom(var inputs))) {
-            return null;
-        }
-        ArrayNode json = JSON.createArrayNode();
-        inputs.forEach(json::add);
-        return json.toString();
+        return scope instanceof TestScope.Custom(var inputs)
+                ? JSON.valueToTree(inputs).toString()
+                : null;
     }
 
     static TestScope readScope(String word, @Nullable String inputs) {
@@ -135,8 +127,6 @@ final class ColumnCodecs {
     }
 
     private static List<String> readInputs(String text) {
-        List<String> inputs = new ArrayList<>();
-        json(text).forEach(input -> inputs.add(input.asText()));
-        return inputs;
+        return json(text).valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -13,6 +13,7 @@ import onsite.exercise.Submission;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.RowView;
 import org.jdbi.v3.core.statement.SqlStatement;
+import org.jdbi.v3.core.statement.Update;
 
 /// Stores one person's editor drafts and their earlier versions.
 ///
@@ -55,12 +56,8 @@ public final class DraftStore {
                 return new Saved(old.version(), Optional.empty()); // a later save arrived first
             }
             if (text.equals(old.text())) {
-                if (sameWriter) { // or an earlier edit that arrives late would count as
-                    // newer
-                    at(
-                                    editor,
-                                    handle.createUpdate(
-                                            "update drafts set edit = :edit " + OF_EDITOR + "and version is not null"))
+                if (sameWriter) { // or an earlier edit that arrives late would count as newer
+                    update(handle, editor, "update drafts set edit = :edit " + OF_EDITOR + "and version is not null")
                             .bind("edit", origin.edit())
                             .execute();
                 }
@@ -121,13 +118,9 @@ public final class DraftStore {
     }
 
     private List<Earlier> earlier(Handle handle, DraftKey editor) {
+        String query = "select source, stated_time, at, aside " + EARLIER + "order by n desc limit " + EARLIER_MAX;
         return LenientRowReader.list(
-                at(
-                        editor,
-                        handle.createQuery("select source, stated_time, at, aside "
-                                + EARLIER
-                                + "order by n desc limit "
-                                + EARLIER_MAX)),
+                at(editor, handle.createQuery(query)),
                 row -> new Earlier(
                         text(row), row.getColumn("at", Instant.class), row.getColumn("aside", Integer.class) == 1));
     }
@@ -169,25 +162,27 @@ public final class DraftStore {
                 .bind("language", editor.language().id());
     }
 
-    private static <S extends SqlStatement<S>> S with(Text text, Instant at, S statement) {
-        return statement
+    private Update update(Handle handle, DraftKey editor, String statement) {
+        return at(editor, handle.createUpdate(statement));
+    }
+
+    private Update update(Handle handle, DraftKey editor, String statement, Text text) {
+        return update(handle, editor, statement)
                 .bind("source", text.source())
-                .bind("stated", ColumnCodecs.growth(text.statedTime()))
-                .bind("at", at);
+                .bind("stated", ColumnCodecs.growth(text.statedTime()));
     }
 
     /// @return the new version
     private long replace(Handle handle, DraftKey editor, Text text, Origin origin, Instant at) {
-        long version = handle.createQuery("select coalesce(max(version), 0) + 1 from drafts where person = :person")
-                .bind("person", person.n())
+        long version = handle.select("select coalesce(max(version), 0) + 1 from drafts where person = ?", person.n())
                 .mapTo(Long.class)
                 .one();
-        at(editor, handle.createUpdate("delete from drafts " + OF_EDITOR + "and version is not null"))
+        update(handle, editor, "delete from drafts " + OF_EDITOR + "and version is not null")
                 .execute();
-        var insertion = handle.createUpdate(
-                "insert into drafts (person, place, language, source, stated_time, at, version, writer, edit)"
-                        + " values (:person, :place, :language, :source, :stated, :at, :version, :writer, :edit)");
-        with(text, at, at(editor, insertion))
+        String insert = "insert into drafts (person, place, language, source, stated_time, at, version, writer, edit)"
+                + " values (:person, :place, :language, :source, :stated, :at, :version, :writer, :edit)";
+        update(handle, editor, insert, text)
+                .bind("at", at)
                 .bind("version", version)
                 // A program that sends no writer counts as a new writer each time.
                 .bind("writer", origin.writer().isEmpty() ? "v" + version : origin.writer())
@@ -202,34 +197,17 @@ public final class DraftStore {
         if (isBlank(text)) {
             return;
         }
-        at(
-                        editor,
-                        handle.createUpdate(
-                                "delete " + EARLIER + "and source = :source and coalesce(stated_time, '') = :stated"))
-                .bind("source", text.source())
-                .bind(
-                        "stated",
-                        Optional.ofNullable(ColumnCodecs.growth(text.statedTime()))
-                                .orElse(""))
-                .execute();
-        with(
-                        text,
-                        earlier.at(),
-                        at(
-                                editor,
-                                handle.createUpdate(
-                                        "insert into drafts (person, place, language, source, stated_time, at, aside)"
-                                                + " values (:person, :place, :language, :source, :stated, :at, :aside)")))
+        String forget =
+                "delete " + EARLIER + "and source = :source and coalesce(stated_time, '') = coalesce(:stated, '')";
+        String insert = "insert into drafts (person, place, language, source, stated_time, at, aside)"
+                + " values (:person, :place, :language, :source, :stated, :at, :aside)";
+        String newest = "select n " + EARLIER + "order by n desc limit " + EARLIER_MAX;
+        update(handle, editor, forget, text).execute();
+        update(handle, editor, insert, text)
+                .bind("at", earlier.at())
                 .bind("aside", earlier.aside() ? 1 : 0)
                 .execute();
-        at(
-                        editor,
-                        handle.createUpdate("delete "
-                                + EARLIER
-                                + "and n not in (select n "
-                                + EARLIER
-                                + "order by n desc limit :most)"))
-                .bind("most", EARLIER_MAX)
+        update(handle, editor, "delete " + EARLIER + "and n not in (" + newest + ")")
                 .execute();
     }
 

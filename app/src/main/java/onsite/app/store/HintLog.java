@@ -63,11 +63,10 @@ public final class HintLog {
 
     /// Records a step, unless it was already taken at or after `since`.
     public void record(Slug exercise, Step step, Instant since, Instant at) {
-        store.write(handle -> {
+        store.inTransaction(() -> {
             if (steps(exercise, since).noneMatch(step::equals)) {
                 steps.append(exercise.text(), step, at);
             }
-            return true;
         });
     }
 

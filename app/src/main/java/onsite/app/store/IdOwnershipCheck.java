@@ -19,9 +19,7 @@ final class IdOwnershipCheck {
         }
         for (String rows :
                 List.of("submissions where 1 = 1", "entries where kind = '" + JournalEntryKind.SESSION.word() + "'")) {
-            List<String> ids = from.read(handle -> handle.select("select distinct id from " + rows)
-                    .mapTo(String.class)
-                    .list());
+            List<String> ids = from.list("select distinct id from " + rows, (row, _) -> row.getString(1));
             if (ids.stream()
                     .gather(Gatherers.windowFixed(AT_ONCE))
                     .anyMatch(some -> isTaken(store, person, rows, some))) {
@@ -34,8 +32,6 @@ final class IdOwnershipCheck {
     private static boolean isTaken(Store store, PersonId person, String rows, List<String> ids) {
         String query = "select count(*) from %s and person in (select n from people where n <> %d) and id in (%s)"
                 .formatted(rows, person.n(), String.join(", ", Collections.nCopies(ids.size(), "?")));
-        return store.read(handle ->
-                        handle.select(query, ids.toArray()).mapTo(Long.class).one())
-                > 0;
+        return store.number(query, ids.toArray()) > 0;
     }
 }

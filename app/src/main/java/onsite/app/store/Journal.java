@@ -12,7 +12,7 @@ public final class Journal {
                     ", ",
                     "with kinds (kind) as (values ",
                     ") select coalesce(max((select max(n) from entries e where"
-                            + " e.person = :person and e.kind = k.kind)), 0) from kinds k"));
+                            + " e.person = ? and e.kind = k.kind)), 0) from kinds k"));
 
     private final Store store;
     private final PersonId person;
@@ -73,14 +73,7 @@ public final class Journal {
 
     /// The sequence number of this person's newest entry, from any process. A key for a [SingleEntryCache].
     public long newest() {
-        return store.cache().get(List.of(person, "entries"), this::readNewest);
-    }
-
-    private long readNewest() {
-        return store.read(handle -> handle.createQuery(NEWEST)
-                .bind("person", person.n())
-                .mapTo(Long.class)
-                .one());
+        return store.cache().get(List.of(person, "entries"), () -> store.number(NEWEST, person.n()));
     }
 
     /// Runs `changes` in one transaction.

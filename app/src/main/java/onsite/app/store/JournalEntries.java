@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Timestamps for an id always increase, even if the clock was set back. So two computers that exchange their rows
 /// converge.
 public final class JournalEntries<T> {
-    private static final String OF = " from entries where person = :person and kind = :kind ";
+
     private static final String IN_ORDER = "order by at, n";
 
     private final Store store;
@@ -45,18 +45,17 @@ public final class JournalEntries<T> {
 
     /// The entries that weren't removed, in the order in which they were first added. Cached until a row is added.
     public List<JournalEntry<T>> current() {
-        return cached(
-                "current",
-                () -> newest(rows(IN_ORDER, Map.of())).values().stream()
-                        .filter(entry -> !entry.removed())
-                        .toList());
+        return cached("current", () -> current(rows(IN_ORDER, Map.of())));
     }
 
     /// The current entries whose ids begin with a prefix. Parses no other rows.
     ///
     /// @param prefix without `%` and `_`
     List<JournalEntry<T>> current(String prefix) {
-        List<Row<T>> rows = rows("and id like :ids " + IN_ORDER, Map.of("ids", prefix + "%"));
+        return current(rows("and id like :ids " + IN_ORDER, Map.of("ids", prefix + "%")));
+    }
+
+    private List<JournalEntry<T>> current(List<Row<T>> rows) {
         return newest(rows).values().stream().filter(entry -> !entry.removed()).toList();
     }
 
@@ -131,7 +130,8 @@ public final class JournalEntries<T> {
     }
 
     private Query query(Handle handle, String condition, Map<String, ?> values) {
-        return handle.createQuery("select id, body, at" + OF + condition)
+        return handle.createQuery(
+                        "select id, body, at from entries where person = :person and kind = :kind " + condition)
                 .bind("person", person.n())
                 .bind("kind", kind.word())
                 .bindMap(values)
@@ -148,24 +148,17 @@ public final class JournalEntries<T> {
 
     /// The newest row's sequence number.
     public long newest() {
-        return store.cache().get(List.of(person, kind), this::readNewest);
+        return store.cache().get(List.of(person, kind), () -> aggregate("coalesce(max(n), 0)"));
     }
 
     /// The number of rows. Unlike [#newest], it survives a move to another computer.
     public int count() {
-        return store.read(handle -> handle.createQuery("select count(*)" + OF)
-                .bind("person", person.n())
-                .bind("kind", kind.word())
-                .mapTo(Integer.class)
-                .one());
+        return (int) aggregate("count(*)");
     }
 
-    private long readNewest() {
-        return store.read(handle -> handle.createQuery("select coalesce(max(n), 0)" + OF)
-                .bind("person", person.n())
-                .bind("kind", kind.word())
-                .mapTo(Long.class)
-                .one());
+    private long aggregate(String function) {
+        return store.number(
+                "select " + function + " from entries where person = ? and kind = ?", person.n(), kind.word());
     }
 
     /// Inserts or replaces an entry. Does nothing if the value is unchanged.
@@ -227,25 +220,14 @@ public final class JournalEntries<T> {
     }
 
     private Instant add(String id, Optional<T> body, Instant now) {
-        return store.write(handle -> {
-            Instant at = handle.createQuery("select coalesce(max(at), -1) + 1" + OF + "and id = :id")
-                    .bind("person", person.n())
-                    .bind("kind", kind.word())
-                    .bind("id", id)
-                    .mapTo(Long.class)
-                    .map(next -> Math.max(next, now.toEpochMilli()))
-                    .map(next -> Math.min(next, RecordJson.TIME_END.toEpochMilli() - 1))
-                    .map(Instant::ofEpochMilli)
-                    .one();
-            handle.createUpdate("insert into entries (person, kind, id, body, at)"
-                            + " values (:person, :kind, :id, :body, :at)")
-                    .bind("person", person.n())
-                    .bind("kind", kind.word())
-                    .bind("id", id)
-                    .bind("body", body.map(kind::write).orElse(null))
-                    .bind("at", at)
-                    .execute();
-            return at;
+        String earliest = "select coalesce(max(at), -1) + 1 from entries where person = ? and kind = ? and id = ?";
+        String insert = "insert into entries (person, kind, id, body, at) values (?, ?, ?, ?, ?)";
+        return store.callInTransaction(() -> {
+            long next = Math.max(store.number(earliest, person.n(), kind.word(), id), now.toEpochMilli());
+            long at = Math.min(next, RecordJson.TIME_END.toEpochMilli() - 1);
+            store.update(
+                    insert, person.n(), kind.word(), id, body.map(kind::write).orElse(null), at);
+            return Instant.ofEpochMilli(at);
         });
     }
 }

@@ -12,7 +12,6 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
-import org.jdbi.v3.core.Handle;
 
 /// A group's queue of submissions to judge. Only for PostgreSQL.
 ///
@@ -91,11 +90,8 @@ public final class JudgeJobQueue {
                     .bind("timed", isTimed(submission) ? 1 : 0)
                     .execute();
             store.signals().send(ADDED, String.valueOf(isTimed(submission)));
-            return handle.createQuery("select count(*) from jobs where person ="
-                            + " (select person from submissions where id = :id)")
-                    .bind("id", id)
-                    .mapTo(Integer.class)
-                    .one();
+            return (int) store.number(
+                    "select count(*) from jobs where person = (select person from submissions where id = ?)", id);
         });
     }
 
@@ -113,32 +109,24 @@ public final class JudgeJobQueue {
     /// @param judgement empty if there is nothing to add to what is stored
     public void finish(SubmissionId id, Optional<Judgement> judgement, Instant at) {
         Optional<Written> written = judgement.map(each -> Written.of(each, at, true));
-        store.write(handle -> {
+        store.inTransaction(() -> {
             written.ifPresent(each -> store.submissions().add(id, each));
             store.submissions().endExplanation(id);
-            remove(handle, id);
+            remove(id);
             store.signals().send(JUDGED, id.text());
-            return true;
         });
     }
 
-    private static void remove(Handle handle, SubmissionId id) {
-        handle.createUpdate("with done as (delete from jobs where task_instance = :id"
-                        + " returning person, priority)"
-                        + " update jobs set priority = jobs.priority + 1,"
-                        + " execution_time = greatest(execution_time, "
-                        + DUE
-                        + ") from done"
-                        + " where jobs.person = done.person and jobs.priority < done.priority")
-                .bind("id", id)
-                .execute();
+    private void remove(SubmissionId id) {
+        String statement = "with done as (delete from jobs where task_instance = ? returning person, priority)"
+                + " update jobs set priority = jobs.priority + 1, execution_time = greatest(execution_time, " + DUE
+                + ")"
+                + " from done where jobs.person = done.person and jobs.priority < done.priority";
+        store.update(statement, id);
     }
 
     public boolean has(SubmissionId id) {
-        return store.read(handle -> handle.select("select 1 from jobs where task_instance = ?", id)
-                .mapTo(Integer.class)
-                .findFirst()
-                .isPresent());
+        return store.number("select count(*) from jobs where task_instance = ?", id) > 0;
     }
 
     /// Every job, in the order in which workers take them.
@@ -159,12 +147,7 @@ public final class JudgeJobQueue {
 
     /// Moves jobs to this edition if no server or worker has theirs anymore, as after an upgrade.
     public void adopt(String edition) {
-        store.write(
-                handle -> handle.createUpdate("update jobs set edition = :edition where not picked and edition not in"
-                                + " (select edition from machines m where "
-                                + ServerHeartbeatRegistry.ALIVE
-                                + ")")
-                        .bind("edition", edition)
-                        .execute());
+        String living = "select edition from machines m where " + ServerHeartbeatRegistry.ALIVE;
+        store.update("update jobs set edition = ? where not picked and edition not in (" + living + ")", edition);
     }
 }

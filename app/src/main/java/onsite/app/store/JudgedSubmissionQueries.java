@@ -44,7 +44,7 @@ public final class JudgedSubmissionQueries {
         String query = person.equals(PersonId.LOCAL)
                 ? "select count(*) - (select count(*) from judgements where explained = 0)" + " from judgements"
                 : "select count(*)" + JUDGED.replace(":person", String.valueOf(person.n())) + " and j.explained = 1";
-        return store.read(handle -> handle.createQuery(query).mapTo(Long.class).one());
+        return store.number(query);
     }
 
     /// @param exercises that have judged submissions without a rating
@@ -54,31 +54,27 @@ public final class JudgedSubmissionQueries {
     /// @param rated the watermark from an earlier result, or 0
     public Unrated unrated(long rated) {
         record Open(long n, ExerciseId exercise, boolean judged) {}
-        return store.read(handle -> {
-            long newest = handle.createQuery("select coalesce(max(n), 0) from submissions")
-                    .mapTo(Long.class)
-                    .one();
-            List<Open> open = LenientRowReader.list(
-                    handle.createQuery("select s.n, s.exercise, (select count(*) from judgements j"
-                                    + " where j.submission = s.id and j.submission not in"
-                                    + " (select submission from judgements where explained = 0)) as judged"
-                                    + " from submissions s where s.person = :person"
-                                    + " and s.scope = 'all' and s.n + 0 > :rated and not "
-                                    + RATED)
-                            .bind("person", person.n())
-                            .bind("rated", rated),
-                    row -> new Open(
-                            row.getColumn("n", Long.class),
-                            row.getColumn("exercise", ExerciseId.class),
-                            row.getColumn("judged", Integer.class) == 1));
-            return new Unrated(
-                    open.stream()
-                            .filter(Open::judged)
-                            .map(Open::exercise)
-                            .distinct()
-                            .toList(),
-                    open.stream().mapToLong(each -> each.n() - 1).reduce(newest, Math::min));
-        });
+        long newest = store.number("select coalesce(max(n), 0) from submissions");
+        List<Open> open = store.read(handle -> LenientRowReader.list(
+                handle.createQuery("select s.n, s.exercise, (select count(*) from judgements j"
+                                + " where j.submission = s.id and j.submission not in"
+                                + " (select submission from judgements where explained = 0)) as judged"
+                                + " from submissions s where s.person = :person"
+                                + " and s.scope = 'all' and s.n + 0 > :rated and not "
+                                + RATED)
+                        .bind("person", person.n())
+                        .bind("rated", rated),
+                row -> new Open(
+                        row.getColumn("n", Long.class),
+                        row.getColumn("exercise", ExerciseId.class),
+                        row.getColumn("judged", Integer.class) == 1)));
+        return new Unrated(
+                open.stream()
+                        .filter(Open::judged)
+                        .map(Open::exercise)
+                        .distinct()
+                        .toList(),
+                open.stream().mapToLong(each -> each.n() - 1).reduce(newest, Math::min));
     }
 
     /// The judged submissions under these ids, oldest first.

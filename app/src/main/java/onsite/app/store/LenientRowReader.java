@@ -3,7 +3,6 @@ package onsite.app.store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -23,16 +22,12 @@ final class LenientRowReader {
     private LenientRowReader() {}
 
     static <T> List<T> list(Query query, Function<RowView, T> reader) {
-        List<T> records = new ArrayList<>();
-        try (Stream<Optional<T>> rows = readable(query, reader)) {
-            rows.forEach(row -> row.ifPresent(records::add));
-        }
-        return records;
+        return list(query, reader, Integer.MAX_VALUE);
     }
 
     /// The first readable rows.
     static <T> List<T> list(Query query, Function<RowView, T> reader, int limit) {
-        try (Stream<Optional<T>> rows = readable(query, reader)) {
+        try (Stream<Optional<T>> rows = query.map((RowView row) -> read(() -> reader.apply(row))).stream()) {
             return rows.flatMap(Optional::stream).limit(limit).toList();
         }
     }
@@ -55,10 +50,6 @@ final class LenientRowReader {
     /// The caller closes it.
     static <T> Stream<T> stream(Query query, Reader<T> reader) {
         return query.map((row, _) -> read(() -> reader.read(row))).stream().mapMulti(Optional::ifPresent);
-    }
-
-    private static <T> Stream<Optional<T>> readable(Query query, Function<RowView, T> reader) {
-        return query.map((RowView row) -> read(() -> reader.apply(row))).stream();
     }
 
     private interface Reading<T> {

@@ -20,20 +20,17 @@ public final class LoginRateLimiter {
     /// @return false if there have been too many
     public boolean allow(String email, Instant now) {
         String target = AuthTokenStore.hash(email);
-        return store.write(handle -> {
-            handle.execute(
-                    "delete from guesses where at <= ?", now.minus(WINDOW).toEpochMilli());
-            int recent = handle.select("select count(*) from guesses where target = ?", target)
-                    .mapTo(Integer.class)
-                    .one();
-            if (recent < ALLOWED) {
-                handle.execute("insert into guesses (target, at) values (?, ?)", target, now.toEpochMilli());
+        return store.callInTransaction(() -> {
+            store.update("delete from guesses where at <= ?", now.minus(WINDOW));
+            boolean allowed = store.number("select count(*) from guesses where target = ?", target) < ALLOWED;
+            if (allowed) {
+                store.update("insert into guesses (target, at) values (?, ?)", target, now);
             }
-            return recent < ALLOWED;
+            return allowed;
         });
     }
 
     public void forget(String email) {
-        store.write(handle -> handle.execute("delete from guesses where target = ?", AuthTokenStore.hash(email)));
+        store.update("delete from guesses where target = ?", AuthTokenStore.hash(email));
     }
 }

@@ -18,37 +18,31 @@ public final class MemberStore {
 
     /// Sorted by name.
     public List<Member> all() {
-        return where("1 = 1 order by lower(name), person");
+        return store.list("select * from members order by lower(name), person", MemberStore::member);
     }
 
     public Optional<Member> find(PersonId person) {
-        return where("person = ?", person.n()).stream().findFirst();
+        return where("person = ?", person.n());
     }
 
     public Optional<Member> withEmail(String email) {
-        return where("email = ?", email).stream().findFirst();
+        return where("email = ?", email);
     }
 
     /// Finds the member with this OpenID Connect identity.
     public Optional<Member> withOidcSubject(String issuer, String subject) {
-        return where("issuer = ? and subject = ?", issuer, subject).stream().findFirst();
+        return where("issuer = ? and subject = ?", issuer, subject);
     }
 
     /// Finds the owner of an unexpired token.
     public Optional<Member> holding(AuthToken.Kind kind, String secret, Instant now) {
-        return where(
-                        "person = (select person from tickets where hash = ? and kind = ?" + " and expires > ?)",
-                        AuthTokenStore.hash(secret),
-                        kind.word(),
-                        now.toEpochMilli())
-                .stream()
-                .findFirst();
+        String owner = "person = (select person from tickets where hash = ? and kind = ? and expires > ?)";
+        return where(owner, AuthTokenStore.hash(secret), kind.word(), now);
     }
 
-    private List<Member> where(String condition, Object... values) {
-        return store.read(handle -> handle.select("select * from members where " + condition, values)
-                .map(MemberStore::member)
-                .list());
+    private Optional<Member> where(String condition, Object... values) {
+        return store.list("select * from members where " + condition, MemberStore::member, values).stream()
+                .findFirst();
     }
 
     private static Member member(ResultSet row, StatementContext unused) throws SQLException {
@@ -62,60 +56,50 @@ public final class MemberStore {
 
     /// Adds a person with an empty journal, who has no way to sign in yet.
     public Member add(String name, Role role, Instant now) {
-        return store.write(handle -> {
+        return store.callInTransaction(() -> {
             PersonId person = store.person(UUID.randomUUID().toString(), now);
-            handle.execute(
-                    "insert into members (person, name, role, at) values (?, ?, ?, ?)",
-                    person.n(),
-                    name,
-                    role.word(),
-                    now.toEpochMilli());
+            String insert = "insert into members (person, name, role, at) values (?, ?, ?, ?)";
+            store.update(insert, person.n(), name, role.word(), now);
             return find(person).orElseThrow();
         });
     }
 
     /// The hash of a member's password.
     public Optional<String> password(PersonId person) {
-        return store.read(handle -> handle.select("select password from members where person = ?", person.n())
-                .mapTo(String.class)
-                .findOne());
+        return store.value(String.class, "select password from members where person = ?", person.n());
     }
 
     public void setPassword(PersonId person, String email, String hash) {
-        change("update members set email = ?, password = ? where person = ?", email, hash, person.n());
+        store.update("update members set email = ?, password = ? where person = ?", email, hash, person.n());
     }
 
     public void setSubject(PersonId person, String issuer, String subject) {
-        change("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
+        store.update("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
     }
 
     public void setEmail(PersonId person, String email) {
-        change("update members set email = ? where person = ?", email, person.n());
+        store.update("update members set email = ? where person = ?", email, person.n());
     }
 
     public void setName(PersonId person, String name) {
-        change("update members set name = ? where person = ?", name, person.n());
+        store.update("update members set name = ? where person = ?", name, person.n());
     }
 
     public void setRole(PersonId person, Role role) {
-        change("update members set role = ? where person = ?", role.word(), person.n());
+        store.update("update members set role = ? where person = ?", role.word(), person.n());
     }
 
     /// Erases the account, the journal, and dependent rows. The person's id is never reused.
     public void remove(PersonId person) {
         store.inTransaction(() -> {
             new RoundInviteLinkStore(store).deleteAll(person);
-            change(
-                    "delete from judgements where submission in" + " (select id from submissions where person = ?)",
+            store.update(
+                    "delete from judgements where submission in (select id from submissions where person = ?)",
                     person.n());
             for (String table : List.of("submissions", "drafts", "entries", "tickets", "members")) {
-                change("delete from " + table + " where person = ?", person.n());
+                store.update("delete from " + table + " where person = ?", person.n());
             }
-            change("delete from people where n = ?", person.n());
+            store.update("delete from people where n = ?", person.n());
         });
-    }
-
-    private void change(String sql, Object... values) {
-        store.write(handle -> handle.execute(sql, values));
     }
 }

@@ -101,14 +101,16 @@ public final class MockEventLog {
 
     private List<List<Event>> sessions(String condition, Map<String, ?> values) {
         Map<SessionId, List<Event>> sessions = new LinkedHashMap<>();
-        events.each(
-                condition,
-                values,
-                row -> SessionId.of(row.id())
-                        .ifPresent(id -> row.body().ifPresent(each -> {
-                            List<Event> before = sessions.computeIfAbsent(id, _ -> new ArrayList<>());
-                            before.add(new Event(id, before.size(), each.kind(), each.body(), row.at()));
-                        })));
+        events.each(condition, values, row -> add(row, sessions));
         return List.copyOf(sessions.values());
+    }
+
+    /// Appends a row to the events of its session, unless it's a tombstone or has an invalid id.
+    static void add(JournalEntries.Row<Happened> row, Map<SessionId, List<Event>> sessions) {
+        SessionId.of(row.id())
+                .ifPresent(id -> row.body().ifPresent(each -> {
+                    List<Event> before = sessions.computeIfAbsent(id, _ -> new ArrayList<>());
+                    before.add(new Event(id, before.size(), each.kind(), each.body(), row.at()));
+                }));
     }
 }

@@ -32,14 +32,13 @@ public final class PracticeEntryLog {
         if (rest.isEmpty()) {
             return;
         }
-        store.write(handle -> {
+        store.inTransaction(() -> {
             for (PracticeEntry each : rest) {
                 if (!has(each)) {
                     done.put(each.cause(), each, each.at());
                     correct(each.cause(), each.at());
                 }
             }
-            return true;
         });
     }
 
@@ -53,10 +52,9 @@ public final class PracticeEntryLog {
 
     /// Overrides a submission's rating with the person's own.
     public void correct(SubmissionId submission, Rating rating, Instant at) {
-        store.write(handle -> {
+        store.inTransaction(() -> {
             corrections.put(submission.text(), new Correction(rating), at);
             correct(submission.text(), at);
-            return true;
         });
     }
 

@@ -2,10 +2,8 @@ package onsite.app.store;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 
 /// An invitation link that admits one friend to one round.
 ///
@@ -40,7 +38,8 @@ public record RoundInviteLink(
     /// Whether this secret belongs to the friend who joined.
     public boolean seats(String secret) {
         return MessageDigest.isEqual(
-                seat.getBytes(StandardCharsets.UTF_8), hash(secret).getBytes(StandardCharsets.UTF_8));
+                seat.getBytes(StandardCharsets.UTF_8),
+                AuthTokenStore.hash(secret).getBytes(StandardCharsets.UTF_8));
     }
 
     /// The deadline for a friend to join.
@@ -56,14 +55,5 @@ public record RoundInviteLink(
     /// The deadline for the friend to read the debrief.
     public Instant keptUntil() {
         return at.plus(KEPT);
-    }
-
-    static String hash(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

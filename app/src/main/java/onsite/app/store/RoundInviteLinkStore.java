@@ -18,19 +18,12 @@ public record RoundInviteLinkStore(Store store) {
     ///   own, so that the friend's code never counts as the host's practice
     public void add(
             SessionId id, PersonId host, String name, boolean interviews, String plan, String language, Instant now) {
-        store.write(handle -> {
+        String insert =
+                "insert into round_links (id, host, candidate, plan, host_name, language, at) values (?, ?, ?, ?, ?, ?, ?)";
+        store.inTransaction(() -> {
             delete("where at < ?", now.minus(RoundInviteLink.KEPT).toEpochMilli());
             PersonId candidate = interviews ? store.person("guest " + id, now) : host;
-            return handle.execute(
-                    "insert into round_links (id, host, candidate, plan, host_name, language, at)"
-                            + " values (?, ?, ?, ?, ?, ?, ?)",
-                    id.text(),
-                    host.n(),
-                    candidate.n(),
-                    plan,
-                    name,
-                    language,
-                    now.toEpochMilli());
+            store.update(insert, id.text(), host.n(), candidate.n(), plan, name, language, now);
         });
     }
 
@@ -40,31 +33,25 @@ public record RoundInviteLinkStore(Store store) {
 
     /// Also deletes their shared texts, and the journals of guests.
     private void delete(String which, long value) {
-        store.write(handle -> {
-            for (RoundInviteLink link :
-                    handle.select(ALL + which, value).map((row, _) -> link(row)).list()) {
-                handle.execute(
+        store.inTransaction(() -> {
+            for (RoundInviteLink link : select(which, value)) {
+                store.update(
                         "delete from round_edits where round = ?", link.id().text());
-                handle.execute("delete from round_links where id = ?", link.id().text());
+                store.update("delete from round_links where id = ?", link.id().text());
                 if (link.hostInterviews()) {
                     store.members().remove(link.candidate());
                 }
             }
-            return true;
         });
     }
 
     public Optional<RoundInviteLink> find(SessionId id) {
-        return store.read(handle -> handle.select(ALL + "where id = ?", id.text())
-                .map((row, _) -> link(row))
-                .findFirst());
+        return select("where id = ?", id.text()).stream().findFirst();
     }
 
     /// The newest first.
     public List<RoundInviteLink> of(PersonId host, int limit) {
-        return store.read(handle -> handle.select(ALL + "where host = ? order by at desc limit " + limit, host.n())
-                .map((row, _) -> link(row))
-                .list());
+        return select("where host = ? order by at desc limit " + limit, host.n());
     }
 
     /// Gives the seat to the first one who asks. Does nothing if it's taken.
@@ -72,7 +59,7 @@ public record RoundInviteLinkStore(Store store) {
         change(
                 "guest_name = ?, seat = ? where id = ? and seat = '' and withdrawn = 0",
                 name,
-                RoundInviteLink.hash(secret),
+                AuthTokenStore.hash(secret),
                 id.text());
     }
 
@@ -89,7 +76,11 @@ public record RoundInviteLinkStore(Store store) {
     }
 
     private void change(String how, Object... values) {
-        store.write(handle -> handle.execute("update round_links set " + how, values));
+        store.update("update round_links set " + how, values);
+    }
+
+    private List<RoundInviteLink> select(String which, Object value) {
+        return store.list(ALL + which, (row, _) -> link(row), value);
     }
 
     private static RoundInviteLink link(ResultSet row) throws SQLException {

@@ -58,15 +58,14 @@ public final class ServerHeartbeatRegistry {
     }
 
     public List<Machine> living() {
-        return store.read(handle -> handle.createQuery(
-                        "select name, edition, languages, cores, busy from machines m where " + ALIVE)
-                .map((row, _) -> new Machine(
+        return store.list(
+                "select name, edition, languages, cores, busy from machines m where " + ALIVE,
+                (row, _) -> new Machine(
                         row.getString(1),
                         row.getString(2),
                         languages(row.getString(3)),
                         row.getInt(4),
-                        row.getDouble(5)))
-                .list());
+                        row.getDouble(5)));
     }
 
     private static Set<Language> languages(String ids) {

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,8 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.mapper.RowMapper;
+import org.jspecify.annotations.Nullable;
 
 /// The database: a SQLite file for one person, or PostgreSQL for a group. Both get the same SQL.
 ///
@@ -38,10 +41,6 @@ public final class Store implements AutoCloseable {
     private final Optional<DatabaseCircuitBreaker> outage;
     private final AtomicLong queries = new AtomicLong();
     private final AtomicLong writingNanos = new AtomicLong();
-
-    Store(DatabaseDialect dialect, HikariDataSource source) {
-        this(dialect, source, Optional.empty());
-    }
 
     Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
         this.dialect = dialect;
@@ -124,15 +123,9 @@ public final class Store implements AutoCloseable {
     }
 
     boolean isEmpty() {
-        return read(Store::isEmpty);
-    }
-
-    static boolean isEmpty(Handle handle) {
-        return handle.createQuery("select 1 from entries union all select 1 from submissions"
-                        + " union all select 1 from drafts limit 1")
-                .mapToMap()
-                .list()
-                .isEmpty();
+        String query =
+                "select 1 from entries union all select 1 from submissions union all select 1 from drafts limit 1";
+        return value(Integer.class, query).isEmpty();
     }
 
     QueryCache cache() {
@@ -173,16 +166,9 @@ public final class Store implements AutoCloseable {
 
     /// Finds a person by name, or adds them.
     public PersonId person(String name, Instant now) {
-        return write(handle -> {
-            handle.createUpdate("insert into people (name, at) values (:name, :at)" + " on conflict (name) do nothing")
-                    .bind("name", name)
-                    .bind("at", now)
-                    .execute();
-            return handle.createQuery("select n from people where name = :name")
-                    .bind("name", name)
-                    .mapTo(Long.class)
-                    .map(PersonId::new)
-                    .one();
+        return callInTransaction(() -> {
+            update("insert into people (name, at) values (?, ?) on conflict (name) do nothing", name, now);
+            return new PersonId(number("select n from people where name = ?", name));
         });
     }
 
@@ -200,13 +186,10 @@ public final class Store implements AutoCloseable {
 
     /// Finds the owner of an interview session or link.
     public Optional<PersonId> owner(SessionId session) {
-        return read(handle -> handle.createQuery("select p.n from people p where exists (select 1 from entries e"
-                        + " where e.person = p.n and e.kind = :kind and e.id = :id)")
-                .bind("kind", JournalEntryKind.SESSION.word())
-                .bind("id", session.text())
-                .mapTo(Long.class)
-                .findFirst()
-                .map(PersonId::new));
+        String query = "select p.n from people p where exists (select 1 from entries e"
+                + " where e.person = p.n and e.kind = ? and e.id = ?) limit 1";
+        return value(Long.class, query, JournalEntryKind.SESSION.word(), session.text())
+                .map(PersonId::new);
     }
 
     /// Everyone's submissions, for the judge.
@@ -221,6 +204,28 @@ public final class Store implements AutoCloseable {
 
     public ServerHeartbeatRegistry machines() {
         return new ServerHeartbeatRegistry(this);
+    }
+
+    /// Maps every row of a query. Like the next methods, it takes a value for each `?`.
+    <T> List<T> list(String query, RowMapper<T> mapper, Object... values) {
+        return read(handle -> handle.select(query, values).map(mapper).list());
+    }
+
+    /// Runs a query for one column of at most one row.
+    <T> Optional<T> value(Class<T> type, String query, Object... values) {
+        return read(handle -> handle.select(query, values).mapTo(type).findOne());
+    }
+
+    /// Runs a query that always has a result, such as a count.
+    long number(String query, Object... values) {
+        return value(Long.class, query, values).orElseThrow();
+    }
+
+    /// Runs one statement, as [#write] does.
+    ///
+    /// @return the number of rows that it changed
+    int update(String statement, @Nullable Object... values) {
+        return write(handle -> handle.execute(statement, values));
     }
 
     <T> T read(Function<Handle, T> query) {

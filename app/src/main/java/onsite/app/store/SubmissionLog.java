@@ -5,7 +5,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import onsite.app.store.StoredSubmission.Judged;
 import onsite.app.text.JudgementJson;
 import onsite.exercise.ExerciseId;
@@ -13,7 +12,6 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.RowView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,15 +83,12 @@ public final class SubmissionLog {
 
     /// Parses the stored judgement only on a conflict, to see whether it's damaged.
     void add(SubmissionId id, Written judgement) {
-        store.write(handle -> {
-            if (insert(handle, id, judgement) == 0
-                    && find(handle, id).flatMap(StoredSubmission::judged).isEmpty()) {
-                handle.createUpdate("delete from judgements where submission = :id")
-                        .bind("id", id)
-                        .execute();
-                insert(handle, id, judgement);
+        store.inTransaction(() -> {
+            if (insert(id, judgement) == 0
+                    && find(id).flatMap(StoredSubmission::judged).isEmpty()) {
+                store.update("delete from judgements where submission = ?", id);
+                insert(id, judgement);
             }
-            return true;
         });
     }
 
@@ -104,26 +99,19 @@ public final class SubmissionLog {
 
     /// Marks a verdict as final, although its explanation was interrupted.
     public void endExplanation(SubmissionId id) {
-        store.write(handle -> handle.createUpdate("update judgements set explained = 1 where submission = :id")
-                .bind("id", id)
-                .execute());
+        store.update("update judgements set explained = 1 where submission = ?", id);
     }
 
     public Optional<StoredSubmission> find(SubmissionId id) {
-        return store.read(handle -> find(handle, id));
-    }
-
-    private static Optional<StoredSubmission> find(Handle handle, SubmissionId id) {
-        return LenientRowReader.first(
-                handle.createQuery(ROWS + "where s.id = :id").bind("id", id), SubmissionLog::submission);
+        return store.read(handle ->
+                LenientRowReader.first(handle.select(ROWS + "where s.id = ?", id), SubmissionLog::submission));
     }
 
     /// Whether it was submitted in a mock round's editor.
     public boolean isOfRound(SubmissionId id) {
         record Sender(PersonId person, Instant at) {}
         return store.read(handle -> LenientRowReader.first(
-                        handle.createQuery("select person, at from submissions where id = :id")
-                                .bind("id", id),
+                        handle.select("select person, at from submissions where id = ?", id),
                         row -> new Sender(
                                 new PersonId(row.getColumn("person", Long.class)), row.getColumn("at", Instant.class))))
                 .filter(sender -> store.journal(sender.person()).sessions().hasSubmission(id, sender.at()))
@@ -145,25 +133,16 @@ public final class SubmissionLog {
 
     /// Records that somebody asked for a verdict on this imported submission.
     public void owe(SubmissionId id) {
-        store.write(handle -> handle.createUpdate("update submissions set owed = 1 where id = :id")
-                .bind("id", id)
-                .execute());
+        store.update("update submissions set owed = 1 where id = ?", id);
     }
 
     /// @return 0 if the submission has a judgement that this one doesn't complete
-    private static int insert(Handle handle, SubmissionId id, Written judged) {
-        return handle.createUpdate("insert into judgements (submission, verdict, judgement, at, explained)"
-                        + " values (:submission, :verdict, :judgement, :at, :explained)"
-                        + " on conflict (submission) do update"
-                        + " set judgement = excluded.judgement, explained = 1"
-                        + " where judgements.explained = 0 and excluded.explained = 1"
-                        + " and judgements.verdict = excluded.verdict")
-                .bind("submission", id)
-                .bind("verdict", judged.verdict().code())
-                .bind("judgement", judged.json())
-                .bind("at", judged.at())
-                .bind("explained", judged.explained() ? 1 : 0)
-                .execute();
+    private int insert(SubmissionId id, Written judged) {
+        String upsert = "insert into judgements (submission, verdict, judgement, at, explained) values (?, ?, ?, ?, ?)"
+                + " on conflict (submission) do update set judgement = excluded.judgement, explained = 1"
+                + " where judgements.explained = 0 and excluded.explained = 1 and judgements.verdict = excluded.verdict";
+        return store.update(
+                upsert, id, judged.verdict().code(), judged.json(), judged.at(), judged.explained() ? 1 : 0);
     }
 
     static StoredSubmission submission(RowView row) {
@@ -178,10 +157,7 @@ public final class SubmissionLog {
     private static Judgement verdict(RowView row) {
         String code = row.getColumn("verdict", String.class);
         return new Judgement(
-                Stream.of(Verdict.values())
-                        .filter(each -> each.code().equals(code))
-                        .findFirst()
-                        .orElseThrow(() -> new StoreException("'" + code + "' is not a verdict.")),
+                Verdict.ofCode(code).orElseThrow(() -> new StoreException("'" + code + "' is not a verdict.")),
                 row.getColumn("exercise", ExerciseId.class),
                 ColumnCodecs.language(row.getColumn("language", String.class)),
                 0,

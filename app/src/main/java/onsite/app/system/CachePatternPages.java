@@ -19,7 +19,7 @@ import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 
 /// The exercises on caching patterns. They are checked against the running cache.
-public final class CachePatternPages implements Routes {
+public record CachePatternPages(AppContext app, LiveSystemRegistry systems) implements Routes {
     private static final String PATTERNS = "/systems/" + CachePattern.SYSTEM + "/patterns/";
     private static final int CODE_LENGTH_MAX = 20_000;
 
@@ -27,14 +27,6 @@ public final class CachePatternPages implements Routes {
     /// @param result empty until it's checked
     public record View(
             CachePattern pattern, String code, Optional<PatternResult> result, Optional<CachePattern> next) {}
-
-    private final AppContext app;
-    private final LiveSystemRegistry systems;
-
-    public CachePatternPages(AppContext app, LiveSystemRegistry systems) {
-        this.app = app;
-        this.systems = systems;
-    }
 
     public static String address(CachePattern pattern) {
         return PATTERNS + pattern.slug();

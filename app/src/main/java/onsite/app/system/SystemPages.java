@@ -25,20 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Routes to start, load-test and break a system, and to read its source.
-public final class SystemPages implements Routes {
+public record SystemPages(AppContext app, LiveSystemRegistry systems) implements Routes {
     private static final Logger log = LoggerFactory.getLogger(SystemPages.class);
     private static final String SYSTEM = "/systems/{slug}";
 
     /// Proxies and browsers close idle connections.
     private static final long HEARTBEAT_MILLIS = 15_000;
-
-    private final AppContext app;
-    private final LiveSystemRegistry systems;
-
-    public SystemPages(AppContext app, LiveSystemRegistry systems) {
-        this.app = app;
-        this.systems = systems;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
@@ -61,14 +60,8 @@ public final class SystemRunCommand implements Callable<Integer> {
         SystemGuide guide = SystemGuide.find(slug)
                 .orElseThrow(() -> new BadInputException("There is no system " + slug + ". See ./onsite system list."));
         RunningSystem system = start(guide);
-        var stopped = new CountDownLatch(1);
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(
-                        () -> {
-                            system.close();
-                            stopped.countDown();
-                        },
-                        "shutdown"));
+
+        Runtime.getRuntime().addShutdownHook(new Thread(system::close, "shutdown"));
         var out = context.terminal().out();
         out.println(guide.name() + " is ready at " + system.address() + " (press Ctrl+C to stop it)");
         out.println("Send a request from another terminal:");
@@ -79,7 +72,7 @@ public final class SystemRunCommand implements Callable<Integer> {
         while (lines.hasNextLine()) {
             console.run(lines.nextLine().strip());
         }
-        stopped.await();
+        Thread.currentThread().join(); // until the JVM exits
         return ExitCode.DONE;
     }
 

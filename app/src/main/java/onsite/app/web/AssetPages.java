@@ -5,12 +5,7 @@ import io.javalin.http.Context;
 import java.util.function.Supplier;
 
 /// Serves scripts, styles and icons.
-public final class AssetPages implements Routes {
-    private final Supplier<Assets> latest;
-
-    public AssetPages(Supplier<Assets> latest) {
-        this.latest = latest;
-    }
+public record AssetPages(Supplier<Assets> latest) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -15,7 +15,7 @@
 /// - Write the template beside it, from the parts that `onsite.css` lists under "Components". The build fails if it
 ///   doesn't match the record, and `StylesheetsTest` if a class is never used.
 /// - If its path has a parameter, give `Belongings` an example, so that `PermissionsTest` can try it.
-/// - Add your class to `PageRoutes.java`, and the page to `BarriersTest`, which checks its accessibility in light and
+/// - Add your class to `RouteTableFactory`, and the page to `BarriersTest`, which checks its accessibility in light and
 ///   dark, wide and narrow.
 @NullMarked
 package onsite.app.web;
