@@ -31,13 +31,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 
 /// Routes for reviewing flashcards. Works with plain forms; JavaScript adds keyboard shortcuts.
-public final class CardReviewPages implements Routes {
-
-    private final AppContext app;
-
-    public CardReviewPages(AppContext app) {
-        this.app = app;
-    }
+public record CardReviewPages(AppContext app) implements Routes {
 
     private Decks decks(UserContext user) {
         return CustomCardDeck.with(app.decks(), user.journal());

@@ -22,15 +22,9 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 
 /// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
-public final class CustomCardPages implements Routes {
+public record CustomCardPages(AppContext app) implements Routes {
     static final String PATH = "/cards";
     private static final List<String> SIDES = List.of("question", "answer");
-
-    private final AppContext app;
-
-    CustomCardPages(AppContext app) {
-        this.app = app;
-    }
 
     /// @param id of the card in the form. A new card already has one, so that saving twice is idempotent
     /// @param seen the version that the form was opened with; empty for a new card
@@ -45,10 +39,7 @@ public final class CustomCardPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(
-                PATH,
-                context ->
-                        show(context, SubmissionId.next(app.now(), app.random()).text(), new Form(Map.of())));
+        routes.get(PATH, context -> show(context, app.newId().text(), new Form(Map.of())));
         routes.get(PATH + ".apkg", this::export);
         routes.get(PATH + "/{id}", this::edit);
         routes.post(PATH + "/{id}", this::save);

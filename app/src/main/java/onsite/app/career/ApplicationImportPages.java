@@ -5,7 +5,6 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,19 +22,13 @@ import onsite.app.web.Routes;
 import onsite.exercise.KebabCaseEnum;
 
 /// Adds many applications from pasted text or a file, after a preview.
-public final class ApplicationImportPages implements Routes {
+public record ApplicationImportPages(AppContext app) implements Routes {
     private static final String PATH = "/applications/import";
     private static final String COLUMN = "column:";
     private static final String STATUS = "status:";
 
     /// URL encoding takes up to three characters per byte.
     private static final int FORM_BYTES_MAX = 3 * (int) ApplicationImport.SIZE.bytes() + RequestBody.BYTES_MAX;
-
-    private final AppContext app;
-
-    ApplicationImportPages(AppContext app) {
-        this.app = app;
-    }
 
     /// @param read the preview of `table`
     /// @param isOutdated whether the submitted table differs from the last preview
@@ -66,7 +59,7 @@ public final class ApplicationImportPages implements Routes {
     private void read(Context context) {
         Map<String, String> form = form(context);
         String text = form.getOrDefault("table", "");
-        var table = new ApplicationImport(text, corrections(form), LocalDate.ofInstant(app.now(), app.zone()));
+        var table = new ApplicationImport(text, corrections(form), app.today());
         boolean clear = table.refusal().isEmpty() && table.problems().isEmpty();
         boolean fromPage = form.containsKey("preview") || form.containsKey("add");
         if (fromPage ? table.refusal().isEmpty() && fingerprint(table).equals(form.get("add")) : clear) {

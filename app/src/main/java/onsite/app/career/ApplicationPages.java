@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
@@ -26,15 +25,9 @@ import onsite.career.application.TrackedApplication;
 import onsite.exercise.KebabCaseEnum;
 
 /// Routes for the application board and for a single application.
-public final class ApplicationPages implements Routes {
+public record ApplicationPages(AppContext app) implements Routes {
     private static final String PATH = "/applications";
     private static final String ONE = PATH + "/{id}";
-
-    private final AppContext app;
-
-    public ApplicationPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -55,11 +48,11 @@ public final class ApplicationPages implements Routes {
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(app.now(), app.zone());
+        return app.today();
     }
 
     static ApplicationBoard board(AppContext app, UserContext user) {
-        return user.journal().applications().board(app.zone(), LocalDate.ofInstant(app.now(), app.zone()));
+        return user.journal().applications().board(app.zone(), app.today());
     }
 
     static TrackedApplication application(Context context, ApplicationBoard board) {
@@ -135,8 +128,7 @@ public final class ApplicationPages implements Routes {
             UserContext user, Context context, Optional<ApplicationForm> typed, Optional<ApplicationForm> since) {
         ApplicationBoard board = board(app, user);
         TrackedApplication application = application(context, board);
-        Optional<LocalDate> planned =
-                user.journal().entries(JournalEntryKind.TARGET).only().map(StoredInterviewTarget::date);
+        Optional<LocalDate> planned = user.target().map(StoredInterviewTarget::date);
         ApplicationView view = new ApplicationPresenter(board, application, planned).view(typed, since);
         app.show(context, "career/application", application.company(), PageLayout.Section.JOBS, view);
     }

@@ -22,14 +22,8 @@ import onsite.career.application.TrackedApplication;
 import onsite.exercise.KebabCaseEnum;
 
 /// Routes for an application's email drafts.
-public final class EmailPages implements Routes {
+public record EmailPages(AppContext app) implements Routes {
     private static final String PATH = "/applications/{id}/write/{letter}";
-
-    private final AppContext app;
-
-    public EmailPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -11,10 +11,8 @@ import onsite.app.context.UserContext;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Text;
-import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.FormattedTime;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -24,15 +22,9 @@ import onsite.career.application.FollowUp;
 import onsite.exercise.interview.InterviewDayGuide;
 
 /// Routes for the interview day page: checklists, a breathing exercise, and the candidate's list of wins.
-public final class InterviewDayPages implements Routes {
+public record InterviewDayPages(AppContext app) implements Routes {
     private static final InterviewDayGuide NOTHING =
             new InterviewDayGuide(List.of(), new InterviewDayGuide.Breathing(4, 4, 4, 4, 5), List.of(), List.of());
-
-    private final AppContext app;
-
-    public InterviewDayPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -48,8 +40,8 @@ public final class InterviewDayPages implements Routes {
                 nextInterview(board),
                 board.today(),
                 wins(user).current().reversed().stream()
-                        .map(win -> new InterviewDayView.Noted(
-                                win.id(), win.body().text(), FormattedTime.of(win.addedAt(), app.now(), app.zone())))
+                        .map(win ->
+                                new InterviewDayView.Noted(win.id(), win.body().text(), app.formatted(win.addedAt())))
                         .toList(),
                 form);
         app.show(context, "career/day", "Interview day", PageLayout.Section.JOBS, view);
@@ -74,7 +66,7 @@ public final class InterviewDayPages implements Routes {
             show(user, context, form);
             return;
         }
-        wins(user).put(SubmissionId.next(app.now(), app.random()).text(), new Text(text), app.now());
+        wins(user).put(app.newId().text(), new Text(text), app.now());
         context.redirect("/day#wins", HttpStatus.SEE_OTHER);
     }
 

@@ -39,7 +39,9 @@ import onsite.exercise.Slug;
 import onsite.explorer.Kata;
 
 /// Starts a code review round, and shows each program and the debrief.
-final class CodeReviewSessionType implements SessionType<ReviewEvent, ReviewRound> {
+record CodeReviewSessionType(
+        AppContext app, Supplier<ReviewProgramPool> problems, Supplier<SortedMap<Slug, Kata>> katas)
+        implements SessionType<ReviewEvent, ReviewRound> {
     private static final EventCodec<ReviewEvent> CODEC = EventCodec.of(ReviewEvent.class, "do");
 
     /// Programs from this many recent rounds are drawn last.
@@ -47,16 +49,6 @@ final class CodeReviewSessionType implements SessionType<ReviewEvent, ReviewRoun
 
     /// A problem solved more recently than this is still too fresh in the candidate's mind.
     private static final Duration FRESH = Duration.ofDays(7);
-
-    private final AppContext app;
-    private final Supplier<ReviewProgramPool> problems;
-    private final Supplier<SortedMap<Slug, Kata>> katas;
-
-    CodeReviewSessionType(AppContext app, Supplier<ReviewProgramPool> problems, Supplier<SortedMap<Slug, Kata>> katas) {
-        this.app = app;
-        this.problems = problems;
-        this.katas = katas;
-    }
 
     @Override
     public SessionStore.Format<ReviewEvent, ReviewRound> format(Exercise exercise) {

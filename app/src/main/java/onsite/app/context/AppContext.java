@@ -4,6 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -20,12 +21,14 @@ import onsite.app.rounds.MockRoundLinker;
 import onsite.app.store.Journal;
 import onsite.app.store.PersonId;
 import onsite.app.store.Store;
+import onsite.app.store.SubmissionId;
 import onsite.app.submissions.CustomInputValidator;
 import onsite.app.submissions.DraftRequestHandler;
 import onsite.app.submissions.EarlierWorkLock;
 import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.submissions.ResultViewBuilder;
 import onsite.app.submissions.SubmissionService;
+import onsite.app.web.FormattedTime;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Templates;
 import onsite.catalog.Catalog;
@@ -129,6 +132,21 @@ public record AppContext(
 
     public Instant now() {
         return clock.instant();
+    }
+
+    /// The calendar date in [#zone].
+    public LocalDate today() {
+        return LocalDate.ofInstant(now(), zone);
+    }
+
+    /// Formats a time relative to now.
+    public FormattedTime formatted(Instant at) {
+        return FormattedTime.of(at, now(), zone);
+    }
+
+    /// A new id for something that a user creates.
+    public SubmissionId newId() {
+        return SubmissionId.next(now(), random);
     }
 
     /// Responds with a page, as [Templates#show] does.

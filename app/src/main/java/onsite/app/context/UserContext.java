@@ -42,6 +42,11 @@ public record UserContext(
         return recommending.get();
     }
 
+    /// The interview that the user is preparing for.
+    public Optional<StoredInterviewTarget> target() {
+        return journal.entries(JournalEntryKind.TARGET).only();
+    }
+
     /// The recommendation after finishing an exercise.
     public Optional<Recommendation> next(ExerciseId done) {
         return results.next(done);
@@ -50,9 +55,8 @@ public record UserContext(
     /// The language of the user's interview target, or the last one they used, whichever is newer. Object designs
     /// in Java don't count, because many exist in no other language.
     public Optional<Language> usualLanguage() {
-        Optional<StoredInterviewTarget> target = journal.entries(JournalEntryKind.TARGET)
-                .only()
-                .filter(there -> !there.languages().isEmpty());
+        Optional<StoredInterviewTarget> target =
+                target().filter(there -> !there.languages().isEmpty());
         return journal.history().newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS).stream()
                 .filter(run -> !run.submission().exercise().is(ExerciseRegistry.OBJECT)
                         || run.submission().language() != Language.JAVA)

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
@@ -25,18 +24,10 @@ import onsite.incident.live.ShopException;
 import onsite.incident.shift.ShiftEvent;
 
 /// Routes for capacity exercises: load-test the shop, submit an answer, and see it checked.
-public final class CapacityPages implements Routes {
+public record CapacityPages(AppContext app, RunningShopRegistry shops) implements Routes {
 
     private static final String PATH = "/" + CapacityFeature.KIND + "/{slug}";
     private static final String ATTEMPT = PATH + "/{id}";
-
-    private final AppContext app;
-    private final RunningShopRegistry shops;
-
-    public CapacityPages(AppContext app, RunningShopRegistry shops) {
-        this.app = app;
-        this.shops = shops;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -118,7 +109,7 @@ public final class CapacityPages implements Routes {
                 .orElseGet(() -> shops.start(
                         user.person(),
                         attempts,
-                        () -> attempts.begin(SubmissionId.next(app.now(), app.random()), id),
+                        () -> attempts.begin(app.newId(), id),
                         (all, folder) -> all.start(capacity.scenario(), folder),
                         _ -> {}));
         context.redirect(running.attempt().address(), HttpStatus.SEE_OTHER);

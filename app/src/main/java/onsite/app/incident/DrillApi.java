@@ -31,20 +31,12 @@ import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
 /// The JSON API for a drill, which `onsite drill` uses. See `docs/api.md`.
-final class DrillApi implements Routes {
+record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> conversations) implements Routes {
 
     static final String PATH = "/api/v1/drill";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RECENT = 10;
-
-    private final Function<Context, DrillService> services;
-    private final SessionRunner<?, ?> conversations;
-
-    DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> conversations) {
-        this.conversations = conversations;
-        this.services = services;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

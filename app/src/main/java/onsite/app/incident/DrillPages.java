@@ -106,10 +106,7 @@ public final class DrillPages implements Routes {
                         .filter(attempt -> shops.of(user.person(), attempt).isEmpty()
                                 && (attempt.isConversation() || attempt.has(ShiftEvent.Ready.class)))
                         .limit(PAST)
-                        .map(attempt -> new Past(
-                                attempt.address(),
-                                name.apply(attempt),
-                                FormattedTime.of(attempt.at(), app.now(), app.zone())))
+                        .map(attempt -> new Past(attempt.address(), name.apply(attempt), app.formatted(attempt.at())))
                         .toList();
         return new DrillStartView(
                 exercise,

@@ -55,7 +55,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
     }
 
     OnCallActions start(Drill drill) {
-        SubmissionId id = SubmissionId.next(app.now(), app.random());
+        SubmissionId id = app.newId();
         return new OnCallActions(
                 drill,
                 shops.start(

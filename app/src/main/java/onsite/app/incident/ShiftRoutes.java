@@ -23,17 +23,11 @@ import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
 /// Routes for a shift in the browser: the console, then the diagnosis, then the debrief.
-final class ShiftRoutes implements Routes {
+record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
 
     private static final int POSTMORTEM_CHARACTERS_MAX = 4_000;
     private static final Pattern READS =
             Pattern.compile("(?is)(select|explain|pragma|with\\b(?!.*\\b(insert|update|delete|replace)\\b))\\b.*");
-
-    private final Function<Context, DrillService> services;
-
-    ShiftRoutes(Function<Context, DrillService> services) {
-        this.services = services;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -14,7 +14,6 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.HttpErrorException;
 import onsite.catalog.interview.InterviewContent;
@@ -50,7 +49,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     }
 
     private Optional<StoredInterviewTarget> target() {
-        return user.journal().entries(JournalEntryKind.TARGET).only();
+        return user.target();
     }
 
     MockLoop loop(LoopRequest request) {

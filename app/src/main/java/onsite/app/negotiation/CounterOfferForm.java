@@ -17,7 +17,7 @@ import onsite.career.typed.ParseResult;
 import onsite.exercise.text.HumanFormat;
 
 /// Parses the counteroffer's asks, in addition to the [NegotiationOfferForm] fields.
-final class CounterOfferForm {
+record CounterOfferForm(NegotiationOfferForm form) {
     static final List<String> FIELDS = List.of(
             "to",
             "from",
@@ -37,12 +37,6 @@ final class CounterOfferForm {
 
     /// Beyond this percentage of the offered base, a number is a typo or ends the conversation.
     private static final BigDecimal BASE_MAX = BigDecimal.valueOf(150);
-
-    private final NegotiationOfferForm form;
-
-    CounterOfferForm(NegotiationOfferForm form) {
-        this.form = form;
-    }
 
     /// Empty if any field is invalid.
     Optional<CounterOffer> read() {

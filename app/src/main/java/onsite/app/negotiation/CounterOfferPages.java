@@ -13,12 +13,7 @@ import onsite.career.negotiation.CounterOffer;
 
 /// The counteroffer letter. Nothing is stored: links carry the numbers, and the form carries the
 /// candidate's edits.
-public final class CounterOfferPages implements Routes {
-    private final AppContext app;
-
-    public CounterOfferPages(AppContext app) {
-        this.app = app;
-    }
+public record CounterOfferPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {

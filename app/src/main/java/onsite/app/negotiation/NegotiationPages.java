@@ -18,7 +18,6 @@ import onsite.app.store.SessionEventLog.StoredEvent;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.FormattedTime;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -33,16 +32,10 @@ import onsite.coach.session.TimedEvent;
 import onsite.exercise.KebabCaseEnum;
 
 /// Practice negotiations: their list, the call, and the debrief.
-public final class NegotiationPages implements Routes {
+public record NegotiationPages(AppContext app) implements Routes {
     private static final int PAST = 10;
     private static final int SEEDS = 1_000_000;
     private static final EventCodec<NegotiationEvent> CODEC = EventCodec.of(NegotiationEvent.class, "");
-
-    private final AppContext app;
-
-    public NegotiationPages(AppContext app) {
-        this.app = app;
-    }
 
     /// A stored session, and the negotiation replayed from it.
     private record Stored(SessionEventLog.StoredSession row, Negotiation practice) {
@@ -114,7 +107,7 @@ public final class NegotiationPages implements Routes {
                 stored.id(),
                 practice.setup().company(),
                 practice.setup().recruiter().person(),
-                FormattedTime.of(stored.row().at(), app.now(), app.zone()),
+                app.formatted(stored.row().at()),
                 NegotiationResultPresenter.result(practice));
     }
 
@@ -147,7 +140,7 @@ public final class NegotiationPages implements Routes {
     }
 
     private void open(UserContext user, Context context, List<StoredEvent> events) {
-        SubmissionId id = SubmissionId.next(app.now(), app.random());
+        SubmissionId id = app.newId();
         log(user).begin(new SessionEventLog.StoredSession(id, events));
         context.redirect("/negotiation/" + id.text() + "#latest", HttpStatus.SEE_OTHER);
     }

@@ -20,21 +20,13 @@ import onsite.career.offer.YearOfPay;
 
 /// Draws each offer of a comparison as a column. All charts have the same scale unless a rate is
 /// missing, so that heights can be compared.
-final class OfferChartBuilder {
+record OfferChartBuilder(OfferComparison comparison, ComparisonSummary summary) {
     private static final int BAR = 44;
     private static final int STEP = 56;
     private static final int HEIGHT_MAX = 174;
 
     /// In cents.
     private static final long THOUSAND = 100_000;
-
-    private final OfferComparison comparison;
-    private final ComparisonSummary summary;
-
-    OfferChartBuilder(OfferComparison comparison, ComparisonSummary summary) {
-        this.comparison = comparison;
-        this.summary = summary;
-    }
 
     /// An offer on its own.
     static Column alone(String id, Offer offer) {

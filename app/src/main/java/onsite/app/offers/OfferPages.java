@@ -13,7 +13,6 @@ import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Fields;
-import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
@@ -21,12 +20,7 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 
 /// Routes to compare, add, edit and delete the candidate's offers.
-public final class OfferPages implements Routes {
-    private final AppContext app;
-
-    public OfferPages(AppContext app) {
-        this.app = app;
-    }
+public record OfferPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -60,7 +54,7 @@ public final class OfferPages implements Routes {
         UserContext user = app.user(context);
         var page = new ComparisonPresenter(user.journal());
         Optional<ExchangeRateForm> rates = page.rateForm().map(form -> form.sent(context));
-        LocalDate today = LocalDate.ofInstant(app.now(), app.zone());
+        LocalDate today = app.today();
         Optional<Map<String, String>> wishes = rates.flatMap(form -> form.read(today));
         if (rates.isPresent() && wishes.isEmpty()) {
             context.status(OfferPreferences.status(rates.get().form()));
@@ -196,7 +190,7 @@ public final class OfferPages implements Routes {
     }
 
     private String id() {
-        return SubmissionId.next(app.now(), app.random()).text();
+        return app.newId().text();
     }
 
     private JournalEntry<Fields> entry(UserContext user, Context context) {

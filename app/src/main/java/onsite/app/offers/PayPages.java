@@ -16,7 +16,6 @@ import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Fields;
-import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
@@ -30,16 +29,10 @@ import onsite.career.typed.ParsedAmount;
 import onsite.exercise.interview.IntRange;
 
 /// Routes for the pay page: market data, the candidate's own data points, and their private goal and minimum.
-public final class PayPages implements Routes {
+public record PayPages(AppContext app) implements Routes {
     private static final Currency DOLLARS = Currency.getInstance("USD");
     private static final List<String> POINT = List.of("company", "level", "place", "total", "source");
     public static final List<String> PRIVATE = List.of("goal", "limit", "currency");
-
-    private final AppContext app;
-
-    public PayPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -142,7 +135,7 @@ public final class PayPages implements Routes {
         form.read("total", text -> InputParser.salary(text, Optional.empty()));
         form.require("total", "Enter what somebody earns per year, such as 250K.");
         if (isRight(user, context, form)) {
-            String id = SubmissionId.next(app.now(), app.random()).text();
+            String id = app.newId().text();
             points(user).put(id, new Fields(fields), app.now());
             context.redirect("/pay#own", HttpStatus.SEE_OTHER);
         }

@@ -17,21 +17,13 @@ import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 
 /// One's own account: name, email, password, tokens, signing out and leaving.
-public final class AccountPages implements Routes {
+public record AccountPages(AppContext app, AuthService auth) implements Routes {
     static final String PATH = "/account";
     private static final int TOKENS_MAX = 20;
-
-    private final AppContext app;
-    private final AuthService auth;
 
     /// @param token a newly created one, shown only once
     /// @param changed whether the password was just changed
     public record View(Member member, Form form, List<AuthTokenListItem> tokens, String token, boolean changed) {}
-
-    AccountPages(AppContext app, AuthService auth) {
-        this.app = app;
-        this.auth = auth;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -24,24 +24,14 @@ import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 
 /// Authenticates and authorizes every request and WebSocket on a group's server.
-final class AuthFilter implements Routes {
+record AuthFilter(GroupInfo group, MemberStore members, Clock clock) implements Routes {
     /// Paths closed to API tokens: a leaked one must not be enough to take over or create accounts.
     private static final String ACCOUNTS = "(" + AccountPages.PATH + "|" + MemberPages.PATH + ")(/.*)?";
 
     private static final String PROOF = "onsite.proof";
     private static final Duration RECHECK = Duration.ofSeconds(5);
 
-    private final GroupInfo group;
-    private final MemberStore members;
-    private final Clock clock;
-
     private record Credential(AuthToken.Kind kind, String secret) {}
-
-    AuthFilter(GroupInfo group, MemberStore members, Clock clock) {
-        this.group = group;
-        this.members = members;
-        this.clock = clock;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

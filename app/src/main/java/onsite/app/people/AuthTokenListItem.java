@@ -4,7 +4,6 @@ import io.javalin.http.Context;
 import java.util.List;
 import onsite.app.context.AppContext;
 import onsite.app.store.AuthToken;
-import onsite.app.web.FormattedTime;
 import onsite.app.web.HttpErrorException;
 
 /// A row in a list of revocable tokens or invitations.
@@ -15,8 +14,7 @@ public record AuthTokenListItem(long n, String note, String role, String until) 
                         ticket.n(),
                         ticket.note().isEmpty() ? "Unnamed" : ticket.note(),
                         ticket.role().word(),
-                        FormattedTime.of(ticket.expires(), app.now(), app.zone())
-                                .day()))
+                        app.formatted(ticket.expires()).day()))
                 .toList();
     }
 

@@ -12,7 +12,6 @@ import onsite.app.store.AuthTokenStore;
 import onsite.app.store.Member;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.FormattedTime;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestIdentity;
@@ -124,8 +123,7 @@ public final class SignInPages implements Routes {
                     case TEACHER -> " to teach here.";
                     case ADMINISTRATOR -> " to be an administrator.";
                 };
-        String until =
-                FormattedTime.of(invitation.expires(), app.now(), app.zone()).day();
+        String until = app.formatted(invitation.expires()).day();
         String title =
                 "Join " + RequestIdentity.of(context).group().orElseThrow().name();
         show(context, "join", title, form, new Join(form, invited, until, provider("invitation", secret)));

@@ -22,16 +22,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 
 /// Ranks the unfinished exercises, with or without a plan.
-final class ExerciseRanking {
-    private final Journal journal;
-    private final PracticeHistory practice;
-    private final StudyPlanService planning;
-
-    ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanService planning) {
-        this.journal = journal;
-        this.practice = practice;
-        this.planning = planning;
-    }
+record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanService planning) {
 
     /// The company of the next interview, from the applications or the plan. Empty if the content
     /// folder doesn't have it.

@@ -31,7 +31,10 @@ import onsite.exercise.Language;
 
 /// Onboarding: four questions, one at a time, and then a plan. The URL holds the answers so far, so the browser's Back
 /// button works.
-public final class OnboardingPages implements Routes {
+///
+/// @param assigned renders a group's assignments; users who have some skip onboarding
+public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> plans, Function<Context, Html> assigned)
+        implements Routes {
     private static final String PATH = "/welcome";
     private static final String COMPANY = "company";
     private static final String DATE = "date";
@@ -46,17 +49,6 @@ public final class OnboardingPages implements Routes {
             new Answer("3", "3 hours"),
             new Answer("4", "4 hours"),
             new Answer("8", "All day"));
-
-    private final AppContext app;
-    private final PerPersonCache<StudyPlanService> plans;
-    private final Function<Context, Html> assigned;
-
-    /// @param assigned renders a group's assignments; users who have some skip onboarding
-    public OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> plans, Function<Context, Html> assigned) {
-        this.assigned = assigned;
-        this.app = app;
-        this.plans = plans;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -79,7 +71,7 @@ public final class OnboardingPages implements Routes {
         PracticeSnapshot remembered = user.practice().now();
         return remembered.days().isEmpty()
                 && remembered.exercises().isEmpty()
-                && user.journal().entries(JournalEntryKind.TARGET).only().isEmpty();
+                && user.target().isEmpty();
     }
 
     /// Shows the first question that has no answer yet.
@@ -190,9 +182,7 @@ public final class OnboardingPages implements Routes {
         UserContext user = app.user(context);
         try {
             StoredInterviewTarget read = plans.of(user).read(InterviewTargetForm.words(context), Optional.empty());
-            StoredInterviewTarget target = user.journal()
-                    .entries(JournalEntryKind.TARGET)
-                    .only()
+            StoredInterviewTarget target = user.target()
                     .map(before -> read.replacing(before, plans.of(user).today()))
                     .orElse(read);
             user.journal().entries(JournalEntryKind.TARGET).put(plans.of(user).checked(target), target.at());

@@ -58,8 +58,7 @@ public final class PlanPages implements Routes {
     }
 
     private InterviewTargetForm stored(UserContext user) {
-        return InterviewTargetForm.of(
-                user.journal().entries(JournalEntryKind.TARGET).only(), plans.of(user));
+        return InterviewTargetForm.of(user.target(), plans.of(user));
     }
 
     private void show(UserContext user, Context context, Form adding) {
@@ -67,8 +66,7 @@ public final class PlanPages implements Routes {
     }
 
     private void show(UserContext user, Context context, InterviewTargetForm form, Form adding) {
-        Optional<StoredInterviewTarget> target =
-                user.journal().entries(JournalEntryKind.TARGET).only();
+        Optional<StoredInterviewTarget> target = user.target();
         List<CustomExercise> own = user.journal().entries(JournalEntryKind.OWN_EXERCISE).current().stream()
                 .map(JournalEntry::body)
                 .toList();
@@ -106,9 +104,7 @@ public final class PlanPages implements Routes {
             save(
                     user,
                     context,
-                    user.journal()
-                            .entries(JournalEntryKind.TARGET)
-                            .only()
+                    user.target()
                             .map(before -> read.replacing(before, plans.of(user).today()))
                             .orElse(read));
         } catch (InterviewTargetInput.InvalidTargetException e) {
@@ -131,8 +127,7 @@ public final class PlanPages implements Routes {
                 .findFirst()
                 .orElseThrow(() -> new HttpErrorException(
                         409, "No interview", "This application has no interview ahead. Enter its date" + " first."));
-        Optional<StoredInterviewTarget> before =
-                user.journal().entries(JournalEntryKind.TARGET).only();
+        Optional<StoredInterviewTarget> before = user.target();
         if (before.isEmpty()) {
             context.redirect(
                     "/welcome?company=" + interview.slug().map(Slug::text).orElse("") + "&date=" + interview.date(),
@@ -150,9 +145,7 @@ public final class PlanPages implements Routes {
 
     private void calendar(Context context) {
         UserContext user = app.user(context);
-        StoredInterviewTarget target = user.journal()
-                .entries(JournalEntryKind.TARGET)
-                .only()
+        StoredInterviewTarget target = user.target()
                 .orElseThrow(() -> new HttpErrorException(
                         404, "No plan yet", "You don't have a plan yet. Make one on the Plan page."));
         switch (plans.of(user).plan(target)) {

@@ -24,7 +24,6 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.Html;
 import onsite.app.web.PageLayout;
@@ -80,8 +79,7 @@ public final class TodayPages implements Routes {
     private void show(Context context) {
         UserContext user = app.user(context);
         LocalDate today = plans.of(user).today();
-        Optional<StoredInterviewTarget> target =
-                user.journal().entries(JournalEntryKind.TARGET).only();
+        Optional<StoredInterviewTarget> target = user.target();
         // Done first: after a server start, this doesn't have to wait for the practice history.
         List<Line> followUps = lists.of(user).followUps();
         PracticeSnapshot remembered = user.practice().now();

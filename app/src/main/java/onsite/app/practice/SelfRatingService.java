@@ -23,18 +23,8 @@ import onsite.exercise.ExerciseId;
 
 /// Self-rating for exercises without a judge: the candidate reports how it went and how long it took, and it's
 /// scheduled like a card.
-public final class SelfRatingService {
+public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, Clock clock) {
     private static final Duration JUST_NOW = Duration.ofMinutes(10);
-
-    private final PracticeHistory history;
-    private final PracticeEntryLog log;
-    private final Clock clock;
-
-    public SelfRatingService(PracticeHistory history, PracticeEntryLog log, Clock clock) {
-        this.history = history;
-        this.log = log;
-        this.clock = clock;
-    }
 
     /// For the templates `practice/done` and `practice/rate`.
     ///

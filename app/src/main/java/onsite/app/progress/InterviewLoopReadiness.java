@@ -39,34 +39,19 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// A round requires the topics of its problems, the themes of its questions, and the topics of the decks that prepare
 /// for it.
-public final class InterviewLoopReadiness {
+///
+/// @param votes looks up a mock round's hiring vote
+public record InterviewLoopReadiness(
+        JournalEntries<StoredInterviewTarget> targets,
+        PracticeHistory history,
+        MockRoundHistory rounds,
+        Function<RoundState, Optional<Grade>> votes,
+        InterviewContent interviews,
+        Clock clock) {
     /// A card takes two minutes where an exercise takes twenty or more.
     private static final double BRIEF_WEIGHT = 0.2;
 
     private static final Set<String> ACRONYMS = Set.of("crdt", "mvcc", "slo");
-
-    private final JournalEntries<StoredInterviewTarget> targets;
-    private final PracticeHistory history;
-    private final MockRoundHistory rounds;
-    private final Function<RoundState, Optional<Grade>> votes;
-    private final InterviewContent interviews;
-    private final Clock clock;
-
-    /// @param votes looks up a mock round's hiring vote
-    public InterviewLoopReadiness(
-            JournalEntries<StoredInterviewTarget> targets,
-            PracticeHistory history,
-            MockRoundHistory rounds,
-            Function<RoundState, Optional<Grade>> votes,
-            InterviewContent interviews,
-            Clock clock) {
-        this.targets = targets;
-        this.history = history;
-        this.rounds = rounds;
-        this.votes = votes;
-        this.interviews = interviews;
-        this.clock = clock;
-    }
 
     /// The target's loop; a typical one if there's no target or no company.
     public InterviewLoop loop() {

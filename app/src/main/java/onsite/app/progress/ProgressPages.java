@@ -26,7 +26,6 @@ import onsite.app.mock.MedianStageDurations;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.PracticeSnapshot;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.coach.loop.InterviewLoop;
@@ -165,9 +164,7 @@ public final class ProgressPages implements Routes {
     private String goal(UserContext user, LocalDate today) {
         InterviewLoop loop = readiness.of(user).loop();
         String name = loop.equals(InterviewLoop.TYPICAL) ? "your interview" : loop.name();
-        return user.journal()
-                .entries(JournalEntryKind.TARGET)
-                .only()
+        return user.target()
                 .map(target -> ChronoUnit.DAYS.between(today, target.date()))
                 .filter(days -> days > 0)
                 .map(days -> HumanFormat.count(days, "day") + " to " + name)

@@ -13,21 +13,11 @@ import onsite.exercise.interview.Grade;
 
 /// Links an interview that runs on its own page, such as a system design interview, to a mock round. Its result becomes
 /// the round's evidence.
-public final class MockRoundLinker {
-    private final MockEventLog log;
-    private final Clock clock;
-    private final Function<RoundPlan, SessionId> begin;
-    private final Consumer<RoundState> changed;
-
-    /// @param begin starts a round
-    /// @param changed notifies a round's viewers
-    public MockRoundLinker(
-            MockEventLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
-        this.log = log;
-        this.clock = clock;
-        this.begin = begin;
-        this.changed = changed;
-    }
+///
+/// @param begin starts a round
+/// @param changed notifies a round's viewers
+public record MockRoundLinker(
+        MockEventLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
 
     /// Call when the interview starts, and keep the returned round id.
     ///

@@ -26,24 +26,16 @@ import onsite.exercise.interview.Grade;
 /// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the guess, then
 /// the
 /// debrief.
-public final class SessionRunner<V, S extends SessionState> implements Routes {
+///
+/// @param kind the prefix of the exercises' ids
+public record SessionRunner<V, S extends SessionState>(AppContext app, String kind, SessionType<V, S> type)
+        implements Routes {
     private static final int RECENT = 20;
 
     /// Handles a form of an open session.
     public interface Action<V, S extends SessionState> {
         /// @return the suffix of the redirect URL, such as `?at=feed`
         String handle(Context request, Session<V, S> session);
-    }
-
-    private final AppContext app;
-    private final String kind;
-    private final SessionType<V, S> type;
-
-    /// @param kind the prefix of the exercises' ids
-    public SessionRunner(AppContext app, String kind, SessionType<V, S> type) {
-        this.app = app;
-        this.kind = kind;
-        this.type = type;
     }
 
     @Override
@@ -106,7 +98,7 @@ public final class SessionRunner<V, S extends SessionState> implements Routes {
         String summary = !state.isOver()
                 ? "Unfinished"
                 : pendingGuess(state).isPresent() ? "Ended" : page.summary().apply(state);
-        FormattedTime at = FormattedTime.of(session.began(), app.now(), app.zone());
+        FormattedTime at = app.formatted(session.began());
         return new SessionStartView.Attempt<>(session.address(), state, !state.isOver(), summary, at);
     }
 
@@ -120,7 +112,7 @@ public final class SessionRunner<V, S extends SessionState> implements Routes {
     public String begin(Context request, UserContext user, Exercise exercise) {
         SessionStore<V, S> sessions = sessions(user, exercise);
         Function<String, List<V>> first = type.begin(request, user, exercise, sessions);
-        SubmissionId id = SubmissionId.next(app.now(), app.random());
+        SubmissionId id = app.newId();
         var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
         user.journal().inTransaction(() -> {
             String round = Optional.ofNullable(request.queryParam("round"))

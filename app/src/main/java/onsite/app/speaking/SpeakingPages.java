@@ -22,20 +22,12 @@ import onsite.listening.hearing.SpeechToText;
 import onsite.listening.models.PretrainedModel;
 
 /// Receives audio from the browser, and registers the transcript pages.
-public final class SpeakingPages implements Routes {
+public record SpeakingPages(AppContext app, AudioBuffers recordings) implements Routes {
     /// A page buffers its audio for up to a minute while the server is unreachable.
     private static final Duration AGE_MAX = Duration.ofMinutes(2);
 
     /// Beyond this, assume that the tab was left open by accident.
     private static final Duration OVERTIME_MAX = Duration.ofHours(1);
-
-    private final AppContext app;
-    private final AudioBuffers recordings;
-
-    public SpeakingPages(AppContext app, AudioBuffers recordings) {
-        this.app = app;
-        this.recordings = recordings;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

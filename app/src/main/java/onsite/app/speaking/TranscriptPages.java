@@ -15,7 +15,6 @@ import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Transcript;
 import onsite.app.store.TranscriptStore;
-import onsite.app.web.FormattedTime;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -51,8 +50,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
     }
 
     private TranscriptView.Link link(String name, String subject, Transcript transcript) {
-        return new TranscriptView.Link(
-                name, address(subject, "", transcript), FormattedTime.of(transcript.began(), app.now(), app.zone()));
+        return new TranscriptView.Link(name, address(subject, "", transcript), app.formatted(transcript.began()));
     }
 
     private static String address(String subject, String action, Transcript transcript) {

@@ -19,14 +19,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Question;
 
 /// Asks a question, and gives the candidate two minutes to answer it with one of their stories.
-final class RehearsalPages implements Routes {
+record RehearsalPages(AppContext app) implements Routes {
     private static final String PATH = "/" + ExerciseRegistry.STORY + "/{slug}";
-
-    private final AppContext app;
-
-    RehearsalPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

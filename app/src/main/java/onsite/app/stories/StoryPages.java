@@ -32,17 +32,11 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 
 /// Routes for listing and editing behavioral stories.
-final class StoryPages implements Routes {
+record StoryPages(AppContext app) implements Routes {
     private static final String PATH = "/stories";
     private static final int TITLE_MAX = 80;
     private static final int TEXT_MAX = 10_000;
     private static final int ANSWERS_MAX = 30;
-
-    private final AppContext app;
-
-    StoryPages(AppContext app) {
-        this.app = app;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -145,13 +139,7 @@ final class StoryPages implements Routes {
                         .isPresent())
                 .collect(Collectors.toCollection(TreeSet::new));
         question.ifPresent(asked -> answers.add(asked.slug().text()));
-        show(
-                user,
-                context,
-                SubmissionId.next(app.now(), app.random()).text(),
-                new Story("", Map.of(), "", answers),
-                question,
-                Map.of());
+        show(user, context, app.newId().text(), new Story("", Map.of(), "", answers), question, Map.of());
     }
 
     private void edit(Context context) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.context.UserContext;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.career.story.Story;
 import onsite.career.story.StoryTopicCoverage.Topic;
@@ -40,11 +39,8 @@ public record StoryTopics(InterviewContent content, Optional<Company> company, O
     }
 
     static StoryTopics of(InterviewContent content, UserContext user) {
-        Optional<Company> target = user.journal()
-                .entries(JournalEntryKind.TARGET)
-                .only()
-                .flatMap(StoredInterviewTarget::company)
-                .flatMap(content::company);
+        Optional<Company> target =
+                user.target().flatMap(StoredInterviewTarget::company).flatMap(content::company);
         return new StoryTopics(
                 content,
                 target.filter(company -> !principles(content, company).isEmpty())

@@ -17,7 +17,6 @@ import onsite.app.context.AppContext;
 import onsite.app.session.Session;
 import onsite.app.session.SessionRunner;
 import onsite.app.store.SerialTaskRunner;
-import onsite.app.store.SubmissionId;
 import onsite.app.systemdesign.DiagramFormEdits.Edited;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
@@ -194,7 +193,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                 "",
                 over.drawing().isBlank() ? "components: {}\n" : over.drawing(),
                 text(context, "dive"));
-        var repair = session.store().begin(SubmissionId.next(app.now(), app.random()), List.of(begin));
+        var repair = session.store().begin(app.newId(), List.of(begin));
         context.redirect(repair.address(), HttpStatus.SEE_OTHER);
     }
 }

@@ -22,7 +22,7 @@ import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
 
 /// The simulator without an interview. It stores nothing: each form sends the whole design.
-final class SimulatorRoutes implements Routes {
+record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements Routes {
     static final String PATH = "/simulator";
     private static final String EXAMPLES = "failures";
     private static final String YAML = ".yaml";
@@ -57,14 +57,6 @@ final class SimulatorRoutes implements Routes {
                 kind: database
                 machines: 1
             """;
-
-    private final AppContext app;
-    private final SerialTaskRunner simulations;
-
-    SimulatorRoutes(AppContext app, SerialTaskRunner simulations) {
-        this.app = app;
-        this.simulations = simulations;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -45,7 +45,7 @@ final class CourseAssignmentLoader {
     }
 
     LocalDate today() {
-        return LocalDate.ofInstant(app.now(), app.zone());
+        return app.today();
     }
 
     /// Sorted by due date.

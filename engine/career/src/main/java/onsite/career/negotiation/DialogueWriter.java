@@ -7,14 +7,7 @@ import onsite.career.negotiation.NegotiationTurn.Answer;
 import onsite.career.offer.Money;
 
 /// Builds the dialogue lines of both the candidate and the recruiter.
-final class DialogueWriter {
-    private final NegotiationSetup setup;
-    private final RecruiterBudget budget;
-
-    DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
-        this.setup = setup;
-        this.budget = budget;
-    }
+record DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
 
     /// @param state after the answer
     String answer(Answer answer, NegotiationState state, NegotiationMove.Kind to) {

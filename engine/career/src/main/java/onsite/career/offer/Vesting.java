@@ -10,14 +10,8 @@ import java.util.TreeSet;
 ///
 /// Each vesting date rounds the cumulative shares down, as most plans do. The last date vests the remainder, so the
 /// tranches add up to the whole grant.
-public final class Vesting {
+public record Vesting(StockGrant grant) {
     private static final BigDecimal CENT = new BigDecimal("0.01");
-
-    private final StockGrant grant;
-
-    public Vesting(StockGrant grant) {
-        this.grant = grant;
-    }
 
     /// The portion that vests on one date.
     ///
