@@ -59,8 +59,7 @@ final class CheckerFieldParser {
 
     private static boolean suits(YamlValue value, AnswerCheckerType checker, Signature signature) {
         String reason = switch (checker) {
-            case AnswerCheckerType.Exact exact -> "";
-            case AnswerCheckerType.AnyValid anyValid -> "";
+            case AnswerCheckerType.Exact _, AnswerCheckerType.AnyValid _ -> "";
             case AnswerCheckerType.Unordered unordered ->
                 isList(signature)
                         ? ""

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,7 +50,11 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
         try {
             UntrustedFolder root = UntrustedFolder.open(contentRoot);
             if (root.has(CARDS)) {
-                new Reader(root.folder(CARDS), diagnostics).read(decks);
+                UntrustedFolder folder = root.folder(CARDS);
+                var ids = new UniqueIdCheck();
+                for (String file : folder.names()) {
+                    deck(folder, file, ids, diagnostics).ifPresent(deck -> decks.put(deck.id(), deck));
+                }
             }
         } catch (UnreadableFileException e) {
             diagnostics.add(Path.of(CARDS), 0, "no cards are read from " + contentRoot + ": " + e.sentence());
@@ -59,41 +62,24 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
         return new Decks(decks, diagnostics.all());
     }
 
-    private static final class Reader {
-        private final UntrustedFolder folder;
-        private final Diagnostics diagnostics;
-
-        private final UniqueIdCheck ids = new UniqueIdCheck();
-
-        Reader(UntrustedFolder folder, Diagnostics diagnostics) {
-            this.folder = folder;
-            this.diagnostics = diagnostics;
+    private static Optional<Deck> deck(
+            UntrustedFolder folder, String file, UniqueIdCheck ids, Diagnostics diagnostics) {
+        Path shown = Path.of(CARDS).resolve(file);
+        String name = file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : "";
+        if (!Slug.isSlug(name)) {
+            diagnostics.add(
+                    shown,
+                    0,
+                    ErrorText.quoted(file)
+                            + " is not the file of a deck: call it like consensus.yaml, or"
+                            + " take it away");
+            return Optional.empty();
         }
-
-        void read(Map<Slug, Deck> decks) throws UnreadableFileException {
-            for (String file : folder.names()) {
-                deck(file).ifPresent(deck -> decks.put(deck.id(), deck));
-            }
-        }
-
-        private Optional<Deck> deck(String file) {
-            Path shown = Path.of(CARDS).resolve(file);
-            String name = file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : "";
-            if (!Slug.isSlug(name)) {
-                diagnostics.add(
-                        shown,
-                        0,
-                        ErrorText.quoted(file)
-                                + " is not the file of a deck: call it like consensus.yaml, or"
-                                + " take it away");
-                return Optional.empty();
-            }
-            try {
-                return DeckFile.read(new Slug(name), folder.read(file), diagnostics.in(shown), ids.in(shown));
-            } catch (UnreadableFileException e) {
-                diagnostics.add(shown, e);
-                return Optional.empty();
-            }
+        try {
+            return DeckFile.read(new Slug(name), folder.read(file), diagnostics.in(shown), ids.in(shown));
+        } catch (UnreadableFileException e) {
+            diagnostics.add(shown, e);
+            return Optional.empty();
         }
     }
 }

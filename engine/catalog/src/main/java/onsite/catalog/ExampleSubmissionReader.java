@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.catalog.file.UnreadableFileException;
@@ -111,9 +111,7 @@ final class ExampleSubmissionReader {
 
     /// Applies the same checks as for a candidate's submission: not empty, not too large, and a valid file name.
     private static void requireSubmittable(Language language, String name, String text) {
-        SortedMap<String, String> files = new TreeMap<>();
-        files.put(name, text);
-        var _ = new Submission(new Slug("any"), language, files);
+        var _ = new Submission(new Slug("any"), language, new TreeMap<>(Map.of(name, text)));
     }
 
     private void requireReason(Path file, Verdict verdict, String text) {

@@ -107,11 +107,7 @@ final class JsonTypeChecker {
         if (mismatch != null) {
             return mismatch;
         }
-        boolean inside = cycle.isIntegralNumber()
-                && cycle.canConvertToInt()
-                && cycle.intValue() >= 0
-                && cycle.intValue() < values.size();
-        return inside
+        return isIndex(cycle, values)
                 ? null
                 : sentence(
                         cycle,
@@ -190,11 +186,7 @@ final class JsonTypeChecker {
             }
             place.set(1, 1);
             JsonNode target = pair.get(1);
-            boolean inside = target.isIntegralNumber()
-                    && target.canConvertToInt()
-                    && target.intValue() >= 0
-                    && target.intValue() < value.size();
-            if (!target.isNull() && !inside) {
+            if (!target.isNull() && !isIndex(target, value)) {
                 return sentence(
                         target, " is not the index of a node: write null or an index from 0 to " + (value.size() - 1));
             }
@@ -227,6 +219,10 @@ final class JsonTypeChecker {
         return null;
     }
 
+    private static boolean isIndex(JsonNode index, JsonNode list) {
+        return index.isIntegralNumber() && index.canConvertToInt() && list.has(index.intValue());
+    }
+
     private String isNot(JsonNode value, Type type) {
         return sentence(value, " is not of type " + type + ": write " + ExampleValues.of(type));
     }
@@ -252,15 +248,6 @@ final class JsonTypeChecker {
     }
 
     private static boolean hasLoneSurrogate(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isHighSurrogate(text.charAt(i))
-                    && i + 1 < text.length()
-                    && Character.isLowSurrogate(text.charAt(i + 1))) {
-                i++;
-            } else if (Character.isSurrogate(text.charAt(i))) {
-                return true;
-            }
-        }
-        return false;
+        return text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE);
     }
 }

@@ -11,6 +11,7 @@ import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Limits;
+import onsite.exercise.text.HumanFormat;
 
 /// The `limits` field of `problem.yaml`. Omitted values come from [Limits#DEFAULT].
 record LimitsField(
@@ -81,11 +82,11 @@ record LimitsField(
         if (cpu.max.compareTo(cpu.min) < 0 || wall.compareTo(cpu.max) < 0) {
             lines.of(this)
                     .mistake("cpu min ("
-                            + shown(cpu.min)
+                            + HumanFormat.seconds(cpu.min)
                             + "), cpu max ("
-                            + shown(cpu.max)
+                            + HumanFormat.seconds(cpu.max)
                             + ") and wall ("
-                            + shown(wall)
+                            + HumanFormat.seconds(wall)
                             + ") must be in ascending order: change one of them");
         }
     }
@@ -121,9 +122,5 @@ record LimitsField(
         return new BigDecimal(matcher.group(1))
                 .multiply(BigDecimal.valueOf(unit))
                 .longValue();
-    }
-
-    private static String shown(Duration duration) {
-        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
     }
 }

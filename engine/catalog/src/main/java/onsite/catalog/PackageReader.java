@@ -1,7 +1,6 @@
 package onsite.catalog;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.catalog.file.UnreadableFileException;
@@ -10,6 +9,7 @@ import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.Example;
 import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
@@ -20,7 +20,20 @@ final class PackageReader {
     static final String INTERVIEW = "interview.yaml";
     static final String EDITORIAL = "editorial.md";
     static final String TESTS = "Tests.java";
-    private static final List<String> FILES = List.of(PROBLEM, STATEMENT, INTERVIEW, EDITORIAL, TESTS);
+    /// The folder of adapters for solutions that use the signature of a well-known problem.
+    private static final String ADAPTERS = "known";
+
+    private static final List<String> FILES = List.of(
+            PROBLEM,
+            STATEMENT,
+            INTERVIEW,
+            EDITORIAL,
+            TESTS,
+            ExampleSubmissionReader.NAME,
+            EquivalentMutantsFile.NAME,
+            ADAPTERS,
+            TeaserReader.QUESTION,
+            TeaserReader.PICTURE);
 
     /// The placeholder that a generated skeleton has wherever the author must write something.
     static final String UNFILLED = "FILL IN";
@@ -58,37 +71,28 @@ final class PackageReader {
         }
     }
 
-    /// The folder of adapters for solutions that use the signature of a well-known problem.
-    private static final String KNOWN = "known";
-
     private void reportUnknownFiles(UntrustedFolder folder) throws UnreadableFileException {
-        List<String> known = new ArrayList<>(FILES);
-        known.add(ExampleSubmissionReader.NAME);
-        known.add(EquivalentMutantsFile.NAME);
-        known.add(KNOWN);
-        known.add(TeaserReader.QUESTION);
-        known.add(TeaserReader.PICTURE);
         for (String name : folder.names()) {
-            if (!known.contains(name)) {
+            if (!FILES.contains(name)) {
                 diagnostics.add(
                         shown.resolve(name),
                         0,
                         ErrorText.quoted(name)
                                 + " does not belong to a package, which holds "
-                                + String.join(", ", known)
-                                + ErrorText.suggestion(name, known));
+                                + String.join(", ", FILES)
+                                + ErrorText.suggestion(name, FILES));
             }
         }
     }
 
     private Optional<Problem> problem(UntrustedFolder folder, Optional<Slug> slug) {
         Optional<String> problemText = text(folder, PROBLEM);
-        Optional<ProblemFile.Facts> file =
+        Optional<ProblemFile.Facts> facts =
                 problemText.flatMap(t -> ProblemFile.read(t, diagnostics.in(shown.resolve(PROBLEM))));
         Optional<String> statement = text(folder, STATEMENT);
-        List<Example> examples = statement.isPresent() && file.isPresent()
+        List<Example> examples = statement.isPresent() && facts.isPresent()
                 ? StatementExampleParser.examples(
-                        statement.get(), file.get().signature(), diagnostics.in(shown.resolve(STATEMENT)))
+                        statement.get(), facts.get().signature(), diagnostics.in(shown.resolve(STATEMENT)))
                 : List.of();
         Optional<InterviewerNotes> interview = text(folder, INTERVIEW)
                 .flatMap(t -> new YamlBinder(diagnostics.in(shown.resolve(INTERVIEW)))
@@ -107,20 +111,20 @@ final class PackageReader {
         if (!diagnostics.isEmpty()) {
             return Optional.empty();
         }
-        ProblemFile.Facts facts = file.orElseThrow();
+        ProblemFile file = facts.orElseThrow().file();
         return Optional.of(new Problem(
                 slug.orElseThrow(),
-                facts.name(),
-                facts.aliases(),
-                facts.similarTo(),
-                facts.followUpTo(),
-                facts.difficulty(),
-                facts.category(),
-                facts.topics(),
-                facts.signature(),
-                facts.checker(),
-                facts.limits(),
-                facts.complexity(),
+                file.name(),
+                file.aliases(),
+                file.similarTo(),
+                file.followUpTo(),
+                file.difficulty(),
+                file.category(),
+                file.topics().stream().map(Slug::text).toList(),
+                facts.get().signature(),
+                facts.get().checker(),
+                file.limits().map(LimitsField::limits).orElse(Limits.DEFAULT),
+                file.complexity(),
                 statement.orElseThrow(),
                 examples,
                 interview.orElseThrow(),

@@ -13,7 +13,6 @@ import onsite.exercise.Category;
 import onsite.exercise.Complexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 
@@ -40,19 +39,8 @@ record ProblemFile(
         Complexity complexity,
         Optional<LimitsField> limits) {
 
-    /// The validated contents of the file.
-    record Facts(
-            String name,
-            List<String> aliases,
-            List<String> similarTo,
-            Optional<Slug> followUpTo,
-            Difficulty difficulty,
-            Category category,
-            List<String> topics,
-            Signature signature,
-            AnswerCheckerType checker,
-            Limits limits,
-            Complexity complexity) {}
+    /// The file with its validated signature and checker.
+    record Facts(ProblemFile file, Signature signature, AnswerCheckerType checker) {}
 
     /// Empty if an essential field is invalid.
     static Optional<Facts> read(String text, ErrorSink mistakes) {
@@ -81,18 +69,7 @@ record ProblemFile(
         Optional<AnswerCheckerType> checked = checker.isEmpty()
                 ? Optional.of(new AnswerCheckerType.Exact())
                 : checker.flatMap(value -> CheckerFieldParser.read(value, signature));
-        return signature.flatMap(s -> checked.map(c -> new Facts(
-                name,
-                aliases,
-                similarTo,
-                followUpTo,
-                difficulty,
-                category,
-                topics.stream().map(Slug::text).toList(),
-                s,
-                c,
-                limits.map(LimitsField::limits).orElse(Limits.DEFAULT),
-                complexity)));
+        return signature.flatMap(s -> checked.map(c -> new Facts(this, s, c)));
     }
 
     private static ComplexityClass growth(String text) {

@@ -1,7 +1,6 @@
 package onsite.catalog;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import onsite.catalog.file.TextResource;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Slug;
 
@@ -71,12 +71,7 @@ public final class ProblemSkeleton {
     private static void writeFile(Path folder, String name) throws IOException {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
-        try (InputStream in = ProblemSkeleton.class.getResourceAsStream("skeleton/" + name)) {
-            if (in == null) {
-                throw new IllegalStateException("the program's own file skeleton/" + name + " is missing");
-            }
-            Files.copy(in, file);
-        }
+        Files.writeString(file, TextResource.read(ProblemSkeleton.class, "skeleton/" + name));
     }
 
     private static void delete(Path folder) throws IOException {

@@ -130,15 +130,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
     private static Call standard(Call call, Architecture sketch) {
         RetryPolicy old = call.patience();
         return (kind(sketch.component(call.to())) == ComponentKind.INDEX ? call.withTimes(1) : call)
-                .with(new RetryPolicy(
-                        old.timeout(),
-                        Math.min(old.retries(), RETRIES_MAX),
-                        old.backoff(),
-                        old.jitter(),
-                        old.budget(),
-                        old.breaker(),
-                        old.fallback(),
-                        old.required()));
+                .with(old.withRetries(Math.min(old.retries(), RETRIES_MAX)));
     }
 
     /// Treats a cache as in-process only if all its callers are services. Otherwise, it needs machines of its own.

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -192,16 +193,13 @@ public final class DiagramEditor {
                 drawn.removeCalls(settings, name);
             }
         }
-        drawn.root
-                .getValue()
-                .removeIf(each ->
-                        is("entry").test(each) && word(each.getValueNode()).equals(name));
+        Predicate<NodeTuple> isEntry =
+                is("entry").and(each -> word(each.getValueNode()).equals(name));
+        drawn.root.getValue().removeIf(isEntry);
         if (value(drawn.root, "requests").orElse(null) instanceof MappingNode kinds) {
             for (NodeTuple kind : kinds.getValue()) {
                 if (kind.getValueNode() instanceof MappingNode keys) {
-                    keys.getValue()
-                            .removeIf(each -> is("entry").test(each)
-                                    && word(each.getValueNode()).equals(name));
+                    keys.getValue().removeIf(isEntry);
                 }
             }
         }

@@ -82,17 +82,42 @@ public record Judgement(
 
     /// A Judge Error: Onsite or the machine failed, so the submission has no real verdict.
     public static Judgement error(Submission submission, String message, String sandbox) {
+        return withoutCases(
+                submission, Verdict.JUDGE_ERROR, 0, Failure.of(message, Optional.empty()), Timings.NONE, sandbox);
+    }
+
+    /// A failure that has no results of single tests.
+    public static Judgement withoutCases(
+            Submission submission, Verdict verdict, int testsTotal, Failure failure, Timings timings, String sandbox) {
         return new Judgement(
-                Verdict.JUDGE_ERROR,
+                verdict,
                 submission.exercise(),
                 submission.language(),
                 0,
-                0,
-                Optional.of(Failure.of(message, Optional.empty())),
+                testsTotal,
+                Optional.of(failure),
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Timings.NONE,
+                timings,
+                0,
+                sandbox);
+    }
+
+    /// @param messages at least one; the first becomes the failure
+    public static Judgement compileError(
+            Submission submission, List<CompilerMessage> messages, int testsTotal, Timings timings, String sandbox) {
+        return new Judgement(
+                Verdict.COMPILE_ERROR,
+                submission.exercise(),
+                submission.language(),
+                0,
+                testsTotal,
+                Optional.of(Failure.of(messages.getFirst())),
+                List.of(),
+                messages,
+                Optional.empty(),
+                timings,
                 0,
                 sandbox);
     }
@@ -158,6 +183,10 @@ public record Judgement(
         public static Failure of(String message, Optional<Integer> line) {
             return new Failure(
                     "", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), message, line);
+        }
+
+        public static Failure of(CompilerMessage error) {
+            return of(error.message(), Optional.of(error.line()).filter(line -> line > 0));
         }
     }
 
@@ -317,5 +346,13 @@ public record Judgement(
 
     public record Timings(Duration compile, Duration run, Duration total) {
         public static final Timings NONE = new Timings(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+
+        /// The time until now, for graders that don't time the compiler separately.
+        ///
+        /// @param start a value of [System#nanoTime]
+        public static Timings since(long start) {
+            Duration took = Duration.ofNanos(System.nanoTime() - start);
+            return new Timings(Duration.ZERO, took, took);
+        }
     }
 }

@@ -98,7 +98,7 @@ final class GoInstrumenter {
                 throw new IOException(messages.getFirst().message());
             case Compilation.Done(StdioProgram program) -> {
                 try (program) {
-                    var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+                    var launch = new LaunchSpec(program, ALLOWANCE);
                     yield slot.runner()
                             .run(launch, in -> {})
                             .output()
@@ -154,7 +154,7 @@ final class GoInstrumenter {
                 64L << 20,
                 16,
                 folder);
-        var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+        var launch = new LaunchSpec(program, ALLOWANCE);
         StdioRun run = slot.runner().run(launch, in -> in.write(task));
         if (run.output().size() == 0) {
             throw new IOException(

@@ -53,10 +53,6 @@ final class GoJudge {
     static KataJudge.Repeated judge(
             ExecutionSlot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
-        Optional<String> missing = slot.languages().of(Language.GO).missing();
-        if (missing.isPresent()) {
-            return KataJudge.Repeated.undecided("Go is missing: " + missing.get() + ".", times);
-        }
         var report = new ExplorerOutputParser(kata, files);
         byte[] task = ExplorationTask.json(kata, files, times, GoJudge::program);
         StdioRun woven = GoInstrumenter.of(slot).weave(slot, task);
@@ -77,8 +73,7 @@ final class GoJudge {
             case Compilation.Done(StdioProgram explorer) -> {
                 try (explorer) {
                     progress.running(0);
-                    var launch = new LaunchSpec(
-                            explorer, List.of(), List.of(), Optional.empty(), KataJudge.allowance(MEMORY_BYTES, times));
+                    var launch = new LaunchSpec(explorer, KataJudge.allowance(MEMORY_BYTES, times));
                     StdioRun run = slot.runner().run(launch, in -> {});
                     yield run.errors().text().contains("stack overflow")
                             ? KataJudge.Repeated.undecided("Your code calls itself without end.", times)

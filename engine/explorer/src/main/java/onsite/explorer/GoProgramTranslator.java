@@ -47,10 +47,6 @@ final class GoProgramTranslator {
         go = BLOCK.matcher(go).replaceAll("func() { $1 }");
         go = LAMBDA.matcher(go).replaceAll("func() { $1 }");
         go = PRINTER.matcher(go).replaceAll("func($1 int) { print(fmt.Sprint($1)) }");
-        return METHOD.matcher(go).replaceAll(method -> capital(method.group()));
-    }
-
-    private static String capital(String name) {
-        return HumanFormat.capitalize(name);
+        return METHOD.matcher(go).replaceAll(method -> HumanFormat.capitalize(method.group()));
     }
 }

@@ -2,7 +2,6 @@ package onsite.explorer;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,14 +48,9 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
             slot.moveToUntimedPool();
             long start = System.nanoTime();
             KataResult result = KataJudge.judge(slot, translated.get(), files(translated.get(), submission), progress);
-            Duration took = Duration.ofNanos(System.nanoTime() - start);
-            return judgement(submission, result, new Timings(Duration.ZERO, took, took));
+            return judgement(submission, result, Timings.since(start));
         } catch (IOException e) {
-            return judgement(
-                    submission,
-                    Verdict.JUDGE_ERROR,
-                    Failure.of(HostFailure.explain(e, submission), Optional.empty()),
-                    Timings.NONE);
+            return Judgement.error(submission, HostFailure.explain(e, submission), "");
         }
     }
 
@@ -92,27 +86,11 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
                         0,
                         "");
             case KataResult.Rejected(List<CompilerMessage> messages) ->
-                new Judgement(
-                        Verdict.COMPILE_ERROR,
-                        submission.exercise(),
-                        submission.language(),
-                        0,
-                        0,
-                        Optional.of(Failure.of(messages.getFirst().message(), line(messages))),
-                        List.of(),
-                        messages,
-                        Optional.empty(),
-                        timings,
-                        0,
-                        "");
+                Judgement.compileError(submission, messages, 0, timings, "");
             case KataResult.Undecided(String reason) ->
                 judgement(submission, Verdict.JUDGE_ERROR, Failure.of(reason, Optional.empty()), timings);
             case KataResult.Failed failed -> judgement(submission, Verdict.WRONG_ANSWER, failure(failed), timings);
         };
-    }
-
-    private static Optional<Integer> line(List<CompilerMessage> messages) {
-        return Optional.of(messages.getFirst().line()).filter(line -> line > 0);
     }
 
     private static Failure failure(KataResult.Failed failed) {
@@ -128,18 +106,6 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
     }
 
     private static Judgement judgement(Submission submission, Verdict verdict, Failure failure, Timings timings) {
-        return new Judgement(
-                verdict,
-                submission.exercise(),
-                submission.language(),
-                0,
-                0,
-                Optional.of(failure),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                timings,
-                0,
-                "");
+        return Judgement.withoutCases(submission, verdict, 0, failure, timings, "");
     }
 }

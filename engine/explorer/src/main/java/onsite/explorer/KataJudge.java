@@ -1,6 +1,7 @@
 package onsite.explorer;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,6 +83,10 @@ public final class KataJudge {
     private static Repeated judge(
             ExecutionSlot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
+        Optional<String> missing = slot.languages().of(kata.language()).missing();
+        if (missing.isPresent()) {
+            return Repeated.undecided(kata.language().label() + " is missing: " + missing.get() + ".", times);
+        }
         if (kata.language() == Language.PYTHON) {
             return PythonJudge.judge(slot, kata, files, times, progress);
         }
@@ -174,8 +179,8 @@ public final class KataJudge {
                 submission.threads(),
                 submission.folder());
         String programs = kata.programs().stream().map(KataJudge::line).collect(Collectors.joining());
-        var launch = new LaunchSpec(explorer, List.of(), List.of(), Optional.empty(), allowance(MEMORY_BYTES, times));
-        return slot.runner().run(launch, in -> in.write(programs.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
+        var launch = new LaunchSpec(explorer, allowance(MEMORY_BYTES, times));
+        return slot.runner().run(launch, in -> in.write(programs.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Serializes a test program as one line of input for [Main].

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.catalog.Diagnostics;
@@ -95,7 +94,7 @@ final class KataReader {
                         "the story is missing: add a block that opens with ```story and tells what"
                                 + " each thread does");
             }
-            Map<String, String> given = given(folder);
+            Map<String, String> given = folder.readAll("given");
             String reference = folder.folder("correct").read(REFERENCE + "java");
             List<Kata.Version> correct = versions(folder, "correct");
             List<Kata.Version> broken = versions(folder, "broken");
@@ -129,17 +128,6 @@ final class KataReader {
         }
     }
 
-    private static Map<String, String> given(UntrustedFolder folder) throws UnreadableFileException {
-        var given = new TreeMap<String, String>();
-        if (folder.has("given")) {
-            UntrustedFolder files = folder.folder("given");
-            for (String name : files.names()) {
-                given.put(name, files.read(name));
-            }
-        }
-        return given;
-    }
-
     private static List<Kata> translations(
             Kata java,
             List<TestProgramSpec> entries,
@@ -171,17 +159,13 @@ final class KataReader {
 
     static List<Kata.Version> versions(UntrustedFolder kata, String group) throws UnreadableFileException {
         var versions = new ArrayList<Kata.Version>();
-        if (kata.has(group)) {
-            UntrustedFolder folder = kata.folder(group);
-            for (String name : folder.names()) {
-                String source = folder.read(name);
-                Matcher about = ABOUT.matcher(source);
-                Kata.Version version = about.lookingAt()
-                        ? new Kata.Version(about.group(1), source.substring(about.end()))
-                        : new Kata.Version("", source);
-                versions.add(name.startsWith(REFERENCE) ? 0 : versions.size(), version);
-            }
-        }
+        kata.readAll(group).forEach((name, source) -> {
+            Matcher about = ABOUT.matcher(source);
+            Kata.Version version = about.lookingAt()
+                    ? new Kata.Version(about.group(1), source.substring(about.end()))
+                    : new Kata.Version("", source);
+            versions.add(name.startsWith(REFERENCE) ? 0 : versions.size(), version);
+        });
         return versions;
     }
 }

@@ -40,10 +40,6 @@ final class PythonJudge {
     static KataJudge.Repeated judge(
             ExecutionSlot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
-        Optional<String> missing = slot.languages().of(Language.PYTHON).missing();
-        if (missing.isPresent()) {
-            return KataJudge.Repeated.undecided("Python is missing: " + missing.get() + ".", times);
-        }
         byte[] task = ExplorationTask.json(kata, files, times, PythonJudge::program);
         return switch (slot.languages().of(Language.PYTHON).build(sources(), Optional.of(MAIN), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
@@ -51,8 +47,7 @@ final class PythonJudge {
             case Compilation.Done(StdioProgram explorer) -> {
                 try (explorer) {
                     progress.running(0);
-                    var launch = new LaunchSpec(
-                            explorer, List.of(), List.of(), Optional.empty(), KataJudge.allowance(MEMORY_BYTES, times));
+                    var launch = new LaunchSpec(explorer, KataJudge.allowance(MEMORY_BYTES, times));
                     yield new ExplorerOutputParser(kata, files)
                             .read(slot.runner().run(launch, in -> in.write(task)));
                 }
@@ -60,7 +55,7 @@ final class PythonJudge {
         };
     }
 
-    private static SortedMap<String, String> sources() throws IOException {
+    private static SortedMap<String, String> sources() {
         return ENGINE.withLimits(
                 "py", "", "%s = %s", name -> name.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
     }

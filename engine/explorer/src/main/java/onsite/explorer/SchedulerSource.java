@@ -1,14 +1,12 @@
 package onsite.explorer;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import onsite.catalog.file.TextResource;
 import onsite.explorer.inside.SearchLimits;
 
 /// The sources of the scheduler for Go or Python.
@@ -18,15 +16,10 @@ import onsite.explorer.inside.SearchLimits;
 record SchedulerSource(String folder, List<String> names) {
 
     /// Sources by name.
-    SortedMap<String, String> files() throws IOException {
+    SortedMap<String, String> files() {
         SortedMap<String, String> files = new TreeMap<>();
         for (String name : names) {
-            try (InputStream in = SchedulerSource.class.getResourceAsStream(folder + "/" + name)) {
-                if (in == null) {
-                    throw new IOException(name + " is missing from the jar");
-                }
-                files.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            }
+            files.put(name, TextResource.read(SchedulerSource.class, folder + "/" + name));
         }
         return files;
     }
@@ -37,8 +30,7 @@ record SchedulerSource(String folder, List<String> names) {
     /// @param before the header of the generated file
     /// @param constant a format such as `%s = %s`, for the name and the value
     /// @param name converts a name such as `moreRuns` to the language's naming style
-    SortedMap<String, String> withLimits(String extension, String before, String constant, UnaryOperator<String> name)
-            throws IOException {
+    SortedMap<String, String> withLimits(String extension, String before, String constant, UnaryOperator<String> name) {
         Properties limits = SearchLimits.read();
         var text = new StringBuilder(before);
         for (String each : new TreeSet<>(limits.stringPropertyNames())) {

@@ -134,8 +134,12 @@ final class JudgingPipeline {
             Compilation<Program> compilation = shared.compile();
             var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
             return switch (compilation) {
-                case Compilation.Rejected(List<CompilerMessage> messages) ->
-                    rejected(submission, messages, known(cases).size(), compiled, began);
+                case Compilation.Rejected(List<CompilerMessage> messages) -> {
+                    var timings =
+                            new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began));
+                    yield Judgement.compileError(
+                            submission, messages, known(cases).size(), timings, sandbox);
+                }
                 case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
             };
         }
@@ -163,25 +167,6 @@ final class JudgingPipeline {
 
     private static List<TestCase> known(List<TestCase> tests) {
         return tests.stream().filter(TestCase::countsForVerdict).toList();
-    }
-
-    private Judgement rejected(
-            Submission submission, List<CompilerMessage> messages, int total, Duration compiled, long began) {
-        CompilerMessage first = messages.getFirst();
-        Optional<Integer> line = first.line() > 0 ? Optional.of(first.line()) : Optional.empty();
-        return new Judgement(
-                Verdict.COMPILE_ERROR,
-                submission.exercise(),
-                submission.language(),
-                0,
-                total,
-                Optional.of(Judgement.Failure.of(first.message(), line)),
-                List.of(),
-                messages,
-                Optional.empty(),
-                new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began)),
-                0,
-                sandbox);
     }
 
     private Judgement run(Task task, Program program, List<TestCase> given, Duration compiled, long began)

@@ -17,6 +17,7 @@ import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
@@ -97,26 +98,11 @@ public final class ReferenceSolutionRunner {
         if (known != null) {
             return known;
         }
-        Path file = referenceFile(problem);
-        if (!Files.isRegularFile(file)) {
-            throw new BrokenPackageException(
-                    problem.directory().relativize(file) + " is missing: it provides the expected answers");
+        Program program = compiledJava(problem, referenceFile(problem));
+        synchronized (references) {
+            references.put(key, program);
         }
-        Submission submission = read(problem, new ExampleSubmission(file, Language.JAVA, Verdict.ACCEPTED));
-        LanguageSupport support = languages.get(Language.JAVA);
-        if (support == null) {
-            throw new IOException("Java is not supported");
-        }
-        return switch (support.compile(submission, problem.signature())) {
-            case Compilation.Rejected<?> rejected ->
-                throw new BrokenPackageException(file.getFileName() + " does not compile: " + rejected.messages());
-            case Compilation.Done(Program program) -> {
-                synchronized (references) {
-                    references.put(key, program);
-                }
-                yield program;
-            }
-        };
+        return program;
     }
 
     /// The brute force's answers.
@@ -134,7 +120,11 @@ public final class ReferenceSolutionRunner {
 
     /// Compiles the brute force. The caller closes it.
     public Program bruteForce(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
-        Path file = bruteForceFile(problem);
+        return compiledJava(problem, bruteForceFile(problem));
+    }
+
+    private Program compiledJava(Problem problem, Path file)
+            throws IOException, InterruptedException, BrokenPackageException {
         if (!Files.isRegularFile(file)) {
             throw new BrokenPackageException(
                     problem.directory().relativize(file) + " is missing: it provides the expected answers");
@@ -162,25 +152,23 @@ public final class ReferenceSolutionRunner {
     }
 
     private static String shortened(String text) {
-        return text.length() <= 200 ? text : text.substring(0, 200) + "…";
-    }
-
-    private RunLog run(Problem problem, ExampleSubmission packaged, List<String> inputs)
-            throws IOException, InterruptedException, BrokenPackageException {
-        try (Program program = compiled(problem, packaged)) {
-            return run(problem, packaged.file(), program, inputs);
-        }
+        return HumanFormat.truncate(text, 200);
     }
 
     /// Compiles the reference solution in a language. The caller closes it.
     Program compiled(Problem problem, Language language)
             throws IOException, InterruptedException, BrokenPackageException {
-        for (ExampleSubmission packaged : ExampleSubmission.list(problem.directory())) {
-            if (packaged.language() == language && isReference(packaged)) {
-                return compiled(problem, packaged);
-            }
-        }
-        throw new BrokenPackageException("submissions/accepted has no solution in " + language.label());
+        return compiled(
+                problem,
+                referenceIn(problem, language)
+                        .orElseThrow(() -> new BrokenPackageException(
+                                "submissions/accepted has no solution in " + language.label())));
+    }
+
+    private static Optional<ExampleSubmission> referenceIn(Problem problem, Language language) {
+        return ExampleSubmission.list(problem.directory()).stream()
+                .filter(packaged -> packaged.language() == language && isReference(packaged))
+                .findFirst();
     }
 
     private Program compiled(Problem problem, ExampleSubmission packaged)
@@ -223,18 +211,19 @@ public final class ReferenceSolutionRunner {
         }
         List<String> inputs =
                 tests.of(problem, language).stream().map(TestCase::input).toList();
-        for (ExampleSubmission packaged : ExampleSubmission.list(problem.directory())) {
-            if (packaged.language() == language && isReference(packaged)) {
-                RunLog log = run(problem, packaged, inputs);
-                // A run that was cut short may have missed the slowest test.
-                return log.ending() == RunLog.Ending.COMPLETE
-                        ? log.outcomes().stream()
-                                .mapToLong(RunLog.Outcome::cpuMicros)
-                                .max()
-                        : OptionalLong.empty();
-            }
+        Optional<ExampleSubmission> packaged = referenceIn(problem, language);
+        if (packaged.isEmpty()) {
+            return OptionalLong.empty();
         }
-        return OptionalLong.empty();
+        try (Program program = compiled(problem, packaged.get())) {
+            RunLog log = run(problem, packaged.get().file(), program, inputs);
+            // A run that was cut short may have missed the slowest test.
+            return log.ending() == RunLog.Ending.COMPLETE
+                    ? log.outcomes().stream()
+                            .mapToLong(RunLog.Outcome::cpuMicros)
+                            .max()
+                    : OptionalLong.empty();
+        }
     }
 
     /// Describes the first example whose stated answer differs from the reference solution's, if any.

@@ -13,6 +13,7 @@ import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
@@ -153,7 +154,7 @@ final class VerdictBuilder {
     }
 
     private static String shortened(String text) {
-        return text.length() <= SHOWN_CHARACTERS_MAX ? text : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
+        return HumanFormat.truncate(text, SHOWN_CHARACTERS_MAX);
     }
 
     private Finding finding(TestCase test, RunLog.Outcome outcome)

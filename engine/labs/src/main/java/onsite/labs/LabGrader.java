@@ -1,7 +1,6 @@
 package onsite.labs;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +91,6 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
     }
 
     private Judgement judgement(Submission submission, LabResult result, long start) {
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
         var cases = new ArrayList<CaseResult>();
         int passed = 0;
         int total = 0;
@@ -111,13 +109,13 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
                 verdict = Verdict.WRONG_ANSWER;
                 passed = it.passed();
                 total = it.total();
-                failure = Optional.of(Failure.of(it.sentence(), line(it.line())));
+                failure = Optional.of(
+                        Failure.of(it.sentence(), Optional.of(it.line()).filter(line -> line > 0)));
                 cases.add(shown(it.shown(), verdict, it.repeats() ? "" : VARIES));
             }
             case LabResult.Refused(var messages) -> {
                 verdict = Verdict.COMPILE_ERROR;
-                failure = Optional.of(Failure.of(
-                        messages.getFirst().message(), line(messages.getFirst().line())));
+                failure = Optional.of(Failure.of(messages.getFirst()));
             }
             case LabResult.Undecided(String sentence) -> failure = Optional.of(Failure.of(sentence, Optional.empty()));
         }
@@ -131,13 +129,9 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
                 cases,
                 result instanceof LabResult.Refused(var messages) ? messages : List.of(),
                 Optional.empty(),
-                new Judgement.Timings(Duration.ZERO, took, took),
+                Judgement.Timings.since(start),
                 0,
                 workshop.get().sandbox());
-    }
-
-    private static Optional<Integer> line(int line) {
-        return Optional.of(line).filter(it -> it > 0);
     }
 
     private static CaseResult shown(LabResult.Shown shown, Verdict verdict, String message) {

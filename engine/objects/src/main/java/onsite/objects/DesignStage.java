@@ -40,20 +40,6 @@ public record DesignStage(
         wrong = List.copyOf(wrong);
     }
 
-    /// A stage in Java.
-    public DesignStage(
-            int number,
-            String title,
-            String statement,
-            SortedMap<String, String> given,
-            SortedMap<String, String> reference,
-            SortedMap<String, String> tangled,
-            String play,
-            List<Scenario> scenarios,
-            List<Wrong> wrong) {
-        this(number, title, statement, given, reference, tangled, play, scenarios, wrong, Optional.empty());
-    }
-
     public Language language() {
         return translation.map(Translation::language).orElse(Language.JAVA);
     }

@@ -33,30 +33,6 @@ public record ObjectDesign(
         editions = Map.copyOf(editions);
     }
 
-    /// A design that only exists in Java.
-    public ObjectDesign(
-            Slug slug,
-            String name,
-            List<String> aliases,
-            Difficulty difficulty,
-            Optional<String> refactoring,
-            int minutes,
-            List<DesignStage> stages,
-            ScenarioSetupLegend legend,
-            String talk) {
-        this(
-                slug,
-                name,
-                aliases,
-                difficulty,
-                refactoring,
-                minutes,
-                stages,
-                legend,
-                talk,
-                Map.of(Language.JAVA, new Edition(stages, talk)));
-    }
-
     /// The language-specific parts of a design.
     public record Edition(List<DesignStage> stages, String talk) {
         public Edition {

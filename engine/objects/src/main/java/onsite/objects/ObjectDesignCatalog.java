@@ -60,16 +60,7 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
     }
 
     /// Reads one design. Each stage has only the files that changed.
-    private static final class Reader {
-        private final UntrustedFolder folder;
-        private final Path shown;
-        private final Diagnostics diagnostics;
-
-        Reader(UntrustedFolder folder, Path shown, Diagnostics diagnostics) {
-            this.folder = folder;
-            this.shown = shown;
-            this.diagnostics = diagnostics;
-        }
+    private record Reader(UntrustedFolder folder, Path shown, Diagnostics diagnostics) {
 
         Optional<ObjectDesign> read(Slug slug) {
             int before = diagnostics.all().size();
@@ -125,10 +116,10 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
             for (int number = 1; folder.has("stage-" + number); number++) {
                 int stage = number;
                 UntrustedFolder files = folder.folder("stage-" + number);
-                overlay(files, "given", given);
-                overlay(files, "solution", reference);
-                if (folder.has("tangled") && folder.folder("tangled").has("stage-" + number)) {
-                    overlay(folder.folder("tangled"), "stage-" + number, tangled);
+                given.putAll(files.readAll("given"));
+                reference.putAll(files.readAll("solution"));
+                if (folder.has("tangled")) {
+                    tangled.putAll(folder.folder("tangled").readAll("stage-" + number));
                 }
                 if (files.has("Play.java")) {
                     play = files.read("Play.java");
@@ -143,7 +134,8 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
                         tangled,
                         play,
                         scenarios.stream().filter(it -> it.stage() <= stage).toList(),
-                        wrong(files, reference)));
+                        wrong(files, reference),
+                        Optional.empty()));
             }
             if (stages.isEmpty()) {
                 diagnostics.add(shown, 0, "there is no stage: write stage-1/statement.md");
@@ -170,11 +162,11 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
             for (DesignStage original : java.stages()) {
                 String name = "stage-" + original.number();
                 UntrustedFolder files = root.folder(name);
-                overlay(files, "given", given);
-                overlay(files, "starter", starter);
-                overlay(files, "solution", reference);
+                given.putAll(files.readAll("given"));
+                starter.putAll(files.readAll("starter"));
+                reference.putAll(files.readAll("solution"));
                 if (root.has("tangled")) {
-                    overlay(root.folder("tangled"), name, tangled);
+                    tangled.putAll(root.folder("tangled").readAll(name));
                 }
                 if (play.isEmpty() || files.has(StageCompiler.play(language))) {
                     play = files.read(StageCompiler.play(language));
@@ -217,22 +209,12 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
                 UntrustedFolder all = files.folder("wrong");
                 for (String name : all.names()) {
                     var changed = new TreeMap<>(reference);
-                    overlay(all, name, changed);
+                    changed.putAll(all.readAll(name));
                     String about = changed.remove("about.md");
                     wrong.add(new DesignStage.Wrong(new Slug(name), about == null ? "" : about.strip(), changed));
                 }
             }
             return wrong;
-        }
-
-        private static void overlay(UntrustedFolder parent, String name, SortedMap<String, String> files)
-                throws UnreadableFileException {
-            if (parent.has(name)) {
-                UntrustedFolder folder = parent.folder(name);
-                for (String file : folder.names()) {
-                    files.put(file, folder.read(file));
-                }
-            }
         }
     }
 }

@@ -50,7 +50,7 @@ record ScenarioRun(List<ScenarioOutput> played, RunLog.Ending ending, List<Compi
     /// @param input as `Acts.java` reads it
     static ScenarioRun of(ExecutionSlot slot, Language language, StdioProgram program, String input)
             throws IOException, InterruptedException {
-        var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+        var launch = new LaunchSpec(program, ALLOWANCE);
         StdioRun run = slot.runner().run(launch, out -> out.write(input.getBytes(StandardCharsets.UTF_8)));
         String output = run.output().text();
         String lines = switch (language) {

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 
 /// Explains the letters in a scenario's setup. `scenarios.md` begins with a sentence such as `S, R, and L are small,
 /// regular, and large spots.` If the setup needs no translation, a sentence such as `Each scenario starts with the
@@ -65,8 +66,7 @@ public record ScenarioSetupLegend(Map<String, String> words, String things, Stri
         }
         return setup.isBlank()
                 ? "No " + things
-                : Character.toUpperCase(things.charAt(0))
-                        + things.substring(1)
+                : HumanFormat.capitalize(things)
                         + ": "
                         + Stream.of(setup.split(" "))
                                 .map(letter -> words.getOrDefault(letter, letter))

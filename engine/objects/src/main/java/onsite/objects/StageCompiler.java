@@ -1,16 +1,13 @@
 package onsite.objects;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import onsite.catalog.file.TextResource;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.workshop.ExecutionSlot;
@@ -19,10 +16,6 @@ import onsite.workshop.language.StdioProgram;
 
 /// Builds one program from the candidate's files, the given files and the scenario driver.
 final class StageCompiler {
-    private static final Map<Language, String> ACTS = Map.of(
-            Language.JAVA, read(acts(Language.JAVA)),
-            Language.PYTHON, read(acts(Language.PYTHON)),
-            Language.GO, read(acts(Language.GO)));
 
     private static final Pattern JAVA_PACKAGE = Pattern.compile("(?m)^[ \\t]*package [\\w.]+[ \\t]*;");
     private static final Pattern GO_PACKAGE = Pattern.compile("(?m)^package \\w+");
@@ -51,7 +44,7 @@ final class StageCompiler {
         all.replaceAll((_, text) -> fitted(language, text));
         all.putAll(stage.given());
         all.put(play(language), stage.play());
-        all.put(acts(language), Objects.requireNonNull(ACTS.get(language)));
+        all.put(acts(language), TextResource.read(StageCompiler.class, "play/" + acts(language)));
         String entry = language == Language.JAVA ? "onsite.play.Acts" : acts(language);
         return slot.languages().of(language).build(all, Optional.of(entry), ScenarioRun.MEMORY_BYTES);
     }
@@ -81,13 +74,5 @@ final class StageCompiler {
                         message.error(),
                         "Your %s don't fit the interface: %s".formatted(go ? "types" : "classes", message.message()))
                 : message;
-    }
-
-    private static String read(String name) {
-        try (InputStream in = Objects.requireNonNull(StageCompiler.class.getResourceAsStream("play/" + name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

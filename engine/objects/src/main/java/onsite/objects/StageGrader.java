@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Timings;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
@@ -114,27 +112,17 @@ public record StageGrader(
     }
 
     private Judgement unchanged(Submission submission) {
-        return new Judgement(
-                Verdict.WRONG_ANSWER,
-                submission.exercise(),
-                submission.language(),
-                0,
-                stage.scenarios().size() + 1,
-                Optional.of(new Judgement.Failure(
-                        "",
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(json("The structure hasn't changed yet")),
-                        Optional.empty(),
-                        "This has the same structure as the code that you started with."
-                                + " Restructure it, and keep every scenario passing.",
-                        Optional.empty())),
-                List.of(),
-                List.of(),
+        var failure = new Judgement.Failure(
+                "",
                 Optional.empty(),
-                Timings.NONE,
-                0,
-                "");
+                Optional.empty(),
+                Optional.of(json("The structure hasn't changed yet")),
+                Optional.empty(),
+                "This has the same structure as the code that you started with."
+                        + " Restructure it, and keep every scenario passing.",
+                Optional.empty());
+        return Judgement.withoutCases(
+                submission, Verdict.WRONG_ANSWER, stage.scenarios().size() + 1, failure, Timings.NONE, "");
     }
 
     /// Finds a submitted file with a reserved name, unless it's an unchanged copy from any stage. The interviewer's
@@ -154,7 +142,6 @@ public record StageGrader(
     }
 
     private Judgement judgement(Submission submission, StageResult result, List<DesignFlaw> findings, long start) {
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
         Verdict verdict = result.isPassed()
                 ? Verdict.ACCEPTED
                 : result.failure().map(Failure::verdict).orElse(Verdict.COMPILE_ERROR);
@@ -166,19 +153,14 @@ public record StageGrader(
                 result.total(),
                 result.failure()
                         .map(this::failure)
-                        .or(() -> result.messages().stream().findFirst().map(StageGrader::failure)),
+                        .or(() -> result.messages().stream().findFirst().map(Judgement.Failure::of)),
                 cases(result),
                 Stream.concat(result.messages().stream(), findings.stream().map(DesignReviewComment::warning))
                         .toList(),
                 Optional.empty(),
-                new Timings(Duration.ZERO, took, took),
+                Timings.since(start),
                 0,
                 "");
-    }
-
-    private static Judgement.Failure failure(CompilerMessage message) {
-        return Judgement.Failure.of(
-                message.message(), Optional.of(message.line()).filter(line -> line > 0));
     }
 
     private Judgement.Failure failure(Failure failure) {
@@ -223,18 +205,7 @@ public record StageGrader(
     }
 
     private Judgement unplayed(Submission submission, Verdict verdict, String why) {
-        return new Judgement(
-                verdict,
-                submission.exercise(),
-                submission.language(),
-                0,
-                stage.scenarios().size() + 1,
-                Optional.of(Judgement.Failure.of(why, Optional.empty())),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Timings.NONE,
-                0,
-                "");
+        var failure = Judgement.Failure.of(why, Optional.empty());
+        return Judgement.withoutCases(submission, verdict, stage.scenarios().size() + 1, failure, Timings.NONE, "");
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.JudgingListener;
@@ -92,7 +93,8 @@ class ObjectDesignCatalogTest {
                 new TreeMap<>(),
                 stage.play(),
                 stage.scenarios(),
-                wrong);
+                wrong,
+                Optional.empty());
         return new ObjectDesignCheck(CHECK, slot, CheckDepth.PROOF)
                 .complaints(new ObjectDesign(
                         design.slug(),
@@ -103,7 +105,8 @@ class ObjectDesignCatalogTest {
                         design.minutes(),
                         List.of(changed),
                         design.legend(),
-                        design.talk()));
+                        design.talk(),
+                        design.editions()));
     }
 
     @Test

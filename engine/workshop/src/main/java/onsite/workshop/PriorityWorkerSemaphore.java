@@ -4,14 +4,13 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntConsumer;
 
-/// A semaphore with one permit per worker, whose waiters are ordered by a [WorkQueue]. Thread-safe.
+/// A semaphore with one permit per worker, whose waiters are ordered by a [RoundRobinUserQueue]. Thread-safe.
 final class PriorityWorkerSemaphore {
-    private final WorkQueue<CountDownLatch> queue;
+    private final RoundRobinUserQueue<CountDownLatch> queue = new RoundRobinUserQueue<>();
     private int free;
 
-    PriorityWorkerSemaphore(int count, WorkQueue<CountDownLatch> queue) {
+    PriorityWorkerSemaphore(int count) {
         this.free = count;
-        this.queue = queue;
     }
 
     /// Acquires a permit, which [#release] releases.

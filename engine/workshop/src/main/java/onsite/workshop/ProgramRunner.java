@@ -73,9 +73,9 @@ public final class ProgramRunner implements AutoCloseable {
                 sandbox,
                 cache,
                 toolchains,
-                new PriorityWorkerSemaphore(UNTIMED_PER_WORKER * settings.workers(), new RoundRobinUserQueue<>()),
-                new PriorityWorkerSemaphore(settings.workers(), new RoundRobinUserQueue<>()));
-        this.verdicts = new PriorityWorkerSemaphore(settings.workers(), new RoundRobinUserQueue<>());
+                new PriorityWorkerSemaphore(UNTIMED_PER_WORKER * settings.workers()),
+                new PriorityWorkerSemaphore(settings.workers()));
+        this.verdicts = new PriorityWorkerSemaphore(settings.workers());
     }
 
     /// Finds the toolchains and a sandbox, and starts warming them up.

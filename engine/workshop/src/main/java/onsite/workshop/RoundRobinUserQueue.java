@@ -9,7 +9,9 @@ import java.util.Optional;
 
 /// A round-robin queue over users: the next item belongs to whoever was served least recently. So one user's hundred
 /// programs don't delay anyone else's first. Each user's own items are FIFO. Thread-safe.
-public final class RoundRobinUserQueue<T> implements WorkQueue<T> {
+///
+/// @param <T> the work item, compared with `equals`
+public final class RoundRobinUserQueue<T> {
     private static final int REMEMBERED_MAX = 1_000;
 
     private record Waiting<T>(String owner, T work) {}
@@ -22,12 +24,11 @@ public final class RoundRobinUserQueue<T> implements WorkQueue<T> {
 
     private long turn;
 
-    @Override
     public synchronized void add(String owner, T work) {
         all.add(new Waiting<>(owner, work));
     }
 
-    @Override
+    /// Removes and returns the next item for a free worker.
     public synchronized Optional<T> next() {
         Optional<Waiting<T>> next =
                 all.stream().min(Comparator.comparingLong(each -> turns.getOrDefault(each.owner(), 0L)));
@@ -44,17 +45,16 @@ public final class RoundRobinUserQueue<T> implements WorkQueue<T> {
         }
     }
 
-    @Override
+    /// @return false if it's no longer queued, because a worker has taken it
     public synchronized boolean remove(T work) {
         return all.removeIf(each -> each.work().equals(work));
     }
 
-    @Override
     public synchronized int size() {
         return all.size();
     }
 
-    @Override
+    /// The number of items ahead of this one, assuming no new arrivals.
     public synchronized int ahead(T work) {
         var copy = new RoundRobinUserQueue<T>();
         copy.all.addAll(all);

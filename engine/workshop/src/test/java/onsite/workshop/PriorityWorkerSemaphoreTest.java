@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class PriorityWorkerSemaphoreTest {
-    private final PriorityWorkerSemaphore workers = new PriorityWorkerSemaphore(1, new RoundRobinUserQueue<>());
+    private final PriorityWorkerSemaphore workers = new PriorityWorkerSemaphore(1);
     private final LinkedBlockingQueue<String> served = new LinkedBlockingQueue<>();
 
     /// Returns when it waits.

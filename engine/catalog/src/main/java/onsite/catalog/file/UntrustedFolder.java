@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// An untrusted folder. Reads are limited to small UTF-8 files inside it.
@@ -106,6 +108,18 @@ public final class UntrustedFolder {
         } catch (IOException e) {
             throw refused(e);
         }
+    }
+
+    /// Reads every file of a subfolder, by name. Returns none if there is no such entry.
+    public SortedMap<String, String> readAll(String name) throws UnreadableFileException {
+        var files = new TreeMap<String, String>();
+        if (has(name)) {
+            UntrustedFolder folder = folder(name);
+            for (String file : folder.names()) {
+                files.put(file, folder.read(file));
+            }
+        }
+        return files;
     }
 
     private static byte[] bytes(Path file, long size) throws IOException, UnreadableFileException {

@@ -1,5 +1,5 @@
 /// Reads files from an untrusted folder. Rejects symlinks that escape the folder, and large, binary and special files.
-/// Ignores hidden files and `README.md`.
+/// Ignores hidden files and `README.md`. [TextResource] reads the files that come with Onsite itself.
 @NullMarked
 package onsite.catalog.file;
 

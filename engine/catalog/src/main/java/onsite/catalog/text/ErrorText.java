@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds parts of error messages: quoted values, lists, and "did you mean" suggestions.
 public final class ErrorText {
@@ -49,19 +50,12 @@ public final class ErrorText {
 
     /// Such as `easy, medium or hard`.
     public static String either(List<String> options) {
-        return listed(options, " or ");
+        return HumanFormat.list(options, "or");
     }
 
     /// Such as `easy, medium and hard`.
     public static String all(List<String> parts) {
-        return listed(parts, " and ");
-    }
-
-    private static String listed(List<String> parts, String lastSeparator) {
-        int last = parts.size() - 1;
-        return last < 1
-                ? String.join("", parts)
-                : String.join(", ", parts.subList(0, last)) + lastSeparator + parts.get(last);
+        return HumanFormat.list(parts);
     }
 
     /// The option with the smallest edit distance, if it's close enough to be a typo.

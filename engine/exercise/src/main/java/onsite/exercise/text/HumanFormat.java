@@ -65,10 +65,20 @@ public final class HumanFormat {
 
     /// Such as `a, b and c`.
     public static String list(List<String> parts) {
+        return list(parts, "and");
+    }
+
+    /// @param conjunction comes before the last part, such as `or`
+    public static String list(List<String> parts, String conjunction) {
         int last = parts.size() - 1;
         return last < 1
                 ? String.join("", parts)
-                : String.join(", ", parts.subList(0, last)) + " and " + parts.getLast();
+                : String.join(", ", parts.subList(0, last)) + " " + conjunction + " " + parts.getLast();
+    }
+
+    /// Cuts off what's beyond the maximum, and marks that with `…`.
+    public static String truncate(String text, int charactersMax) {
+        return text.length() <= charactersMax ? text : text.substring(0, charactersMax) + "…";
     }
 
     /// Capitalizes the first letter.

@@ -1,15 +1,11 @@
 package onsite.incident.drill;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import onsite.catalog.file.TextResource;
 
 /// Builds the source of each release: the shop's base files, plus the edits of that release and of the service's
 /// earlier ones.
@@ -46,11 +42,7 @@ public final class ReleaseSources {
 
     /// A file that comes with Onsite, such as `shop/Orders.java`.
     public static String resource(String path) {
-        try (InputStream in = ReleaseSources.class.getResourceAsStream("/onsite/incident/" + path)) {
-            return new String(Objects.requireNonNull(in, path).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TextResource.read(ReleaseSources.class, "/onsite/incident/" + path);
     }
 
     /// Returns a service's releases, oldest first.

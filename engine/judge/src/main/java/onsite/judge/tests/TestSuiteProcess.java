@@ -113,13 +113,7 @@ public final class TestSuiteProcess implements AutoCloseable {
 
     /// Small random inputs that aren't tests, up to the given count.
     synchronized List<String> spare(int count) throws IOException, BrokenPackageException {
-        var inputs = new ArrayList<String>();
-        String reply = converse("spare\n" + count + "\n");
-        for (; reply.equals("test"); reply = line()) {
-            inputs.add(line());
-        }
-        expectOk(reply);
-        return inputs;
+        return list("spare\n" + count + "\n");
     }
 
     /// Returns the first constraint that an input violates, if any.
@@ -132,13 +126,18 @@ public final class TestSuiteProcess implements AutoCloseable {
         if (reason(converse("has-known\n")).isPresent()) {
             return Collections.nCopies(inputs.size(), "");
         }
-        var questions = new ArrayList<String>();
-        String reply = converse("known-each\n" + inputs.size() + "\n" + lines(inputs));
+        return list("known-each\n" + inputs.size() + "\n" + lines(inputs));
+    }
+
+    /// Sends a request whose reply has one line for each element.
+    private List<String> list(String request) throws IOException, BrokenPackageException {
+        var elements = new ArrayList<String>();
+        String reply = converse(request);
         for (; reply.equals("test"); reply = line()) {
-            questions.add(line());
+            elements.add(line());
         }
         expectOk(reply);
-        return questions;
+        return elements;
     }
 
     /// Runs the package's checker. Returns why the answer is wrong, or empty if it's right.

@@ -12,6 +12,7 @@ import onsite.exercise.Card.Code;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.language.Compilation;
@@ -73,7 +74,7 @@ public final class FlashcardCodeCheck {
     }
 
     private static StdioRun run(ExecutionSlot slot, StdioProgram program) throws IOException, InterruptedException {
-        var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+        var launch = new LaunchSpec(program, ALLOWANCE);
         return slot.runner().run(launch, out -> {});
     }
 
@@ -88,16 +89,18 @@ public final class FlashcardCodeCheck {
                     });
         }
         if (run.exit().status() != 0) {
-            return Optional.of("its code ends with status " + run.exit().status() + ": " + shortened(said));
+            return Optional.of("its code ends with status " + run.exit().status() + ": "
+                    + HumanFormat.truncate(said, SHOWN_CHARACTERS));
         }
         if (!said.isEmpty()) {
-            return Optional.of(
-                    "its code writes to the standard error, which the card does not show: " + shortened(said));
+            return Optional.of("its code writes to the standard error, which the card does not show: "
+                    + HumanFormat.truncate(said, SHOWN_CHARACTERS));
         }
         String printed = run.output().text().replaceFirst("\n+$", "");
         return printed.equals(code.prints())
                 ? Optional.empty()
-                : Optional.of("its code prints\n" + shortened(printed) + "\nand the card says\n" + code.prints());
+                : Optional.of("its code prints\n" + HumanFormat.truncate(printed, SHOWN_CHARACTERS)
+                        + "\nand the card says\n" + code.prints());
     }
 
     private static String shown(List<CompilerMessage> messages) {
@@ -105,9 +108,5 @@ public final class FlashcardCodeCheck {
                 .limit(3)
                 .map(message -> "line " + message.line() + ": " + message.message())
                 .collect(Collectors.joining("; "));
-    }
-
-    private static String shortened(String text) {
-        return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "…";
     }
 }

@@ -73,8 +73,9 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         var javac = ToolProvider.getSystemJavaCompiler();
         var complaints = new DiagnosticCollector<JavaFileObject>();
         try (var files = javac.getStandardFileManager(complaints, Locale.ROOT, StandardCharsets.UTF_8)) {
-            var task = (JavacTask) javac.getTask(
-                    new StringWriter(), files, complaints, List.of("-proc:none"), null, List.of(new Source(text)));
+            var source = SimpleJavaFileObject.forSource(URI.create("string:///Solution.java"), text);
+            var task = (JavacTask)
+                    javac.getTask(new StringWriter(), files, complaints, List.of("-proc:none"), null, List.of(source));
             CompilationUnitTree unit = task.parse().iterator().next();
             if (!complaints.getDiagnostics().isEmpty()) {
                 throw new IOException(complaints.getDiagnostics().getFirst().getMessage(Locale.ROOT));
@@ -82,20 +83,6 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
             var mutator = new Mutator(unit, Trees.instance(task).getSourcePositions(), text);
             mutator.scan(unit, null);
             return mutator.collector.mutants();
-        }
-    }
-
-    private static final class Source extends SimpleJavaFileObject {
-        private final String text;
-
-        Source(String text) {
-            super(URI.create("string:///Solution.java"), Kind.SOURCE);
-            this.text = text;
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
         }
     }
 
@@ -128,31 +115,16 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
     }
 
-    // Never mutated: exception messages, hash codes, and display-only code.
-
+    /// Skips what's never mutated: exception messages, hash codes, and display-only code.
     @Override
-    public @Nullable Void visitThrow(ThrowTree tree, @Nullable Void nothing) {
-        return null;
-    }
-
-    @Override
-    public @Nullable Void visitAssert(AssertTree tree, @Nullable Void nothing) {
-        return null;
-    }
-
-    @Override
-    public @Nullable Void visitAnnotation(AnnotationTree tree, @Nullable Void nothing) {
-        return null;
-    }
-
-    @Override
-    public @Nullable Void visitMethod(MethodTree tree, @Nullable Void nothing) {
-        return EquivalentMutantRules.isForHashOrText(tree) ? null : super.visitMethod(tree, null);
-    }
-
-    @Override
-    public @Nullable Void visitVariable(VariableTree tree, @Nullable Void nothing) {
-        return EquivalentMutantRules.isSeed(tree) ? null : super.visitVariable(tree, null);
+    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void nothing) {
+        boolean isSkipped = switch (tree) {
+            case ThrowTree _, AssertTree _, AnnotationTree _ -> true;
+            case MethodTree method -> EquivalentMutantRules.isForHashOrText(method);
+            case VariableTree variable -> EquivalentMutantRules.isSeed(variable);
+            case null, default -> false;
+        };
+        return isSkipped ? null : super.scan(tree, null);
     }
 
     @Override

@@ -23,6 +23,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 import onsite.judge.Judge;
 import onsite.judge.ReferenceSolutionRunner;
 import onsite.judge.SignatureAdapters;
@@ -220,7 +221,7 @@ public final class PackageCheck {
     }
 
     private static String shortened(String text) {
-        return text.length() <= 120 ? text : text.substring(0, 120) + "…";
+        return HumanFormat.truncate(text, 120);
     }
 
     private static void bans(Problem problem, List<String> faults) {

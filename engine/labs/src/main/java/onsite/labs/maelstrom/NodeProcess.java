@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -56,7 +55,7 @@ final class NodeProcess {
 
     NodeProcess(String name, ProgramGroup job, StdioProgram program) throws IOException {
         this.name = name;
-        this.program = job.start(new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE));
+        this.program = job.start(new LaunchSpec(program, ALLOWANCE));
     }
 
     /// @param path the node's `PATH`

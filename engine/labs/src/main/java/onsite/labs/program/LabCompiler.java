@@ -1,8 +1,6 @@
 package onsite.labs.program;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import onsite.catalog.file.TextResource;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.workshop.ExecutionSlot;
@@ -54,7 +53,7 @@ final class LabCompiler {
         };
     }
 
-    private static SortedMap<String, String> files(LabSource source) throws IOException {
+    private static SortedMap<String, String> files(LabSource source) {
         var files = new TreeMap<String, String>();
         switch (source.language()) {
             case JAVA -> {
@@ -75,11 +74,9 @@ final class LabCompiler {
         return files;
     }
 
-    private static void copy(SortedMap<String, String> files, String... names) throws IOException {
+    private static void copy(SortedMap<String, String> files, String... names) {
         for (String name : names) {
-            try (InputStream in = Objects.requireNonNull(LabCompiler.class.getResourceAsStream(name), name)) {
-                files.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            }
+            files.put(name, TextResource.read(LabCompiler.class, name));
         }
     }
 

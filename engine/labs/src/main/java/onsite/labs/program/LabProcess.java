@@ -232,7 +232,7 @@ public final class LabProcess implements AutoCloseable {
             stop();
         }
         ProgramGroup job = slot.runner().job();
-        RunningProgram program = job.start(new LaunchSpec(built, List.of(), List.of(), Optional.empty(), ALLOWANCE));
+        RunningProgram program = job.start(new LaunchSpec(built, ALLOWANCE));
         var started = new Driver(job, program, new BoundedLineReader(program.output()));
         process = started;
         String[] first;

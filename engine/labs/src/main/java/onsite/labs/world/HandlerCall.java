@@ -12,8 +12,4 @@ import java.util.OptionalInt;
 public record HandlerCall(String server, long clock, long luck, String method, String arguments, OptionalInt room) {
     /// The constructor call. Its arguments are the server's name, the names of the others, and its files.
     public static final String START = "(start)";
-
-    public HandlerCall(String server, long clock, long luck, String method, String arguments) {
-        this(server, clock, luck, method, arguments, OptionalInt.empty());
-    }
 }

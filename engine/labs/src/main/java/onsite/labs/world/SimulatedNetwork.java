@@ -18,7 +18,6 @@ public final class SimulatedNetwork {
     private final Map<String, Integer> sentBy = new HashMap<>();
     private int messages;
     private long bytes;
-    private int bytesMax;
     private int bytesUnderWay;
 
     SimulatedNetwork(SimulatedRun run) {
@@ -42,11 +41,6 @@ public final class SimulatedNetwork {
     /// The total size of the messages' arguments as JSON.
     public long bytes() {
         return bytes;
-    }
-
-    /// The size of the largest message's arguments.
-    public int bytesMax() {
-        return bytesMax;
     }
 
     /// Whether a fault that begins now would hit only this message, and no earlier one.
@@ -89,7 +83,6 @@ public final class SimulatedNetwork {
         if (from.service.isEmpty()) {
             messages++;
             bytes += message.value().length();
-            bytesMax = Math.max(bytesMax, message.value().length());
         }
     }
 

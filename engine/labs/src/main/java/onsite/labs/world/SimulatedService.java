@@ -24,13 +24,11 @@ public interface SimulatedService {
         private final int now;
         private final List<@Nullable Object> arguments;
         private final List<ServerAction> actions = new ArrayList<>();
-        private long luck;
 
         CallContext(HandlerCall call, int now) {
             this.call = call;
             this.now = now;
             this.arguments = JsonValues.list(call.arguments());
-            this.luck = call.luck();
         }
 
         /// Whether this method is called, however the language spells it: `cancel_all`,
@@ -45,12 +43,6 @@ public interface SimulatedService {
 
         public int now() {
             return now;
-        }
-
-        /// A number from 0 to `bound` - 1.
-        public int random(int bound) {
-            luck = DerivedSeeds.mixed(luck);
-            return (int) ((luck >>> 1) % bound);
         }
 
         /// @param index 0 is the sender or the client, except for timers
@@ -97,10 +89,6 @@ public interface SimulatedService {
 
         public void reply(String client, @Nullable Object value) {
             actions.add(new ServerAction(ServerAction.Kind.REPLY, client, "", JsonValues.json(value)));
-        }
-
-        public void log(String event, @Nullable Object... details) {
-            actions.add(new ServerAction(ServerAction.Kind.LOG, event, "", json(details)));
         }
 
         private static String json(@Nullable Object[] values) {

@@ -2,12 +2,9 @@ package onsite.objects.review;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ExpressionStatementTree;
-import com.sun.source.tree.MemberSelectTree;
-import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
-import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -88,21 +85,8 @@ final class AnemicClassRule implements DesignReviewRule {
                 .forEach(method -> unique.remove(method.getName().toString()));
         return program.own().stream()
                 .filter(other -> other != type)
-                .filter(other -> calls(other).stream().anyMatch(unique::contains))
+                .filter(other -> SyntaxTrees.calledMembers(other.tree())
+                        .anyMatch(call -> unique.contains(call.getIdentifier().toString())))
                 .findFirst();
-    }
-
-    private static Set<String> calls(SourceType type) {
-        var calls = new HashSet<String>();
-        new TreeScanner<@Nullable Void, @Nullable Void>() {
-            @Override
-            public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
-                if (tree.getMethodSelect() instanceof MemberSelectTree method) {
-                    calls.add(method.getIdentifier().toString());
-                }
-                return super.visitMethodInvocation(tree, null);
-            }
-        }.scan(type.tree(), null);
-        return calls;
     }
 }

@@ -4,15 +4,14 @@ import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Flags fields with a concrete type, although one of the candidate's interfaces has every method called on them.
 final class ConcreteTypeRule implements DesignReviewRule {
@@ -46,7 +45,7 @@ final class ConcreteTypeRule implements DesignReviewRule {
     private static Optional<SourceType> abstraction(
             ParsedProgram program, SourceType user, VariableTree field, SourceType concrete) {
         var uses = new Uses(field.getName().toString());
-        user.methods().forEach(method -> uses.scan(method, null));
+        user.methods().forEach(method -> SyntaxTrees.nodes(method).forEach(uses::add));
         return concrete.supertypes().stream()
                 .flatMap(name -> program.own(name).stream())
                 .filter(SourceType::isInterface)
@@ -62,7 +61,7 @@ final class ConcreteTypeRule implements DesignReviewRule {
     }
 
     /// Collects a class's uses of one of its fields.
-    private static final class Uses extends TreeScanner<@Nullable Void, @Nullable Void> {
+    private static final class Uses {
         private final String field;
         private final Set<String> called = new HashSet<>();
         private int mentions;
@@ -77,33 +76,25 @@ final class ConcreteTypeRule implements DesignReviewRule {
             return mentions > calls;
         }
 
-        @Override
-        public @Nullable Void visitMemberSelect(MemberSelectTree tree, @Nullable Void nothing) {
-            String owner = tree.getExpression().toString();
-            if (owner.equals(field) || owner.equals("this." + field)) {
-                called.add(tree.getIdentifier().toString());
-                calls++;
-            } else if (tree.toString().equals("this." + field)) {
-                mentions++;
+        void add(Tree node) {
+            switch (node) {
+                case MemberSelectTree tree -> {
+                    String owner = tree.getExpression().toString();
+                    if (owner.equals(field) || owner.equals("this." + field)) {
+                        called.add(tree.getIdentifier().toString());
+                        calls++;
+                    } else if (tree.toString().equals("this." + field)) {
+                        mentions++;
+                    }
+                }
+                case MemberReferenceTree tree
+                when tree.getQualifierExpression().toString().equals(field) -> {
+                    called.add(tree.getName().toString());
+                    calls++;
+                }
+                case IdentifierTree tree when tree.getName().contentEquals(field) -> mentions++;
+                default -> {}
             }
-            return super.visitMemberSelect(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void nothing) {
-            if (tree.getQualifierExpression().toString().equals(field)) {
-                called.add(tree.getName().toString());
-                calls++;
-            }
-            return super.visitMemberReference(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitIdentifier(IdentifierTree tree, @Nullable Void nothing) {
-            if (tree.getName().contentEquals(field)) {
-                mentions++;
-            }
-            return null;
         }
     }
 }

@@ -38,10 +38,6 @@ public final class DesignReview {
     ///
     /// @param files the candidate's, by name
     /// @param given the interviewer's, by name
-    public static List<DesignFlaw> of(Map<String, String> files, Map<String, String> given) {
-        return of(files, given, Map.of());
-    }
-
     /// @param reference a good solution, which shows how many types are enough
     public static List<DesignFlaw> of(
             Map<String, String> files, Map<String, String> given, Map<String, String> reference) {

@@ -5,15 +5,11 @@ import static java.util.Comparator.comparingInt;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.StatementTree;
-import com.sun.source.tree.Tree;
-import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Flags statements that occur twice, verbatim. Only the longest repetition is reported.
 final class DuplicateCodeRule implements DesignReviewRule {
@@ -43,8 +39,7 @@ final class DuplicateCodeRule implements DesignReviewRule {
     public List<DesignFlaw> findings(ParsedProgram program) {
         Map<String, List<Place>> places = new HashMap<>();
         for (SourceType type : program.own()) {
-            Stream.concat(type.constructors().stream(), type.methods().stream())
-                    .forEach(method -> collect(type, method, places));
+            type.constructorsAndMethods().forEach(method -> collect(type, method, places));
         }
         return places.values().stream()
                 .filter(copies -> copies.size() <= COPIES_MAX)
@@ -57,37 +52,17 @@ final class DuplicateCodeRule implements DesignReviewRule {
     }
 
     private static void collect(SourceType type, MethodTree method, Map<String, List<Place>> places) {
-        new TreeScanner<@Nullable Void, @Nullable Void>() {
-            @Override
-            public @Nullable Void visitBlock(BlockTree tree, @Nullable Void nothing) {
-                var block = new ArrayList<Statement>();
-                for (StatementTree statement : tree.getStatements()) {
-                    int size = size(statement);
-                    // A unique text keeps very long statements from matching.
-                    String text = size <= STATEMENTS_MAX
-                            ? statement.toString()
-                            : "long " + System.identityHashCode(statement);
-                    places.computeIfAbsent(text, _ -> new ArrayList<>())
-                            .add(new Place(type, method, block, block.size()));
-                    block.add(new Statement(statement, text, size));
-                }
-                return super.visitBlock(tree, null);
+        for (BlockTree tree : SyntaxTrees.find(method, BlockTree.class).toList()) {
+            var block = new ArrayList<Statement>();
+            for (StatementTree statement : tree.getStatements()) {
+                int size = SyntaxTrees.statements(statement);
+                // A unique text keeps very long statements from matching.
+                String text =
+                        size <= STATEMENTS_MAX ? statement.toString() : "long " + System.identityHashCode(statement);
+                places.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Place(type, method, block, block.size()));
+                block.add(new Statement(statement, text, size));
             }
-        }.scan(method, null);
-    }
-
-    private static int size(StatementTree statement) {
-        var count = new int[1];
-        new TreeScanner<@Nullable Void, @Nullable Void>() {
-            @Override
-            public @Nullable Void scan(@Nullable Tree tree, @Nullable Void nothing) {
-                if (tree instanceof StatementTree && !(tree instanceof BlockTree)) {
-                    count[0]++;
-                }
-                return super.scan(tree, null);
-            }
-        }.scan(statement, null);
-        return count[0];
+        }
     }
 
     private static Optional<Repetition> longest(List<Place> copies) {

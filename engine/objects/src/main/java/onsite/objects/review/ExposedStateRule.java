@@ -2,26 +2,22 @@ package onsite.objects.review;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompoundAssignmentTree;
-import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
-import org.jspecify.annotations.Nullable;
 
 /// Flags state that other classes can change behind an object's back.
 ///
@@ -119,46 +115,16 @@ final class ExposedStateRule implements DesignReviewRule {
                 ? Optional.empty()
                 : program.own().stream()
                         .filter(type -> type.unit() != owner.unit())
-                        .filter(type -> {
-                            var writes = new Writes();
-                            writes.scan(type.tree(), null);
-                            return writes.fields.contains(field);
-                        })
+                        .filter(type -> assigns(type, field))
                         .findFirst();
     }
 
-    /// Fields of other objects that are assigned.
-    private static final class Writes extends TreeScanner<@Nullable Void, @Nullable Void> {
-        private final Set<String> fields = new HashSet<>();
-
-        private void add(ExpressionTree variable) {
-            if (variable instanceof MemberSelectTree field
-                    && !field.getExpression().toString().equals("this")) {
-                fields.add(field.getIdentifier().toString());
-            }
-        }
-
-        @Override
-        public @Nullable Void visitAssignment(AssignmentTree tree, @Nullable Void nothing) {
-            add(tree.getVariable());
-            return super.visitAssignment(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree tree, @Nullable Void nothing) {
-            add(tree.getVariable());
-            return super.visitCompoundAssignment(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void nothing) {
-            switch (tree.getKind()) {
-                case POSTFIX_INCREMENT, POSTFIX_DECREMENT, PREFIX_INCREMENT, PREFIX_DECREMENT ->
-                    add(tree.getExpression());
-                default -> {}
-            }
-            return super.visitUnary(tree, null);
-        }
+    /// Whether the type assigns a field of this name in another object.
+    private static boolean assigns(SourceType type, String field) {
+        return SyntaxTrees.assigned(type.tree())
+                .anyMatch(variable -> variable instanceof MemberSelectTree member
+                        && !member.getExpression().toString().equals("this")
+                        && member.getIdentifier().contentEquals(field));
     }
 
     /// The private collections that the class changes, and those within them.
@@ -183,27 +149,17 @@ final class ExposedStateRule implements DesignReviewRule {
             Set<String> locals = FieldMutationFinder.locals(method);
             var stored = new HashSet<>(changed);
             stored.removeAll(FieldMutationFinder.in(method)); // what it just made is a result
-            new TreeScanner<@Nullable Void, @Nullable Void>() {
-                @Override
-                public @Nullable Void visitLambdaExpression(LambdaExpressionTree tree, @Nullable Void nothing) {
-                    return null;
+            Predicate<Tree> isLeaf = node ->
+                    node instanceof LambdaExpressionTree || node instanceof ClassTree || node instanceof ReturnTree;
+            for (Tree node : SyntaxTrees.nodes(method.getBody(), isLeaf)) {
+                if (node instanceof ReturnTree result
+                        && result.getExpression() != null
+                        && FieldMutationFinder.field(result.getExpression(), locals)
+                                .filter(stored::contains)
+                                .isPresent()) {
+                    findings.add(leak(program, type, method, result));
                 }
-
-                @Override
-                public @Nullable Void visitClass(ClassTree tree, @Nullable Void nothing) {
-                    return null;
-                }
-
-                @Override
-                public @Nullable Void visitReturn(ReturnTree tree, @Nullable Void nothing) {
-                    Optional.ofNullable(tree.getExpression())
-                            .flatMap(value -> FieldMutationFinder.field(value, locals))
-                            .filter(stored::contains)
-                            .map(_ -> leak(program, type, method, tree))
-                            .ifPresent(findings::add);
-                    return null;
-                }
-            }.scan(method.getBody(), null);
+            }
         }
         return findings.stream();
     }
@@ -236,36 +192,27 @@ final class ExposedStateRule implements DesignReviewRule {
                     .map(Object::toString)
                     .collect(Collectors.toSet());
             parameters.removeAll(replaced(constructor)); // by a copy, for example
-            new TreeScanner<@Nullable Void, @Nullable Void>() {
-                @Override
-                public @Nullable Void visitAssignment(AssignmentTree tree, @Nullable Void nothing) {
-                    if (tree.getExpression() instanceof IdentifierTree value
-                            && parameters.contains(value.getName().toString())
-                            && FieldMutationFinder.field(tree.getVariable(), parameters)
-                                    .filter(changed::contains)
-                                    .isPresent()) {
-                        findings.add(kept(program, type, tree, value));
-                    }
-                    return null;
+            for (Tree node : SyntaxTrees.nodes(constructor, AssignmentTree.class::isInstance)) {
+                if (node instanceof AssignmentTree tree
+                        && tree.getExpression() instanceof IdentifierTree value
+                        && parameters.contains(value.getName().toString())
+                        && FieldMutationFinder.field(tree.getVariable(), parameters)
+                                .filter(changed::contains)
+                                .isPresent()) {
+                    findings.add(kept(program, type, tree, value));
                 }
-            }.scan(constructor, null);
+            }
         }
         return findings.stream();
     }
 
     /// Returns the variables that are reassigned.
     private static Set<String> replaced(MethodTree method) {
-        var replaced = new HashSet<String>();
-        new TreeScanner<@Nullable Void, @Nullable Void>() {
-            @Override
-            public @Nullable Void visitAssignment(AssignmentTree tree, @Nullable Void nothing) {
-                if (tree.getVariable() instanceof IdentifierTree variable) {
-                    replaced.add(variable.getName().toString());
-                }
-                return super.visitAssignment(tree, null);
-            }
-        }.scan(method, null);
-        return replaced;
+        return SyntaxTrees.find(method, AssignmentTree.class)
+                .map(AssignmentTree::getVariable)
+                .filter(IdentifierTree.class::isInstance)
+                .map(Object::toString)
+                .collect(Collectors.toSet());
     }
 
     private static DesignFlaw kept(ParsedProgram program, SourceType type, Tree place, IdentifierTree value) {

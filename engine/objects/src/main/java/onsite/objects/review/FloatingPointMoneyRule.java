@@ -1,13 +1,12 @@
 package onsite.objects.review;
 
-import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,16 @@ final class FloatingPointMoneyRule implements DesignReviewRule {
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
         for (SourceType type : program.own()) {
-            type.tree().getMembers().forEach(new Declarations(program, type, findings)::scan);
+            for (Tree member : type.tree().getMembers()) {
+                for (Tree node : SyntaxTrees.nodes(member, FloatingPointMoneyRule::isExempt)) {
+                    declaration(node)
+                            .map(
+                                    what -> what
+                                            + " money in floating point, which can't store 0.10 exactly. Count cents in a long.")
+                            .ifPresent(advice ->
+                                    findings.add(program.finding(type, node, DesignPrinciple.EXACT_MONEY, advice)));
+                }
+            }
         }
         return findings;
     }
@@ -50,51 +58,27 @@ final class FloatingPointMoneyRule implements DesignReviewRule {
         return MONEY.contains(words.get(per > 0 ? per - 1 : words.size() - 1));
     }
 
-    private static final class Declarations extends TreeScanner<@Nullable Void, @Nullable Void> {
-        private final ParsedProgram program;
-        private final SourceType type;
-        private final List<DesignFlaw> findings;
+    /// A method that returns a string may format money for people, such as "$2.50".
+    private static boolean isExempt(Tree node) {
+        return SyntaxTrees.isNamedType(node)
+                || (node instanceof MethodTree method
+                        && String.valueOf(method.getReturnType()).equals("String"));
+    }
 
-        Declarations(ParsedProgram program, SourceType type, List<DesignFlaw> findings) {
-            this.program = program;
-            this.type = type;
-            this.findings = findings;
-        }
+    /// Such as `price is`, if the node declares money in floating point.
+    private static Optional<String> declaration(Tree node) {
+        return switch (node) {
+            case MethodTree method
+            when isFloating(method.getReturnType()) && isMoney(method.getName().toString()) ->
+                Optional.of(method.getName() + "() returns");
+            case VariableTree variable
+            when isFloating(variable.getType()) && isMoney(variable.getName().toString()) ->
+                Optional.of(variable.getName() + " is");
+            default -> Optional.empty();
+        };
+    }
 
-        void scan(Tree member) {
-            scan(member, null);
-        }
-
-        @Override
-        public @Nullable Void visitClass(ClassTree tree, @Nullable Void nothing) {
-            return tree.getSimpleName().isEmpty() ? super.visitClass(tree, null) : null;
-        }
-
-        @Override
-        public @Nullable Void visitMethod(MethodTree tree, @Nullable Void nothing) {
-            check(tree, tree.getReturnType(), tree.getName() + "() returns");
-            return String.valueOf(tree.getReturnType()).equals("String")
-                    ? null // money for people, such as "$2.50"
-                    : super.visitMethod(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitVariable(VariableTree tree, @Nullable Void nothing) {
-            check(tree, tree.getType(), tree.getName() + " is");
-            return super.visitVariable(tree, null);
-        }
-
-        private void check(Tree tree, @Nullable Tree declared, String what) {
-            String name = what.substring(0, what.indexOf(' ')).replace("()", "");
-            if (declared != null && FLOATING.matcher(declared.toString()).matches() && isMoney(name)) {
-                findings.add(program.finding(
-                        type,
-                        tree,
-                        DesignPrinciple.EXACT_MONEY,
-                        what
-                                + " money in floating point, which can't store 0.10 exactly."
-                                + " Count cents in a long."));
-            }
-        }
+    private static boolean isFloating(@Nullable Tree type) {
+        return type != null && FLOATING.matcher(type.toString()).matches();
     }
 }

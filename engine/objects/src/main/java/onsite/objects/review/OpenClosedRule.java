@@ -54,12 +54,12 @@ final class OpenClosedRule implements DesignReviewRule {
                 .filter(type -> type.constants().size() >= GROWN)
                 .toList();
         for (SourceType type : program.own()) {
-            for (MethodTree method : Stream.concat(type.constructors().stream(), type.methods().stream())
-                    .toList()) {
+            for (MethodTree method : type.constructorsAndMethods()) {
                 asked(program, type, method).ifPresent(findings::add);
+                List<Tree> nodes = SyntaxTrees.nodes(method);
                 for (SourceType choice : choices) {
                     var checks = new Checks(choice);
-                    checks.scan(method, null);
+                    nodes.forEach(checks::inspect);
                     if (checks.isChoice()
                             && (checks.isTable || !checks.isExhaustive)
                             && !type.name().equals(choice.name())) {
@@ -169,7 +169,7 @@ final class OpenClosedRule implements DesignReviewRule {
     }
 
     /// Looks for comparisons with the constants of one enum.
-    private static final class Checks extends TreeScanner<@Nullable Void, @Nullable Void> {
+    private static final class Checks {
         private final String name;
         private final Set<String> all;
 
@@ -208,37 +208,25 @@ final class OpenClosedRule implements DesignReviewRule {
             }
         }
 
-        @Override
-        public @Nullable Void visitBinary(BinaryTree tree, @Nullable Void nothing) {
-            if (tree.getKind() == Tree.Kind.EQUAL_TO || tree.getKind() == Tree.Kind.NOT_EQUAL_TO) {
-                compared(tree.getRightOperand(), tree.getLeftOperand(), tree);
-                compared(tree.getLeftOperand(), tree.getRightOperand(), tree);
+        void inspect(Tree node) {
+            switch (node) {
+                case BinaryTree tree
+                when tree.getKind() == Tree.Kind.EQUAL_TO || tree.getKind() == Tree.Kind.NOT_EQUAL_TO -> {
+                    compared(tree.getRightOperand(), tree.getLeftOperand(), tree);
+                    compared(tree.getLeftOperand(), tree.getRightOperand(), tree);
+                }
+                case MethodInvocationTree tree
+                when tree.getMethodSelect() instanceof MemberSelectTree method
+                        && method.getIdentifier().contentEquals("equals")
+                        && tree.getArguments().size() == 1 -> {
+                    ExpressionTree argument = tree.getArguments().getFirst();
+                    compared(argument, method.getExpression(), tree);
+                    compared(method.getExpression(), argument, tree);
+                }
+                case SwitchTree tree -> cases(tree, tree.getCases(), false);
+                case SwitchExpressionTree tree -> cases(tree, tree.getCases(), true);
+                default -> {}
             }
-            return super.visitBinary(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
-            if (tree.getMethodSelect() instanceof MemberSelectTree method
-                    && method.getIdentifier().contentEquals("equals")
-                    && tree.getArguments().size() == 1) {
-                ExpressionTree argument = tree.getArguments().getFirst();
-                compared(argument, method.getExpression(), tree);
-                compared(method.getExpression(), argument, tree);
-            }
-            return super.visitMethodInvocation(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitSwitch(SwitchTree tree, @Nullable Void nothing) {
-            cases(tree, tree.getCases(), false);
-            return super.visitSwitch(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitSwitchExpression(SwitchExpressionTree tree, @Nullable Void nothing) {
-            cases(tree, tree.getCases(), true);
-            return super.visitSwitchExpression(tree, null);
         }
 
         private void cases(Tree tree, List<? extends CaseTree> cases, boolean isExpression) {

@@ -40,10 +40,9 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
             var javac = ToolProvider.getSystemJavaCompiler();
             var complaints = new DiagnosticCollector<JavaFileObject>();
             var sources = Stream.concat(
-                            files.entrySet().stream()
-                                    .filter(file -> !given.containsKey(file.getKey()))
-                                    .map(Source::new),
-                            given.entrySet().stream().map(Source::new))
+                            files.entrySet().stream().filter(file -> !given.containsKey(file.getKey())),
+                            given.entrySet().stream())
+                    .map(ParsedProgram::source)
                     .toList();
             var task = (JavacTask)
                     javac.getTask(new StringWriter(), null, complaints, List.of("-proc:none"), null, sources);
@@ -62,18 +61,8 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
         }
     }
 
-    private static final class Source extends SimpleJavaFileObject {
-        private final String text;
-
-        Source(Map.Entry<String, String> file) {
-            super(URI.create("string:///" + file.getKey()), Kind.SOURCE);
-            this.text = file.getValue();
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-        }
+    private static JavaFileObject source(Map.Entry<String, String> file) {
+        return SimpleJavaFileObject.forSource(URI.create("string:///" + file.getKey()), file.getValue());
     }
 
     private static final class Types extends TreeScanner<@Nullable Void, @Nullable Void> {

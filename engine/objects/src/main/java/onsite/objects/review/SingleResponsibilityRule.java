@@ -3,7 +3,6 @@ package onsite.objects.review;
 import static java.util.Comparator.comparingInt;
 
 import com.sun.source.tree.ArrayAccessTree;
-import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
@@ -11,7 +10,6 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
-import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
@@ -23,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +47,8 @@ final class SingleResponsibilityRule implements DesignReviewRule {
 
     /// Flags parallel collections, if two methods look them up together.
     private static Optional<DesignFlaw> parallel(ParsedProgram program, SourceType type) {
-        List<Set<String>> together = Stream.concat(type.constructors().stream(), type.methods().stream())
-                .map(Lookups::of)
-                .toList();
+        List<Set<String>> together =
+                type.constructorsAndMethods().stream().map(Lookups::of).toList();
         Set<String> most = Set.of();
         for (int i = 0; i < together.size(); i++) {
             for (int j = 0; j < i; j++) {
@@ -181,21 +177,28 @@ final class SingleResponsibilityRule implements DesignReviewRule {
     }
 
     /// Methods that are connected by fields or calls.
-    private static final class Group extends TreeScanner<@Nullable Void, @Nullable Void> {
+    private static final class Group {
         private final List<MethodTree> methods = new ArrayList<>();
         private final Set<String> fields = new HashSet<>();
         private final Set<String> changes = new HashSet<>();
         private final Set<String> calls = new HashSet<>();
-        private final Set<String> all;
         private int statements;
 
         Group(MethodTree method, Set<String> all) {
-            this.all = all;
             methods.add(method);
             calls.add(method.getName().toString());
             changes.addAll(FieldMutationFinder.in(method));
             changes.retainAll(all);
-            scan(method.getBody(), null);
+            for (Tree node : SyntaxTrees.nodes(method.getBody())) {
+                if (node instanceof IdentifierTree identifier) {
+                    String name = identifier.getName().toString();
+                    (all.contains(name) ? fields : calls).add(name);
+                } else if (node instanceof MemberSelectTree member
+                        && member.getExpression().toString().equals("this")) {
+                    fields.add(member.getIdentifier().toString());
+                }
+            }
+            statements = SyntaxTrees.statements(method.getBody());
             calls.remove("this");
             calls.remove("super");
             if (statements < 2) {
@@ -219,32 +222,6 @@ final class SingleResponsibilityRule implements DesignReviewRule {
         /// Whether the group is a responsibility of its own. Accessors and read-only methods aren't.
         boolean isJob() {
             return methods.size() > 1 && !changes.isEmpty() && statements >= STATEMENTS_MIN;
-        }
-
-        @Override
-        public @Nullable Void scan(@Nullable Tree tree, @Nullable Void nothing) {
-            if (tree instanceof StatementTree && !(tree instanceof BlockTree)) {
-                statements++;
-            }
-            return super.scan(tree, null);
-        }
-
-        @Override
-        public @Nullable Void visitIdentifier(IdentifierTree tree, @Nullable Void nothing) {
-            if (all.contains(tree.getName().toString())) {
-                fields.add(tree.getName().toString());
-            } else {
-                calls.add(tree.getName().toString());
-            }
-            return null;
-        }
-
-        @Override
-        public @Nullable Void visitMemberSelect(MemberSelectTree tree, @Nullable Void nothing) {
-            if (tree.getExpression().toString().equals("this")) {
-                fields.add(tree.getIdentifier().toString());
-            }
-            return super.visitMemberSelect(tree, null);
         }
     }
 }

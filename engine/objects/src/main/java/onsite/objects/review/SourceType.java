@@ -49,6 +49,10 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
                 .toList();
     }
 
+    List<MethodTree> constructorsAndMethods() {
+        return Stream.concat(constructors().stream(), methods().stream()).toList();
+    }
+
     /// Returns the instance fields.
     List<VariableTree> fields() {
         return members(VariableTree.class)

@@ -18,7 +18,7 @@ record TooManyTypesRule(int enough) implements DesignReviewRule {
         }
         Optional<SourceType> needless = program.own().stream()
                 .filter(SourceType::isInterface)
-                .filter(type -> implementations(program, type) == 1)
+                .filter(type -> program.subtypes(type).size() == 1)
                 .findFirst();
         SourceType place = needless.orElse(program.own().getFirst());
         return List.of(program.finding(
@@ -33,11 +33,5 @@ record TooManyTypesRule(int enough) implements DesignReviewRule {
                         + needless.map(type -> " For example, only one class implements " + type.name() + ".")
                                 .orElse("")
                         + " Merge those that do little on their own."));
-    }
-
-    private static long implementations(ParsedProgram program, SourceType type) {
-        return program.own().stream()
-                .filter(other -> other.supertypes().contains(type.name()))
-                .count();
     }
 }

@@ -13,7 +13,7 @@ class DesignReviewTest {
                     """);
 
     static List<DesignFlaw> review(String source) {
-        return DesignReview.of(Map.of("Shop1.java", source), GIVEN);
+        return DesignReview.of(Map.of("Shop1.java", source), GIVEN, Map.of());
     }
 
     /// Such as `Hotel.java:12 ENCAPSULATION`.

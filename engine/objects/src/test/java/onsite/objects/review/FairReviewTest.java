@@ -30,7 +30,7 @@ class FairReviewTest {
         assertThat(DESIGNS).hasSizeGreaterThanOrEqualTo(10);
         for (ObjectDesign design : DESIGNS.values()) {
             for (DesignStage stage : design.stages()) {
-                assertThat(DesignReview.of(stage.reference(), stage.given()))
+                assertThat(DesignReview.of(stage.reference(), stage.given(), Map.of()))
                         .as("%s, stage %s", design.name(), stage.number())
                         .isEmpty();
             }
@@ -72,7 +72,7 @@ class FairReviewTest {
                 .get(stage - 1)
                 .given();
 
-        assertThat(places(DesignReview.of(files, given)).stream().collect(joining(", ")))
+        assertThat(places(DesignReview.of(files, given, Map.of())).stream().collect(joining(", ")))
                 .isEqualTo(expected);
     }
 

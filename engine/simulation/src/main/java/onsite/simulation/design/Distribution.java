@@ -12,9 +12,6 @@ public sealed interface Distribution {
     /// exponential distribution.
     double variation();
 
-    /// The same shape with another mean.
-    Distribution withMean(double mean);
-
     record Constant(double mean) implements Distribution {
         public static final Constant ZERO = new Constant(0);
 
@@ -27,11 +24,6 @@ public sealed interface Distribution {
         public double variation() {
             return 0;
         }
-
-        @Override
-        public Distribution withMean(double changed) {
-            return new Constant(changed);
-        }
     }
 
     record Exponential(double mean) implements Distribution {
@@ -43,11 +35,6 @@ public sealed interface Distribution {
         @Override
         public double variation() {
             return 1;
-        }
-
-        @Override
-        public Distribution withMean(double changed) {
-            return new Exponential(changed);
         }
     }
 
@@ -65,11 +52,6 @@ public sealed interface Distribution {
         @Override
         public double variation() {
             return 1.0 / phases;
-        }
-
-        @Override
-        public Distribution withMean(double changed) {
-            return new Erlang(phases, changed);
         }
     }
 
@@ -89,11 +71,6 @@ public sealed interface Distribution {
         public double variation() {
             return StrictMath.expm1(sigma * sigma);
         }
-
-        @Override
-        public Distribution withMean(double changed) {
-            return new Lognormal(changed, sigma);
-        }
     }
 
     /// A mix of short and long exponential times. Both kinds add the same amount to the mean ("balanced means").
@@ -109,11 +86,6 @@ public sealed interface Distribution {
         public double sample(RandomGenerator random) {
             double share = random.nextDouble() < shortShare ? shortShare : 1 - shortShare;
             return mean / (2 * share) * random.nextExponential();
-        }
-
-        @Override
-        public Distribution withMean(double changed) {
-            return new Hyperexponential(changed, variation);
         }
     }
 }

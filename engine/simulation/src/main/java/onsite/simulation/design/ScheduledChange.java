@@ -8,7 +8,9 @@ public sealed interface ScheduledChange {
     double at();
 
     /// Seconds until it's reverted; infinite if it's permanent.
-    double lasts();
+    default double lasts() {
+        return Double.POSITIVE_INFINITY;
+    }
 
     /// A copy that happens this many seconds earlier.
     ScheduledChange earlier(double seconds);
@@ -26,10 +28,6 @@ public sealed interface ScheduledChange {
 
     /// Empties a cache that stores keys.
     record Flush(double at, String component) implements ScheduledChange {
-        @Override
-        public double lasts() {
-            return Double.POSITIVE_INFINITY;
-        }
 
         @Override
         public ScheduledChange earlier(double seconds) {
@@ -39,10 +37,6 @@ public sealed interface ScheduledChange {
 
     /// Injects a batch of background jobs into a component.
     record Jobs(double at, String component, int count) implements ScheduledChange {
-        @Override
-        public double lasts() {
-            return Double.POSITIVE_INFINITY;
-        }
 
         @Override
         public ScheduledChange earlier(double seconds) {

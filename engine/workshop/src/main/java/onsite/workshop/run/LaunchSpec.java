@@ -20,4 +20,9 @@ public record LaunchSpec(
         arguments = List.copyOf(arguments);
         mounts = List.copyOf(mounts);
     }
+
+    /// Without further arguments, mounts or feedback.
+    public LaunchSpec(StdioProgram program, RunLimits allowance) {
+        this(program, List.of(), List.of(), Optional.empty(), allowance);
+    }
 }

@@ -28,7 +28,8 @@ record TripChecker(SimulatedRun run, String name, List<CompletedRequest> answers
             for (Order each : orders) {
                 if (each.accepted()
                         && orders.stream().filter(it -> it.holds(each.at())).count() > 1) {
-                    return RuleViolation.at(each.at()).because("%s twice.", capital(booked(vendor, "is")));
+                    return RuleViolation.at(each.at())
+                            .because("%s twice.", HumanFormat.capitalize(booked(vendor, "is")));
                 }
             }
         }
@@ -142,9 +143,5 @@ record TripChecker(SimulatedRun run, String name, List<CompletedRequest> answers
             case TripVendor.HOTEL -> "the room gets canceled";
             default -> "the charge gets refunded";
         };
-    }
-
-    private static String capital(String text) {
-        return HumanFormat.capitalize(text);
     }
 }
