@@ -45,7 +45,7 @@ public final class Bench {
                 default -> exit = compare(root, scratch, all);
             }
         } finally {
-            ScratchFolders.delete(scratch);
+            Folders.delete(scratch);
         }
         System.exit(exit);
     }

@@ -1,8 +1,6 @@
 package onsite.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -71,25 +69,18 @@ final class BottleneckSampler {
         seconds.put("PostgreSQL", sum(cluster.databases));
         seconds.put(
                 "the simulated people",
-                ClusterNode.seconds(ProcessHandle.current().pid(), false));
+                MachineInfo.cpuSeconds(ProcessHandle.current().pid()));
         double known = seconds.values().stream().mapToDouble(each -> each).sum();
-        String[] ticks = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
-        seconds.put("compilers, submitted programs, and all else on this machine", sum(ticks, 1, 2, 3, 6, 7) - known);
-        seconds.put("taken by the hypervisor", sum(ticks, 8));
-        seconds.put("idle", sum(ticks, 4, 5));
+        seconds.put(
+                "compilers, submitted programs, and all else on this machine",
+                MachineInfo.ticks(MachineInfo.BUSY) / 100.0 - known);
+        seconds.put("taken by the hypervisor", MachineInfo.ticks(List.of(8)) / 100.0);
+        seconds.put("idle", MachineInfo.ticks(List.of(4, 5)) / 100.0);
         return seconds;
     }
 
     private static double sum(List<ClusterNode> nodes) {
         return nodes.stream().mapToDouble(ClusterNode::cpuSeconds).sum();
-    }
-
-    private static double sum(String[] ticks, int... columns) {
-        double sum = 0;
-        for (int column : columns) {
-            sum += Long.parseLong(ticks[column]) / 100.0;
-        }
-        return sum;
     }
 
     /// @param verdicts how many there were since this was created

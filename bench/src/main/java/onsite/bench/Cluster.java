@@ -3,7 +3,6 @@ package onsite.bench;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,10 +12,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A local test cluster: PostgreSQL, two servers that don't judge, and workers. Each worker has its own network
 /// namespace, with a veth pair that leads to PostgreSQL. Needs root.
@@ -90,13 +87,10 @@ final class Cluster implements AutoCloseable {
     }
 
     private void startDatabase(List<String> hosts) throws IOException, InterruptedException {
-        Path programs;
-        try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-            programs = versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
-        }
+        Path programs = Folders.list(Path.of("/usr/lib/postgresql")).getLast().resolve("bin");
         Path data = Files.createDirectory(folder.resolve("postgresql"));
-        run(new ProcessBuilder("chown", "postgres", data.toString()));
-        run(postgres(programs + "/initdb", "-D", "" + data, "-Uonsite", "-Atrust", "-EUTF8"));
+        Subprocesses.run("chown", "postgres", data.toString());
+        Subprocesses.run(postgres(programs + "/initdb", "-D", "" + data, "-Uonsite", "-Atrust", "-EUTF8"));
         Files.writeString(data.resolve("pg_hba.conf"), "host all all 198.18.0.0/16 trust\n", StandardOpenOption.APPEND);
         Files.writeString(
                 data.resolve("postgresql.conf"),
@@ -140,7 +134,7 @@ final class Cluster implements AutoCloseable {
         List<String> paths = new ArrayList<>();
         while (paths.size() < count) {
             String some = String.valueOf(Math.min(500, count - paths.size()));
-            run(onsite("server0", "127.0.0.1", "invite", "--role", role, "--count", some))
+            Subprocesses.run(onsite("server0", "127.0.0.1", "invite", "--role", role, "--count", some))
                     .lines()
                     .filter(line -> line.startsWith("http"))
                     .forEach(link -> paths.add(link.replaceFirst("http://[^/]+", "")));
@@ -153,16 +147,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private static void run(String words) throws IOException, InterruptedException {
-        run(new ProcessBuilder(words.split(" ", -1)));
-    }
-
-    private static String run(ProcessBuilder command) throws IOException, InterruptedException {
-        Process process = command.redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", command.command()) + " failed: " + said);
-        }
-        return said;
+        Subprocesses.run(words.split(" ", -1));
     }
 
     private static int freePort() throws IOException {

@@ -75,7 +75,7 @@ final class ClusterLoadBench {
             whole = new ClusterLoadBench(options, cluster, solutions).measure();
         }
         if (whole) {
-            ScratchFolders.delete(folder);
+            Folders.delete(folder);
         }
         return whole ? 0 : 1;
     }

@@ -78,28 +78,15 @@ final class ClusterNode {
         if (running == null) {
             return earlierSeconds;
         }
-        double seconds = earlierSeconds + seconds(running.pid(), withChildren);
-        return withChildren
-                ? seconds
-                        + running.descendants()
-                                .mapToDouble(it -> seconds(it.pid(), false))
-                                .sum()
-                : seconds;
-    }
-
-    /// @param ended whether to add its terminated children
-    static double seconds(long pid, boolean ended) {
-        try {
-            String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            long ticks = 0;
-            for (int i = 11; i <= (ended ? 14 : 12); i++) {
-                ticks += Long.parseLong(fields[i]);
-            }
-            return ticks / 100.0;
-        } catch (IOException e) {
-            return 0; // it has just ended
+        double seconds = earlierSeconds + MachineInfo.cpuSeconds(running.pid());
+        if (withChildren) {
+            seconds += MachineInfo.childrenCpuSeconds(running.pid());
+            seconds += running.descendants()
+                    .mapToLong(ProcessHandle::pid)
+                    .mapToDouble(MachineInfo::cpuSeconds)
+                    .sum();
         }
+        return seconds;
     }
 
     void stop() throws InterruptedException {

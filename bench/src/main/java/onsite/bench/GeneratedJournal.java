@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// A seeded journal with ten times a typical candidate's data: two years of submissions, card reviews, external
 /// exercises and applications, and a plan. It has format 212, which every later version reads.
@@ -79,15 +78,9 @@ final class GeneratedJournal {
         entries.add(new Entry("done", cause, body, at));
     }
 
-    private static List<Path> sorted(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.sorted().toList();
-        }
-    }
-
     private void submit(Path catalog) throws IOException {
         List<Map.Entry<String, String>> solutions = new ArrayList<>();
-        for (Path problem : sorted(catalog)) {
+        for (Path problem : Folders.list(catalog)) {
             Path file = problem.resolve("submissions/accepted/Solution.java");
             if (Files.exists(file)) {
                 String files = JSON.writeValueAsString(Map.of("Solution.java", Files.readString(file)));
@@ -111,7 +104,7 @@ final class GeneratedJournal {
 
     private void review(Path decks) throws IOException {
         List<String> cards = new ArrayList<>();
-        for (Path deck : sorted(decks)) {
+        for (Path deck : Folders.list(decks)) {
             if (deck.toString().endsWith(".yaml")) {
                 CARD.matcher(Files.readString(deck)).results().forEach(found -> cards.add("card:" + found.group(1)));
             }

@@ -72,18 +72,12 @@ final class InstalledBuild implements AutoCloseable {
             return;
         }
         System.err.println("packing " + name);
-        ScratchFolders.empty(folder);
+        Folders.empty(folder);
         Path output = newFolder();
         Path script = checkout.resolve("scripts/package.sh");
         Subprocesses.run(script.toString(), "--output", output.toString());
-        try (Stream<Path> made = Files.list(output)) {
-            Files.move(
-                    made.filter(file -> file.toString().endsWith(".tar.gz"))
-                            .findFirst()
-                            .orElseThrow(),
-                    archive());
-        }
-        ScratchFolders.delete(output);
+        Files.move(Folders.first(output, ".tar.gz").orElseThrow(), archive());
+        Folders.delete(output);
     }
 
     private boolean hasChangedSince(long millis) throws IOException {
@@ -102,7 +96,7 @@ final class InstalledBuild implements AutoCloseable {
     ///
     /// @return milliseconds from unpacking to the first page
     double install(MachineIdleWaiter idle) throws IOException, InterruptedException {
-        ScratchFolders.empty(installation());
+        Folders.empty(installation());
         idle.await();
         long began = System.nanoTime();
         Subprocesses.run(
@@ -124,12 +118,8 @@ final class InstalledBuild implements AutoCloseable {
 
     boolean isTrained() throws IOException {
         Path caches = installation().resolve("cache/onsite");
-        if (!Files.isDirectory(caches)) {
-            return false;
-        }
-        try (Stream<Path> folders = Files.list(caches)) {
-            return folders.anyMatch(cache -> Files.exists(cache.resolve("onsite.aot")));
-        }
+        return Files.isDirectory(caches)
+                && Folders.list(caches).stream().anyMatch(cache -> Files.exists(cache.resolve("onsite.aot")));
     }
 
     /// Starts an extra server, which the caller closes.

@@ -90,7 +90,8 @@ final class LargeJournalBench {
         empty();
         try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             onsite.save(DRAFT, "warm", within(10));
-            double before = MachineInfo.childrenCpuSeconds();
+            double before =
+                    MachineInfo.childrenCpuSeconds(ProcessHandle.current().pid());
             Deadline deadline = within(20);
             Process process = OnsiteServer.command(root, home, "import", file.toString());
             var saves = new Samples();
@@ -104,7 +105,7 @@ final class LargeJournalBench {
             if (process.destroyForcibly().waitFor() != 0 && !cutOff) {
                 throw new IOException("the import failed: " + OnsiteServer.output(home));
             }
-            double cpu = MachineInfo.childrenCpuSeconds() - before;
+            double cpu = MachineInfo.childrenCpuSeconds(ProcessHandle.current().pid()) - before;
             table.row(
                     "import of " + (Files.size(file) >> 20) + " MB, processor time",
                     (cutOff ? "cut off after " : "") + seconds(cpu * 1000),
@@ -130,7 +131,7 @@ final class LargeJournalBench {
         try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             long began = System.nanoTime();
             boolean shown = onsite.visit("/today", within(6));
-            row("first page after a start (`/today`)", shown, since(began), "", 1_000);
+            row("first page after a start (`/today`)", shown, Samples.millisSince(began), "", 1_000);
             everyPage(onsite);
             crowd(onsite);
             onsite.kill();
@@ -148,7 +149,7 @@ final class LargeJournalBench {
                 onsite.addWin(deadline);
                 long began = System.nanoTime();
                 if (!onsite.visit(page, deadline)) {
-                    row("slowest page", false, Math.max(slowest, since(began)), "", 300);
+                    row("slowest page", false, Math.max(slowest, Samples.millisSince(began)), "", 300);
                     return;
                 }
                 visits.addSince(began);
@@ -179,7 +180,7 @@ final class LargeJournalBench {
                 shown &= visit.get();
             }
         }
-        row(BROWSERS + " browsers at once, until the last has its page", shown, since(began), "", 1_000);
+        row(BROWSERS + " browsers at once, until the last has its page", shown, Samples.millisSince(began), "", 1_000);
     }
 
     /// @param end of the whole run
@@ -205,9 +206,9 @@ final class LargeJournalBench {
             int left = waiting();
             table.row(
                     "after " + kills + " kills, " + waiting + " waiting submissions are judged",
-                    (left > 0 ? left + " still waited after " : "") + seconds(since(began)),
+                    (left > 0 ? left + " still waited after " : "") + seconds(Samples.millisSince(began)),
                     "≤ 60 s after " + KILLS + " kills",
-                    left == 0 && kills == KILLS && since(began) <= 60_000);
+                    left == 0 && kills == KILLS && Samples.millisSince(began) <= 60_000);
             onsite.kill();
         }
     }
@@ -228,10 +229,6 @@ final class LargeJournalBench {
                 (finished ? "" : "cut off after ") + seconds(millis) + note,
                 "< " + seconds(barMillis),
                 finished && millis < barMillis);
-    }
-
-    private static double since(long began) {
-        return (System.nanoTime() - began) / 1e6;
     }
 
     private static String seconds(double millis) {

@@ -1,11 +1,8 @@
 package onsite.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /// Waits until the whole machine is idle, so that one build's background work never slows the next measurement.
 final class MachineIdleWaiter {
@@ -27,21 +24,13 @@ final class MachineIdleWaiter {
         Deadline end = Deadline.in(staysBusy ? BUSY_WAIT_MAX : WAIT_MAX);
         waits++;
         do {
-            long before = busyTicks();
+            long before = MachineInfo.ticks(MachineInfo.BUSY);
             Thread.sleep(WINDOW);
-            staysBusy = busyTicks() - before > BUSY_TICKS_MAX;
+            staysBusy = MachineInfo.ticks(MachineInfo.BUSY) - before > BUSY_TICKS_MAX;
         } while (staysBusy && !end.isOver());
         if (staysBusy) {
             timeouts++;
         }
-    }
-
-    /// The columns user, nice, system, irq and softirq of all cores.
-    private static long busyTicks() throws IOException {
-        String[] columns = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
-        return IntStream.of(1, 2, 3, 6, 7)
-                .mapToLong(i -> Long.parseLong(columns[i]))
-                .sum();
     }
 
     Optional<String> warning() {

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import onsite.exercise.Language;
 
 /// Eight people submit at the same time: three have a threading kata, two an object design, and
@@ -45,17 +44,11 @@ final class MixedWorkloadBench {
 
     private void measure() throws IOException, InterruptedException, ExecutionException {
         List<List<Work>> people = people();
-        var alone = new ArrayList<Judged>();
+        List<Work> works = people.stream().flatMap(List::stream).toList();
+        submit(works, 1); // warms up
+        List<Judged> alone = submit(works, 1);
         var verdicts = new HashMap<Work, String>();
-        for (boolean warm : new boolean[] {false, true}) {
-            for (Work work : people.stream().flatMap(List::stream).toList()) {
-                Judged judged = judged(work);
-                verdicts.put(work, judged.verdict());
-                if (warm) {
-                    alone.add(judged);
-                }
-            }
-        }
+        alone.forEach(each -> verdicts.put(each.work(), each.verdict()));
         List<Judged> together = together(people);
         System.out.println(
                 "| kind | alone, p50 | together, p50 | slowest | verdicts | changed |\n" + "|---|--:|--:|--:|--:|--:|");
@@ -73,9 +66,7 @@ final class MixedWorkloadBench {
                     before.millis(0.5) / 1e3,
                     after.millis(0.5) / 1e3,
                     after.millis(1) / 1e3,
-                    together.stream()
-                            .filter(each -> each.work().kind().equals(kind))
-                            .count(),
+                    after.size(),
                     changed);
         }
     }
@@ -89,18 +80,9 @@ final class MixedWorkloadBench {
     private List<Judged> together(List<List<Work>> people) throws InterruptedException, ExecutionException {
         var all = new ArrayList<Judged>();
         try (var threads = Executors.newFixedThreadPool(people.size())) {
-            var running = new ArrayList<Future<List<Judged>>>();
-            for (List<Work> person : people) {
-                running.add(threads.submit(() -> {
-                    var judged = new ArrayList<Judged>();
-                    for (int round = 0; round < ROUNDS; round++) {
-                        for (Work work : person) {
-                            judged.add(judged(work));
-                        }
-                    }
-                    return judged;
-                }));
-            }
+            var running = people.stream()
+                    .map(person -> threads.submit(() -> submit(person, ROUNDS)))
+                    .toList();
             for (Future<List<Judged>> person : running) {
                 all.addAll(person.get());
             }
@@ -108,9 +90,15 @@ final class MixedWorkloadBench {
         return all;
     }
 
-    private Judged judged(Work work) throws IOException, InterruptedException {
-        OnsiteServer.Judged judged = onsite.verdict(work.exercise(), work.language(), work.files());
-        return new Judged(work, judged.verdict(), judged.millis());
+    private List<Judged> submit(List<Work> works, int rounds) throws IOException, InterruptedException {
+        var all = new ArrayList<Judged>();
+        for (int round = 0; round < rounds; round++) {
+            for (Work work : works) {
+                OnsiteServer.Judged judged = onsite.verdict(work.exercise(), work.language(), work.files());
+                all.add(new Judged(work, judged.verdict(), judged.millis()));
+            }
+        }
+        return all;
     }
 
     private List<List<Work>> people() throws IOException {
@@ -146,30 +134,22 @@ final class MixedWorkloadBench {
     private List<Work> problem(String slug, Language language) throws IOException {
         Path submissions = content.resolve("problems").resolve(slug).resolve("submissions");
         Path right = submissions.resolve("accepted").resolve(language.fileName());
-        String name = language.fileName();
-        Path wrong = first(submissions.resolve("wrong_answer"), name.substring(name.indexOf('.')));
+        Path wrong = first(submissions.resolve("wrong_answer"), "." + language.extension());
         return List.of(work("problem", slug, language, right), work("problem", slug, language, wrong));
     }
 
-    /// The first file or folder whose name contains the text.
     private static Path first(Path folder, String text) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().contains(text))
-                    .min(Path::compareTo)
-                    .orElseThrow();
-        }
+        return Folders.first(folder, text).orElseThrow();
     }
 
     private static Work work(String kind, String exercise, Language language, Path source) throws IOException {
         var files = new TreeMap<String, String>();
-        if (!Files.isDirectory(source)) {
-            files.put(language.fileName(), Files.readString(source));
-            return new Work(kind, exercise, language, files);
-        }
-        try (Stream<Path> all = Files.list(source)) {
-            for (Path file : all.toList()) {
+        if (Files.isDirectory(source)) {
+            for (Path file : Folders.list(source)) {
                 files.put(file.getFileName().toString(), Files.readString(file));
             }
+        } else {
+            files.put(language.fileName(), Files.readString(source));
         }
         return new Work(kind, exercise, language, files);
     }

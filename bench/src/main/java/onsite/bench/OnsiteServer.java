@@ -108,13 +108,9 @@ final class OnsiteServer implements AutoCloseable {
 
     void form(String path, Map<String, String> fields) throws IOException, InterruptedException {
         String body = fields.entrySet().stream()
-                .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         post(path, "application/x-www-form-urlencoded", body.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String encoded(String value) {
-        return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
     void post(String path, String type, byte[] body) throws IOException, InterruptedException {
@@ -138,7 +134,7 @@ final class OnsiteServer implements AutoCloseable {
     ///
     /// @return false if it didn't come in time
     boolean visit(String path, Deadline deadline) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(address + path)).header("Accept", "text/html"), deadline);
+        return send(request(path).header("Accept", "text/html"), deadline);
     }
 
     /// Saves a draft.
@@ -147,16 +143,14 @@ final class OnsiteServer implements AutoCloseable {
     boolean save(String path, String source, Deadline deadline) throws IOException, InterruptedException {
         String body = json.writeValueAsString(Map.of("source", source));
         return send(
-                HttpRequest.newBuilder(URI.create(address + path))
-                        .header("Content-Type", "application/json")
-                        .PUT(HttpRequest.BodyPublishers.ofString(body)),
+                request(path).header("Content-Type", "application/json").PUT(HttpRequest.BodyPublishers.ofString(body)),
                 deadline);
     }
 
     /// Adds a small entry to the journal.
     void addWin(Deadline deadline) throws IOException, InterruptedException {
         send(
-                HttpRequest.newBuilder(URI.create(address + "/day/wins"))
+                request("/day/wins")
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(HttpRequest.BodyPublishers.ofString("text=Slept+well")),
                 deadline);
@@ -178,17 +172,8 @@ final class OnsiteServer implements AutoCloseable {
 
     /// Submits a solution and waits for its judgement.
     ObjectNode submit(String problem, Language language, String source) throws IOException, InterruptedException {
-        String body = json.writeValueAsString(Map.of("problem", problem, "language", language.id(), "source", source));
-        HttpResponse<String> response = http.send(
-                HttpRequest.newBuilder(URI.create(address + "/api/v1/submissions"))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString(body))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            throw new IOException("a submission was answered " + response.body());
-        }
-        return json.readValue(response.body(), ObjectNode.class);
+        var body = Map.of("problem", problem, "language", language.id(), "source", source);
+        return submit(HttpRequest.newBuilder(URI.create(address + "/api/v1/submissions")), body, 200);
     }
 
     /// Submits files, and waits only until they're stored.
@@ -196,18 +181,20 @@ final class OnsiteServer implements AutoCloseable {
     /// @return the URL of its event stream
     URI submitAsync(String exercise, Language language, Map<String, String> files)
             throws IOException, InterruptedException {
-        String body = json.writeValueAsString(Map.of("problem", exercise, "language", language.id(), "files", files));
-        HttpResponse<String> accepted = http.send(
-                request("/api/v1/submissions?wait=false")
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString(body))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
-        if (accepted.statusCode() != 202) {
-            throw new IOException("a submission was answered " + accepted.body());
+        var body = Map.of("problem", exercise, "language", language.id(), "files", files);
+        JsonNode accepted = submit(request("/api/v1/submissions?wait=false"), body, 202);
+        return URI.create(address + accepted.path("events").asText());
+    }
+
+    private ObjectNode submit(HttpRequest.Builder request, Map<String, ?> body, int status)
+            throws IOException, InterruptedException {
+        request.header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json.writeValueAsString(body)));
+        HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != status) {
+            throw new IOException("a submission was answered " + response.body());
         }
-        return URI.create(
-                address + json.readTree(accepted.body()).path("events").asText());
+        return json.readValue(response.body(), ObjectNode.class);
     }
 
     /// Submits files and waits for the verdict, but not for its explanation.

@@ -19,7 +19,8 @@ record ProcessResourceUsage(int processes, long residentBytes, long serverBytes,
         for (ProcessHandle process : all) {
             bytes += residentBytes(process.pid());
         }
-        return new ProcessResourceUsage(all.size(), bytes, residentBytes(server.pid()), descriptors(server.pid()));
+        int descriptors = Folders.list(Path.of("/proc/" + server.pid() + "/fd")).size();
+        return new ProcessResourceUsage(all.size(), bytes, residentBytes(server.pid()), descriptors);
     }
 
     /// Falls back on the resident set size if this account may not read the process's mappings.
@@ -35,12 +36,6 @@ record ProcessResourceUsage(int processes, long residentBytes, long serverBytes,
                     .sum();
         } catch (IOException | java.io.UncheckedIOException e) {
             return 0; // it's closed to us, or has ended meanwhile
-        }
-    }
-
-    private static int descriptors(long pid) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
-            return (int) files.count();
         }
     }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.exercise.Language;
 
 /// An accepted and a wrong solution of one problem, from the catalog.
@@ -19,7 +18,8 @@ record RightAndWrongSolution(String problem, Language language, String right, St
         List<RightAndWrongSolution> all = new ArrayList<>();
         for (String problem : workload.problems()) {
             for (Language language : Language.values()) {
-                Optional<Path> wrong = first(catalog.resolve(problem + "/submissions/wrong_answer"), language);
+                Optional<Path> wrong = Folders.first(
+                        catalog.resolve(problem + "/submissions/wrong_answer"), "." + language.extension());
                 if (wrong.isPresent()) {
                     all.add(new RightAndWrongSolution(
                             problem,
@@ -32,17 +32,8 @@ record RightAndWrongSolution(String problem, Language language, String right, St
         return all;
     }
 
-    private static Optional<Path> first(Path folder, Language language) throws IOException {
-        String ending = language.fileName().substring(language.fileName().indexOf('.'));
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(ending))
-                    .sorted()
-                    .findFirst();
-        }
-    }
-
     /// Adds a unique comment, so that no cache can help.
     String source(boolean accepted) {
-        return (accepted ? right : wrong) + (language == Language.PYTHON ? "\n# " : "\n// ") + System.nanoTime() + "\n";
+        return Workload.unique(accepted ? right : wrong, language);
     }
 }

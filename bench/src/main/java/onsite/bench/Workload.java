@@ -37,13 +37,10 @@ final class Workload {
 
     Workload(Path catalog, long seed, int problems) throws IOException {
         this.catalog = catalog;
-        List<String> all;
-        try (Stream<Path> folders = Files.list(catalog)) {
-            all = new ArrayList<>(folders.map(folder -> folder.getFileName().toString())
-                    .filter(this::isInEveryLanguage)
-                    .sorted()
-                    .toList());
-        }
+        List<String> all = new ArrayList<>(Folders.list(catalog).stream()
+                .map(folder -> folder.getFileName().toString())
+                .filter(this::isInEveryLanguage)
+                .toList());
         Collections.shuffle(all, new Random(seed));
         this.problems = List.copyOf(all.subList(0, problems));
     }
@@ -60,12 +57,14 @@ final class Workload {
         return catalog.resolve(problem).resolve("submissions/accepted").resolve(language.fileName());
     }
 
-    /// Adds a unique comment each time, so that no cache can help.
+    /// The accepted solution, made [#unique].
     String source(String problem, Language language) throws IOException {
-        return Files.readString(file(problem, language))
-                + (language == Language.PYTHON ? "\n# " : "\n// ")
-                + UUID.randomUUID()
-                + "\n";
+        return unique(Files.readString(file(problem, language)), language);
+    }
+
+    /// Adds a unique comment each time, so that no cache can help.
+    static String unique(String source, Language language) {
+        return source + (language == Language.PYTHON ? "\n# " : "\n// ") + UUID.randomUUID() + "\n";
     }
 
     /// Submits a unique source, and waits for its verdict.

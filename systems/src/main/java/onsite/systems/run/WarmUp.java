@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -111,7 +110,7 @@ public record WarmUp(int servers, TrafficFactory clients) {
     /// @throws Exception if a server doesn't start, or a request fails
     void run(Class<?> server, Path folder) throws Exception {
         long deadline = System.nanoTime() + TIME_MAX.toNanos();
-        delete(folder); // the last one may have been killed halfway
+        ScratchFolders.delete(folder); // the last one may have been killed halfway
         List<Integer> ports = freePorts();
         var closing = new ArrayList<Runnable>();
         try {
@@ -126,7 +125,7 @@ public record WarmUp(int servers, TrafficFactory clients) {
             }
         } finally {
             closing.forEach(WarmUp::stop);
-            delete(folder);
+            ScratchFolders.delete(folder);
         }
     }
 
@@ -172,15 +171,5 @@ public record WarmUp(int servers, TrafficFactory clients) {
             }
         }
         return ports;
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (var files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
     }
 }

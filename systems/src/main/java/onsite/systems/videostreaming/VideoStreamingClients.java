@@ -86,11 +86,17 @@ public final class VideoStreamingClients implements Traffic {
 
     /// A tiny video with a test pattern.
     public static byte[] testVideo(int seconds) throws IOException, InterruptedException {
+        return testVideo(seconds, "testsrc=size=64x36:rate=5", "aac -b:a 16k");
+    }
+
+    /// @param pattern one of ffmpeg's video sources
+    /// @param audio the codec, with its options
+    public static byte[] testVideo(int seconds, String pattern, String audio) throws IOException, InterruptedException {
         Path file = Files.createTempFile("onsite", ".mp4");
         try {
-            String command = "ffmpeg -nostdin -y -loglevel error -f lavfi -i testsrc=size=64x36:rate=5"
+            String command = "ffmpeg -nostdin -y -loglevel error -f lavfi -i " + pattern
                     + " -f lavfi -i sine -c:v libx264 -preset ultrafast"
-                    + " -pix_fmt yuv420p -c:a aac -b:a 16k -t ";
+                    + " -pix_fmt yuv420p -c:a " + audio + " -t ";
             new ProcessBuilder((command + seconds + " " + file).split(" "))
                     .inheritIO()
                     .start()

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import onsite.systems.run.ScratchFolders;
 import org.apache.lucene.analysis.standard.StandardAnalyzer;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
@@ -54,10 +55,7 @@ final class LuceneIndex implements AutoCloseable {
     @Override
     public void close() throws IOException {
         reader.close();
-        for (String file : directory.listAll()) {
-            directory.deleteFile(file);
-        }
         directory.close();
-        Files.delete(folder);
+        ScratchFolders.delete(folder);
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
+import onsite.systems.run.ScratchFolders;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
 
@@ -130,6 +131,6 @@ final class OutageExperiment implements AutoCloseable {
         writes.ifPresent(DurabilityProbe::close);
         traffic.close();
         system.close();
-        SystemsBench.delete(folder);
+        ScratchFolders.delete(folder);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
+import onsite.systems.run.ScratchFolders;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
 
@@ -82,7 +83,7 @@ public final class PredictionsBench {
                 }
             }
         } finally {
-            SystemsBench.delete(folder);
+            ScratchFolders.delete(folder);
         }
     }
 

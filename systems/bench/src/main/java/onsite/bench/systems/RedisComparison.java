@@ -12,6 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
+import onsite.systems.run.ScratchFolders;
 import onsite.systems.run.SystemGuide;
 
 /// Runs `redis-benchmark` against Redis, one node of the distributed cache, and three.
@@ -59,8 +60,7 @@ final class RedisComparison {
                 columns.add(perSecond(system.clientPorts().getFirst()));
             }
         }
-        Files.deleteIfExists(folder.resolve("joining.lock"));
-        Files.delete(folder);
+        ScratchFolders.delete(folder);
 
         var names = List.of("`SET`", "`GET`", "`SET`, 16 in a pipeline", "`GET`, 16 in a pipeline");
         var rows = new ArrayList<String>();

@@ -5,13 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import onsite.systems.run.BackingService;
 import onsite.systems.run.DisposableBackingService;
+import onsite.systems.run.ScratchFolders;
 import onsite.systems.run.SystemGuide;
 
 /// Measures all systems, prints the tables, and writes them to `bench/results/systems.md`.
@@ -126,7 +125,7 @@ public final class SystemsBench {
                 videos.add("| " + storage + " | " + run.video() + " |");
             }
         } finally {
-            delete(folder);
+            ScratchFolders.delete(folder);
         }
     }
 
@@ -147,15 +146,5 @@ public final class SystemsBench {
                     """ + String.join("\n", videos));
         }
         return String.join("\n\n", text);
-    }
-
-    static void delete(Path folder) throws IOException {
-        List<Path> deepestFirst;
-        try (Stream<Path> files = Files.walk(folder)) {
-            deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path file : deepestFirst) {
-            Files.deleteIfExists(file);
-        }
     }
 }

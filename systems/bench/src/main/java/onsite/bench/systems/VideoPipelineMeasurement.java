@@ -1,12 +1,11 @@
 package onsite.bench.systems;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import onsite.systems.videostreaming.VideoStreamingClients;
 
 /// Measures the video service's upload speed, transcoding time and edge cache hit rate.
 final class VideoPipelineMeasurement {
@@ -26,7 +25,9 @@ final class VideoPipelineMeasurement {
         upload(http, large);
         double megabytesPerSecond = UPLOAD_PARTS / ((System.nanoTime() - began) / 1e9);
 
-        String path = upload(http, video());
+        // As large as the largest rendition.
+        byte[] video = VideoStreamingClients.testVideo(SECONDS, "testsrc2=size=1280x720:rate=25", "aac");
+        String path = upload(http, video);
         began = System.nanoTime();
         http.json("POST", path + "/complete", Map.of());
         while (!http.get(path).get("state").asText().equals("ready")) {
@@ -50,23 +51,6 @@ final class VideoPipelineMeasurement {
             http.send("PUT", path + "/parts/" + from / partSize, part);
         }
         return path;
-    }
-
-    /// A moving test pattern, as large as the largest rendition.
-    private static byte[] video() throws IOException, InterruptedException {
-        Path file = Files.createTempFile("onsite", ".mp4");
-        try {
-            String command = "ffmpeg -nostdin -y -loglevel error -f lavfi -i testsrc2=size=1280x720:rate=25"
-                    + " -f lavfi -i sine -c:v libx264 -preset ultrafast"
-                    + " -pix_fmt yuv420p -c:a aac -t ";
-            new ProcessBuilder((command + SECONDS + " " + file).split(" "))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
-            return Files.readAllBytes(file);
-        } finally {
-            Files.delete(file);
-        }
     }
 
     /// The hit rate of all edge caches together.
