@@ -244,7 +244,9 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
     /** Sends unsaved text, and waits until that has succeeded or failed. */
     async flush() {
       await sendAll(false);
-      await sendAll(false); // what was typed in the meantime
+      // Then what was typed in the meantime.
+      do await sendAll(false);
+      while (Object.values(drafts).some(({ saved, trouble }) => !saved && !trouble));
     },
     /** Ends a conflict; returns the other browser's text. */
     settle() {

@@ -1,6 +1,7 @@
 // A round: clocks, notes that save themselves, the editor once it is open, runs, and the line to
 // the interviewer.
 import { fetchPage, say, tabs, takeParts } from "./page.js";
+import { saveBeforeLeaving } from "./leaving.js";
 import { openLine, tickClocks } from "./live.js";
 
 const byId = (id) => document.getElementById(id);
@@ -25,18 +26,12 @@ document.addEventListener("submit", async (event) => {
   event.preventDefault();
   // Whether the round would count changes with time.
   await fetchPage(location.pathname).then((html) => takeParts(html, ["ending-limit"]), () => {});
+  byId("ending-unsaved").hidden = true;
   byId(ask).showModal();
 });
 
-// A form that leaves the page waits until the latest text is saved.
 const texts = [];
-document.addEventListener("submit", async (event) => {
-  const form = event.target;
-  if (event.defaultPrevented || form.dataset.parts || form.method === "dialog" || texts.every(({ isSaved }) => isSaved())) return;
-  event.preventDefault();
-  await Promise.all(texts.map(({ save }) => save()));
-  form.submit();
-});
+saveBeforeLeaving(texts, byId("ending-unsaved"));
 
 // The interviewer's latest words stay in view, even if a form opens below them.
 function showLatest() {

@@ -64,6 +64,7 @@ public final class Assets {
             "session.js",
             "interviewer.js",
             "live.js",
+            "leaving.js",
             "together.js",
             "shared-round.js",
             "review.js",
