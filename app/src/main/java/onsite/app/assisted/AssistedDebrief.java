@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.DebriefView;
+import onsite.coach.mock.Scorecard;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.round.AssistedEvent;
@@ -37,7 +38,7 @@ public record AssistedDebrief(AssistedRound round, AssistedScore score) {
                 exercise().about().name() + ", with an assistant",
                 score.headline(),
                 Optional.empty(),
-                DebriefView.result(score.points(), score.vote()),
+                Scorecard.words(score.points(), score.vote()),
                 score.why(),
                 "",
                 score.rows(),

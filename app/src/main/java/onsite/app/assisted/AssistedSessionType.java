@@ -59,11 +59,6 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     }
 
     @Override
-    public boolean isInterview() {
-        return false;
-    }
-
-    @Override
     public void addActions(RoutesConfig routes, SessionRunner<AssistedEvent, AssistedRound> runner) {
         routes.get(runner.path("/repair"), context -> {
             Session<AssistedEvent, AssistedRound> session = runner.load(context);

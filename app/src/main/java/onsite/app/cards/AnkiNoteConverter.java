@@ -3,8 +3,6 @@ package onsite.app.cards;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
 import onsite.exercise.Card.Side;
@@ -15,7 +13,6 @@ import org.commonmark.renderer.html.HtmlRenderer;
 
 /// Converts flashcards to Anki notes.
 public final class AnkiNoteConverter {
-    private static final Pattern NOTE_CHARACTERS = Pattern.compile("[<>&\"]");
     private static final List<TablesExtension> TABLES = List.of((TablesExtension) TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
     private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
@@ -68,15 +65,10 @@ public final class AnkiNoteConverter {
     }
 
     private static String escaped(String text) {
-        return NOTE_CHARACTERS
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        switch (found.group()) {
-                            case "<" -> "&lt;";
-                            case ">" -> "&gt;";
-                            case "\"" -> "&quot;";
-                            default -> "&amp;";
-                        }));
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
     }
 
     private static String html(String markdown) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +43,7 @@ public final class AnkiPackageWriter {
             Jdbi.create("jdbc:sqlite:" + file).useTransaction(handle -> fill(handle, notes, history, at));
             var zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
             zip.putNextEntry(entry("collection.anki2", at));
-            try (InputStream in = Files.newInputStream(file)) {
-                in.transferTo(zip);
-            }
+            Files.copy(file, zip);
             zip.closeEntry();
             zip.putNextEntry(entry("media", at));
             zip.write("{}".getBytes(StandardCharsets.UTF_8));
@@ -159,11 +158,7 @@ public final class AnkiPackageWriter {
     private static long checksum(String words) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(words.getBytes(StandardCharsets.UTF_8));
-            long sum = 0;
-            for (int i = 0; i < 4; i++) {
-                sum = sum << 8 | (hash[i] & 0xff);
-            }
-            return sum;
+            return Integer.toUnsignedLong(ByteBuffer.wrap(hash).getInt());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java runtime has SHA-1, but this one", e);
         }

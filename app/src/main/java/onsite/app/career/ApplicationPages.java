@@ -35,7 +35,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         routes.get("/process", context -> context.redirect(PATH));
         routes.post("/process", this::add);
         routes.post("/process/{id}", this::step);
-        routes.get(PATH, context -> showBoard(app.user(context), context, ApplicationForm.on(today())));
+        routes.get(PATH, context -> showBoard(app.user(context), context, ApplicationForm.on(app.today())));
         routes.post(PATH, this::add);
         new ApplicationImportPages(app).addTo(routes); // before the addresses with an id
         routes.get(PATH + ".ics", this::calendar);
@@ -45,10 +45,6 @@ public record ApplicationPages(AppContext app) implements Routes {
         routes.post(ONE + "/since", this::correctDate);
         routes.post(ONE + "/done", this::finish);
         routes.post(ONE + "/undo", this::undo);
-    }
-
-    private LocalDate today() {
-        return app.today();
     }
 
     static ApplicationBoard board(AppContext app, UserContext user) {
@@ -72,10 +68,10 @@ public record ApplicationPages(AppContext app) implements Routes {
     private void add(Context context) {
         UserContext user = app.user(context);
         ApplicationForm form = ApplicationForm.typed(context, "company", "role", "link", "on");
-        Optional<Application> added = form.read(Application.to("", ""), today());
+        Optional<Application> added = form.read(Application.to("", ""), app.today());
         LocalDate on = context.formParam("on") == null
-                ? today()
-                : form.pastDay(today()).orElse(today());
+                ? app.today()
+                : form.pastDay(app.today()).orElse(app.today());
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             showBoard(user, context, form);
@@ -85,7 +81,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         SubmissionId id = SubmissionId.next(now, app.random());
         user.journal()
                 .applications()
-                .begin(id, added.orElseThrow(), Optional.of(on).filter(today()::isAfter), now);
+                .begin(id, added.orElseThrow(), Optional.of(on).filter(app.today()::isAfter), now);
         toBoard(context, id.text());
     }
 
@@ -94,7 +90,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         UserContext user = app.user(context);
         TrackedApplication application = application(context, board(app, user));
         ApplicationForm form = ApplicationForm.typed(context, "on");
-        LocalDate on = form.pastDay(today()).orElse(application.since());
+        LocalDate on = form.pastDay(app.today()).orElse(application.since());
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             show(user, context, Optional.empty(), Optional.of(form));
@@ -147,7 +143,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         UserContext user = app.user(context);
         TrackedApplication application = application(context, board(app, user));
         ApplicationForm form = ApplicationForm.details(context);
-        Optional<Application> read = form.read(application.now(), today());
+        Optional<Application> read = form.read(application.now(), app.today());
         Optional<Application> opened =
                 opened(context, application).filter(each -> ApplicationForm.differ(each, application.now()));
         if (opened.isPresent() && !read.equals(Optional.of(application.now()))) {
@@ -179,7 +175,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         Application now = application.now();
         String to = FormParams.text(context, "to", 20);
         Application after = KebabCaseEnum.of(ApplicationStage.class, to)
-                .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, today()))
+                .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, app.today()))
                 .or(() -> KebabCaseEnum.of(ApplicationOutcome.class, to).map(now::ended))
                 .orElseThrow(() -> new HttpErrorException(
                         422, "No such stage", "Choose one of the stages on the page, not '" + to + "'."));

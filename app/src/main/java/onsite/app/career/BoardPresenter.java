@@ -10,6 +10,7 @@ import onsite.app.career.BoardView.Card;
 import onsite.app.career.BoardView.Chance;
 import onsite.app.career.BoardView.Column;
 import onsite.app.career.BoardView.Ended;
+import onsite.app.career.BoardView.Link;
 import onsite.app.career.BoardView.Next;
 import onsite.app.context.AppContext;
 import onsite.career.application.Application;
@@ -134,90 +135,60 @@ final class BoardPresenter {
     }
 
     private Next interview(FollowUp next) {
-        return new Next(
-                next.when(today),
-                "",
-                next.title(),
-                next.why(),
-                "Open the checklist",
-                "/day",
-                "Open " + next.application().company(),
-                address(next.application().id()),
-                "appointment");
+        List<Link> links = List.of(new Link("Open the checklist", "/day"), open(next.application()));
+        return new Next(next.when(today), "", next.title(), next.why(), "appointment", links);
     }
 
     private Next upcoming(FollowUp next) {
-        return new Next(
-                "Nothing due today",
-                "",
-                next.title()
-                        + " "
-                        + DateLabels.in(next.on(), today)
-                        + next.time().map(time -> " at " + time).orElse(""),
-                next.why(),
-                "Open " + next.application().company(),
-                address(next.application().id()),
-                "",
-                "",
-                "appointment");
+        String when = DateLabels.in(next.on(), today)
+                + next.time().map(time -> " at " + time).orElse("");
+        return nothingDue(next.title() + " " + when, next.why(), "appointment", open(next.application()));
+    }
+
+    private static Next nothingDue(String title, String text, String sketch, Link link) {
+        return new Next("Nothing due today", "", title, text, sketch, List.of(link));
     }
 
     private Next nothingPlanned() {
-        Optional<TrackedApplication> signed = board.signed();
-        Optional<TrackedApplication> saved = board.open()
-                .filter(each -> each.now().stage() == ApplicationStage.SAVED)
-                .findFirst();
-        if (signed.isEmpty() && saved.isPresent()) {
-            return new Next(
-                    "Nothing due today",
-                    "",
-                    "Apply to " + saved.get().company(),
-                    "You saved this job, but haven't applied yet.",
-                    "Open " + saved.get().company(),
-                    address(saved.get().id()),
-                    "",
-                    "",
-                    "letter");
+        if (board.signed().isPresent()) {
+            TrackedApplication signed = board.signed().get();
+            return nothingDue("You signed with " + signed.company(), "Congratulations!", "letter", open(signed));
         }
-        return new Next(
-                "Nothing due today",
-                "",
-                signed.map(each -> "You signed with " + each.company()).orElse("Apply to another company"),
-                signed.isPresent() ? "Congratulations!" : "Aim for 10 or 20 applications, not just one.",
-                signed.map(each -> "Open " + each.company()).orElse("Add an application"),
-                signed.map(each -> address(each.id())).orElse("#add"),
-                "",
-                "",
-                "letter");
+        return board.open()
+                .filter(each -> each.now().stage() == ApplicationStage.SAVED)
+                .findFirst()
+                .map(saved -> nothingDue(
+                        "Apply to " + saved.company(),
+                        "You saved this job, but haven't applied yet.",
+                        "letter",
+                        open(saved)))
+                .orElse(nothingDue(
+                        "Apply to another company",
+                        "Aim for 10 or 20 applications, not just one.",
+                        "letter",
+                        new Link("Add an application", "#add")));
     }
 
     private Next due(FollowUp due) {
-        boolean offer = due.application().now().stage() == ApplicationStage.OFFER;
-        String page = address(due.application().id());
+        Link open = open(due.application());
         String eyebrow = due.isFixed() && !due.on().isBefore(today) ? due.when(today) : DateLabels.due(due.on(), today);
-        boolean answers = due.is(Appointment.Kind.ANSWER);
-        return new Next(
-                eyebrow,
-                due.letter().isPresent() ? EMAIL_TIME : "",
-                due.title(),
-                due.why(),
-                due.letter().isPresent()
-                        ? "Write the email"
-                        : answers
-                                ? "Compare your offers"
-                                : "Open " + due.application().company(),
-                answers
-                        ? "/offers"
-                        : due.letter().map(each -> letter(page, each)).orElse(page),
-                answers
-                        ? "Open " + due.application().company()
-                        : due.letter().isPresent()
-                                ? offer
-                                        ? "See the offer"
-                                        : "Open " + due.application().company()
-                                : "",
-                answers || !offer ? page : "/offers",
-                due.letter().isPresent() ? "letter" : answers ? "offer" : "appointment");
+        if (due.letter().isPresent()) {
+            var write = new Link(
+                    "Write the email", letter(open.address(), due.letter().get()));
+            Link other = due.application().now().stage() == ApplicationStage.OFFER
+                    ? new Link("See the offer", "/offers")
+                    : open;
+            return new Next(eyebrow, EMAIL_TIME, due.title(), due.why(), "letter", List.of(write, other));
+        }
+        if (due.is(Appointment.Kind.ANSWER)) {
+            var compare = new Link("Compare your offers", "/offers");
+            return new Next(eyebrow, "", due.title(), due.why(), "offer", List.of(compare, open));
+        }
+        return new Next(eyebrow, "", due.title(), due.why(), "appointment", List.of(open));
+    }
+
+    private static Link open(TrackedApplication application) {
+        return new Link("Open " + application.company(), address(application.id()));
     }
 
     static String address(String id) {

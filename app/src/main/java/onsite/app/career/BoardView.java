@@ -33,17 +33,10 @@ public record BoardView(
     /// The suggested next action.
     ///
     /// @param aside such as `5 min`; may be empty
-    /// @param other the label of a second link
-    public record Next(
-            String eyebrow,
-            String aside,
-            String title,
-            String text,
-            String button,
-            String address,
-            String other,
-            String otherAddress,
-            String sketch) {}
+    /// @param links the main button, and perhaps a second link
+    public record Next(String eyebrow, String aside, String title, String text, String sketch, List<Link> links) {}
+
+    public record Link(String label, String address) {}
 
     public record Column(ApplicationStage stage, List<Card> cards) {}
 

@@ -26,7 +26,7 @@
     @template.web.panel(eyebrow = "No applications yet", title = "Where did you apply?", text = "Onsite reminds you when to follow up, and writes the emails for you.", sketch = ExerciseThumbnail.named("letter"), actions = @`@template.career.adding(view = view)`)
     @else
     !{var next = view.next().get();}
-    @template.web.panel(eyebrow = next.eyebrow(), note = next.aside(), title = next.title(), text = next.text(), sketch = ExerciseThumbnail.named(next.sketch()), actions = @`<a class="button primary big" href="${next.address()}">${next.button()}</a>@if(!next.other().isEmpty()) <a class="or" href="${next.otherAddress()}">${next.other()}</a>@endif`)
+    @template.web.panel(eyebrow = next.eyebrow(), note = next.aside(), title = next.title(), text = next.text(), sketch = ExerciseThumbnail.named(next.sketch()), actions = @`<a class="button primary big" href="${next.links().getFirst().address()}">${next.links().getFirst().label()}</a>@for(var other : next.links().subList(1, next.links().size())) <a class="or" href="${other.address()}">${other.label()}</a>@endfor`)
     @endif
   </div>
   <div id="board">

@@ -60,11 +60,6 @@ record CodeReviewSessionType(
     }
 
     @Override
-    public boolean isInterview() {
-        return false;
-    }
-
-    @Override
     public void addActions(RoutesConfig routes, SessionRunner<ReviewEvent, ReviewRound> runner) {
         new ReviewActions(app, runner, this).addTo(routes);
     }

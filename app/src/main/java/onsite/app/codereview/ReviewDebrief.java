@@ -5,6 +5,7 @@ import java.util.Optional;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
+import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
 import onsite.codebase.review.ProgramReview;
@@ -41,7 +42,8 @@ public record ReviewDebrief(
                 Optional.empty(),
                 round.mockRound().isEmpty()
                         ? round.good() + " of " + round.reviews().size() + " right"
-                        : DebriefView.result(result.points(), result.vote()),
+                        : Scorecard.words(result.points(), result.vote()),
+                "",
                 "",
                 reviews.stream().map(ReviewDebrief::row).toList(),
                 List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));

@@ -47,7 +47,7 @@ public record CatalogRoutes(AppContext app) implements Routes {
     }
 
     private static String state(SubmissionProgress progress, Problem problem) {
-        return switch (progress.with(problem.slug()).state()) {
+        return switch (progress.state(problem.slug())) {
             case NEW -> "untouched";
             case TRIED -> "attempted";
             case SOLVED -> "solved";

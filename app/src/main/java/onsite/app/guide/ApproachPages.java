@@ -138,7 +138,7 @@ public final class ApproachPages implements Routes {
                 problem.slug().text(),
                 problem.name(),
                 problem.difficulty(),
-                opened.progress.with(problem.slug()).state(),
+                opened.progress.state(problem.slug()),
                 opened.has(problem),
                 HumanFormat.count(table.approaches(), "approach", "approaches"),
                 table.html());

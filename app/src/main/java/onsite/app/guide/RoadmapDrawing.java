@@ -15,7 +15,7 @@ import onsite.catalog.guide.Roadmap;
 
 /// Draws a roadmap from left to right: boxes with names and bars, joined by lines with rounded
 /// bends.
-final class RoadmapDrawing {
+record RoadmapDrawing(LayeredGraphLayout layout) {
     private static final double WIDTH = 138;
     private static final double HEIGHT = 66;
     private static final int LETTERS_PER_LINE = 15;
@@ -23,12 +23,6 @@ final class RoadmapDrawing {
     private static final double LINE = 15;
     private static final double SIGN = 20;
     private static final double COUNT = 56;
-
-    private final LayeredGraphLayout layout;
-
-    private RoadmapDrawing(LayeredGraphLayout layout) {
-        this.layout = layout;
-    }
 
     static RoadmapDrawing of(Roadmap roadmap) {
         List<Node> nodes = roadmap.topics().stream()

@@ -9,6 +9,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
+import onsite.app.store.SingleEntryCache;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.catalog.guide.GuideFiles;
@@ -20,7 +21,7 @@ public final class RoadmapPages implements Routes {
     private final AppContext app;
 
     /// Computed on first use, because the layout depends only on the catalog.
-    private volatile Optional<RoadmapDrawing> drawing = Optional.empty();
+    private final SingleEntryCache<RoadmapDrawing> drawing = new SingleEntryCache<>();
 
     public RoadmapPages(AppContext app) {
         this.app = app;
@@ -42,7 +43,7 @@ public final class RoadmapPages implements Routes {
         var view = new RoadmapView(
                 app.catalog().guideDiagnostics().stream().anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
                 topics,
-                roadmap.map(map -> drawing(map).with(topics)),
+                roadmap.map(map -> drawing.of(map, RoadmapDrawing::of).with(topics)),
                 SolvedProblemBars.of(app.catalog(), progress),
                 next,
                 next.flatMap(Recommendation::exercise)
@@ -56,11 +57,5 @@ public final class RoadmapPages implements Routes {
                 .filter(topic -> topic.problems().contains(problem.slug()))
                 .map(Roadmap.Topic::id)
                 .findFirst();
-    }
-
-    private RoadmapDrawing drawing(Roadmap roadmap) {
-        RoadmapDrawing made = drawing.orElseGet(() -> RoadmapDrawing.of(roadmap));
-        drawing = Optional.of(made);
-        return made;
     }
 }

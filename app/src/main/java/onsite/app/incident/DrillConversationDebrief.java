@@ -5,6 +5,7 @@ import java.util.Optional;
 import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
 import onsite.coach.memory.Rating;
+import onsite.coach.mock.Scorecard;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
 import onsite.incident.shift.DrillConversation;
@@ -32,7 +33,7 @@ public record DrillConversationDebrief(
                         .filter(_ -> !flawless)
                         .map(signal -> new DebriefView.Weakest(
                                 "", "", "Ask: “" + signal.asks().getFirst() + "” " + signal.says())),
-                DebriefView.result(score.points(), score.vote()),
+                Scorecard.words(score.points(), score.vote()),
                 score.withheld(),
                 DebriefView.guess(conversation.guess()),
                 score.rows(),

@@ -59,11 +59,6 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
     }
 
     @Override
-    public boolean isInterview() {
-        return true;
-    }
-
-    @Override
     public Function<String, List<ShiftEvent>> begin(
             Context request,
             UserContext user,
@@ -82,58 +77,53 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
 
     @Override
     public void addActions(RoutesConfig routes, SessionRunner<ShiftEvent, DrillConversation> runner) {
-        runner.post(
-                routes,
-                "/talk/say",
-                (context, session) ->
-                        session.state().hasNamedCause() && !session.state().hasQuestionsLeft()
-                                ? ""
-                                : say(session, context));
-        runner.post(
-                routes,
-                "/talk/do",
-                (context, session) -> session.state().hasNamedCause()
-                        ? ""
-                        : append(session, new ShiftEvent.Action(second(session), ShiftRoutes.action(context))));
-        runner.post(
-                routes,
-                "/talk/cause",
-                (context, session) -> session.state().hasNamedCause() ? "" : nameCause(session, context));
+        runner.post(routes, "/talk/say", this::say);
+        runner.post(routes, "/talk/do", this::act);
+        runner.post(routes, "/talk/cause", this::nameCause);
         runner.post(
                 routes,
                 "/talk/end",
-                (_, session) -> append(session, new ShiftEvent.End(second(session), ShiftEvent.Ending.STOPPED)));
+                (_, session) -> session.append(new ShiftEvent.End(second(session), ShiftEvent.Ending.STOPPED)));
+    }
+
+    private void act(Context context, Session<ShiftEvent, DrillConversation> session) {
+        if (!session.state().hasNamedCause()) {
+            session.append(new ShiftEvent.Action(second(session), ShiftRoutes.action(context)));
+        }
+    }
+
+    private void nameCause(Context context, Session<ShiftEvent, DrillConversation> session) {
+        if (!session.state().hasNamedCause()) {
+            Drill drill = session.state().drill();
+            session.append(DrillService.cause(drill, second(session), field -> FormParams.field(context, field)));
+        }
     }
 
     private int second(Session<ShiftEvent, DrillConversation> session) {
         return Math.clamp(Duration.between(session.began(), app.now()).toSeconds(), 0, 999_999);
     }
 
-    private static String append(Session<ShiftEvent, DrillConversation> session, ShiftEvent event) {
-        session.append(event);
-        return "";
-    }
-
-    private String nameCause(Session<ShiftEvent, DrillConversation> session, Context context) {
-        Drill drill = session.state().drill();
-        return append(session, DrillService.cause(drill, second(session), field -> FormParams.field(context, field)));
-    }
-
     /// Handles a chat message. Only an exact command runs an action; for a near match, the interviewer asks for
     /// confirmation.
-    private String say(Session<ShiftEvent, DrillConversation> session, Context context) {
+    private void say(Context context, Session<ShiftEvent, DrillConversation> session) {
+        DrillConversation state = session.state();
+        if (state.hasNamedCause() && !state.hasQuestionsLeft()) {
+            return;
+        }
         String text = FormParams.text(context, "text", CHARACTERS_MAX);
-        if (session.state().hasNamedCause()) {
-            return append(session, new ShiftEvent.Say(second(session), text, Optional.empty(), Optional.empty()));
+        if (state.hasNamedCause()) {
+            session.append(new ShiftEvent.Say(second(session), text, Optional.empty(), Optional.empty()));
+            return;
         }
         String order = OPENING.matcher(text).replaceFirst("").replaceFirst("[.!]$", "");
         Optional<OperatorAction> action = OperatorAction.tryParse(order)
                 .filter(it -> it.verb() != ActionType.RUN
                         || it.target().matches("(?is)(create|update|delete|insert|alter|drop)\\b.*"));
-        if (action.isPresent()) {
-            return append(session, new ShiftEvent.Action(second(session), action.get()));
-        }
-        return append(session, understood(session.state().drill(), second(session), text));
+        int second = second(session);
+        session.append(
+                action.isPresent()
+                        ? new ShiftEvent.Action(second, action.get())
+                        : understood(state.drill(), second, text));
     }
 
     private ShiftEvent.Say understood(Drill drill, int second, String text) {

@@ -138,10 +138,6 @@ final class RunningShopSession {
                         .toList();
     }
 
-    synchronized boolean isReady() {
-        return shop != null;
-    }
-
     /// @throws HttpErrorException while the shop is starting
     synchronized LiveShop shop() {
         if (shop == null) {

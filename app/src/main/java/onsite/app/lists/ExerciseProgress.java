@@ -36,7 +36,7 @@ record ExerciseProgress(
 
     State state(ExerciseId id) {
         if (id.is(ExerciseId.PROBLEM)) {
-            return submitted.with(id.slug()).state();
+            return submitted.state(id.slug());
         }
         if (remembered.isDone(id)) {
             return State.SOLVED;

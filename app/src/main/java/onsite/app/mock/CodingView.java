@@ -2,57 +2,50 @@ package onsite.app.mock;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.coding.ProblemView;
 import onsite.app.rounds.RoundExerciseState;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.Draft;
+import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.InitialEditorCode;
+import onsite.app.submissions.InputFormatHelp;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.submissions.VerdictBadge;
 import onsite.app.web.Html;
+import onsite.catalog.InputNotation;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundType;
+import onsite.workshop.language.StarterCode;
 
-/// The view model of a coding exercise in a mock round.
+/// The view model of a coding problem in a mock round.
 ///
-/// @param statement without the constraints, because the candidate has to ask for them
-/// @param approach empty until the candidate describes it; they can't run code before that
-/// @param doubted whether the interviewer is waiting for a better approach
-/// @param askedForCosts whether the interviewer has asked for the code's complexity
-/// @param complexity as stated at the end
-/// @param inputHelp how to write an input; empty if the sample says enough
-/// @param sampleInput the first example's input
-/// @param perCall whether the interviewer asks for the time per call
-/// @param runs and submissions, newest first
-/// @param result of the newest of them
+/// @param drafts most recently edited first
+/// @param sent the runs and submissions, newest first
 public record CodingView(
-        String slug,
-        String name,
-        ProblemStatement statement,
-        int hintsLeft,
-        Optional<RoundExerciseState.Approach> approach,
-        boolean doubted,
-        boolean askedForCosts,
-        Optional<RoundExerciseState.Costs> complexity,
-        List<OwnTest> tests,
-        String inputHelp,
-        String sampleInput,
-        String sizeMeans,
-        boolean perCall,
-        List<InitialEditorCode> codes,
-        String language,
-        List<Run> runs,
-        Optional<SubmissionResultView> result) {
+        MockUserContext mock,
+        RoundExerciseState item,
+        Problem problem,
+        List<Draft> drafts,
+        List<StoredSubmission> sent) {
 
     /// @param input in the notation of the examples
     public record OwnTest(String input, String expected) {}
 
     public record Run(String id, String title, VerdictBadge verdict) {}
-
-    public CodingView {
-        tests = List.copyOf(tests);
-        codes = List.copyOf(codes);
-        runs = List.copyOf(runs);
-    }
 
     public List<ProblemView.ComplexityOption> growths() {
         return ProblemView.ComplexityOption.all();
@@ -64,8 +57,132 @@ public record CodingView(
         json.put("session", session)
                 .put("item", item)
                 .put("live", live)
-                .put("slug", slug)
-                .put("language", language);
-        return InitialEditorCode.script(json, codes);
+                .put("slug", problem.slug().text())
+                .put("language", language());
+        return InitialEditorCode.script(json, codes());
+    }
+
+    /// @return empty if the item isn't a coding problem, or is no longer in the catalog
+    static Optional<CodingView> of(MockUserContext mock, RoundState round, RoundExerciseState item) {
+        List<StoredSubmission> sent = item.sent()
+                .flatMap(each -> mock.user().journal().history().find(each.id()).stream())
+                .sorted(Comparator.comparing(StoredSubmission::at).reversed())
+                .toList();
+        List<Draft> drafts = mock.sessions().codes(round, item);
+        return mock.problem(item).map(problem -> new CodingView(mock, item, problem, drafts, sent));
+    }
+
+    /// Without the constraints, because the candidate has to ask for them.
+    public ProblemStatement statement() {
+        return ProblemStatement.of(problem, ClarifyingQuestions.statement(problem));
+    }
+
+    public int hintsLeft() {
+        return problem.interview().hints().size() - item.hints().size();
+    }
+
+    /// Whether the interviewer is waiting for a better approach.
+    public boolean doubted() {
+        return sent.isEmpty() && new ScriptedInterviewerReplies(problem, item).doubts();
+    }
+
+    /// Whether the interviewer has asked for the code's complexity.
+    public boolean askedForCosts() {
+        return item.stage() == InterviewConversation.COMPLEXITY && item.plan().type() == RoundType.CODING;
+    }
+
+    /// Whether the interviewer asks for the time per call.
+    public boolean perCall() {
+        return TargetComplexity.of(problem).perCall();
+    }
+
+    public List<OwnTest> tests() {
+        return item.tests().stream()
+                .map(test -> new OwnTest(InputNotation.showInput(problem.signature(), test.input()), test.expected()))
+                .toList();
+    }
+
+    /// How to write an input; empty if the sample says enough.
+    public String inputHelp() {
+        return InputFormatHelp.of(problem.signature());
+    }
+
+    /// The result of the newest run or submission.
+    public Optional<SubmissionResultView> result() {
+        return sent.stream().findFirst().map(run -> mock.app().results().view(run, Optional.of(problem)));
+    }
+
+    /// The first example's input; empty without one.
+    public static String sampleInput(Problem problem) {
+        return problem.examples().isEmpty()
+                ? ""
+                : InputNotation.showInput(
+                        problem.signature(), problem.examples().getFirst().input());
+    }
+
+    public List<Run> runs() {
+        return sent.stream()
+                .map(run -> new Run(
+                        run.id().text(),
+                        run.counts() ? "Submission" : "Test run",
+                        run.judgement()
+                                .map(Judgement::verdict)
+                                .map(VerdictBadge::of)
+                                .orElse(VerdictBadge.WAITING)))
+                .toList();
+    }
+
+    public List<InitialEditorCode> codes() {
+        boolean debugging = item.plan().type() == RoundType.DEBUGGING;
+        List<InitialEditorCode> codes = new ArrayList<>();
+        for (Language language : Language.values()) {
+            Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
+            codes.add(InitialEditorCode.of(
+                    language,
+                    mock.mocks().available().test(language),
+                    broken.orElseGet(() -> StarterCode.of(problem.signature(), language)),
+                    drafts.stream()
+                            .filter(draft -> draft.editor().language() == language)
+                            .findFirst()));
+        }
+        return codes;
+    }
+
+    /// The buggy starter code for a debugging round: the package's first wrong answer, without its leading
+    /// comments, which describe the bug.
+    private static Optional<String> withAMistake(Problem problem, Language language) {
+        Path folder = problem.directory().resolve("submissions").resolve("wrong_answer");
+        if (!Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            Optional<Path> first = files.filter(f -> f.toString().endsWith("." + language.extension()))
+                    .sorted()
+                    .findFirst();
+            return first.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Files.readString(first.get())
+                            .lines()
+                            .dropWhile(line -> line.isBlank() || line.startsWith("//") || line.startsWith("#"))
+                            .collect(Collectors.joining("\n", "", "\n")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The language of the latest draft; otherwise the candidate's usual one; otherwise any that's installed.
+    public String language() {
+        return drafts.stream()
+                .findFirst()
+                .map(draft -> draft.editor().language().id())
+                .or(() -> mock.user()
+                        .usualLanguage()
+                        .filter(mock.mocks().available())
+                        .map(Language::id))
+                .or(() -> codes().stream()
+                        .filter(InitialEditorCode::available)
+                        .map(InitialEditorCode::language)
+                        .findFirst())
+                .orElse(Language.JAVA.id());
     }
 }

@@ -97,20 +97,12 @@ public record InterviewPages(MockContext mocks) implements Routes {
             RequestGuard.allowRecording(context);
             show(context, "session", view.title(), view);
         } else if (!round.isRevealed()) {
-            show(
-                    context,
-                    "guess",
-                    "Your guess",
-                    RoundDebriefBuilder.of(mock, round).guess());
+            show(context, "guess", "Your guess", RoundDebrief.of(mock, round).guess());
         } else {
             round.items().stream()
                     .flatMap(item -> item.submissions().stream())
                     .forEach(sent -> mocks.app().submissions().awaitExplanation(sent.id(), MEASURING_MAX));
-            show(
-                    context,
-                    "debrief",
-                    "Debrief",
-                    RoundDebriefBuilder.of(mock, round).view());
+            show(context, "debrief", "Debrief", RoundDebrief.of(mock, round));
         }
     }
 

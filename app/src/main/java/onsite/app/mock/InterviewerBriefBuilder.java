@@ -69,7 +69,7 @@ final class InterviewerBriefBuilder {
                         answers,
                         interview.hints(),
                         interview.followUps(),
-                        Stream.concat(DebriefSectionBuilder.strong(problem).stream(), interview.signals().stream())
+                        Stream.concat(RoundDebriefSection.strong(problem).stream(), interview.signals().stream())
                                 .toList()),
                 "");
     }

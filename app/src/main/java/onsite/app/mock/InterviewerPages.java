@@ -84,7 +84,7 @@ public final class InterviewerPages implements Routes {
     }
 
     private InterviewerView.Round round(MockUserContext mock, InterviewLoopState loop, RoundState round) {
-        var debrief = RoundDebriefBuilder.of(mock, round);
+        var debrief = RoundDebrief.of(mock, round);
         return new InterviewerView.Round(
                 RoundTimer.of(mocks, round),
                 loop.loop().rounds().get(round.plan().number() - 1).round().lookedFor(),
@@ -108,7 +108,7 @@ public final class InterviewerPages implements Routes {
                         mock.problem(item).map(Problem::statement).orElse(question.asks()),
                         question.code(),
                         mock.notes(item),
-                        new CodingViewBuilder(mock).view(round, item)));
+                        CodingView.of(mock, round, item)));
     }
 
     private static Script script(RoundExerciseState item, Drill drill) {

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.exercise.interview.IntRange;
@@ -50,9 +51,7 @@ public final class MedianStageDurations {
         for (int i = 0; i < frame.stages().size(); i++) {
             int stage = i;
             List<Long> millis = items.stream()
-                    .flatMap(item -> item.millisByStage().entrySet().stream()
-                            .filter(entry -> entry.getKey() == stage)
-                            .map(Map.Entry::getValue))
+                    .flatMap(item -> Stream.ofNullable(item.millisByStage().get(stage)))
                     .sorted()
                     .toList();
             stages.add(new OfStage(

@@ -17,7 +17,6 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
-import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
@@ -47,14 +46,14 @@ public record MockPages(MockContext mocks) implements Routes {
         List<MockHomeView.Past> past = new ArrayList<>();
         Optional<MockHomeView.Past> open = Optional.empty();
         for (InterviewLoopState loop : mock.sessions().loops(LOOPS)) {
-            var builder = LoopViewBuilder.of(mock, loop);
+            var view = LoopView.of(context, mock, loop);
             past.add(new MockHomeView.Past(
                     "/mocks/" + loop.id(),
                     loop.company(),
                     loop.loop().level().label(),
                     mocks.app().results().moment(loop.startedAt()),
-                    builder.state()));
-            if (open.isEmpty() && builder.isOpen()) {
+                    view.state()));
+            if (open.isEmpty() && view.isOpen()) {
                 open = Optional.of(past.getLast());
             }
         }
@@ -118,7 +117,8 @@ public record MockPages(MockContext mocks) implements Routes {
 
     private static MockHomeView.RoundLine round(Round round) {
         List<String> about = new ArrayList<>();
-        about.add(LoopViewBuilder.phase(round));
+        about.add(
+                round.phase().label().equals(round.name()) ? "" : round.phase().label());
         round.also().stream()
                 .sorted()
                 .forEach(type -> about.add("plus one " + type.label().toLowerCase(Locale.ROOT) + " question"));
@@ -167,7 +167,7 @@ public record MockPages(MockContext mocks) implements Routes {
     private void loop(Context context) {
         MockUserContext mock = mocks.user(context);
         InterviewLoopState loop = mock.loop(context);
-        LoopView view = LoopViewBuilder.of(mock, loop).view(RequestIdentity.link(context, ""));
+        LoopView view = LoopView.of(context, mock, loop);
         mocks.app().show(context, "mock/mock", "Mock loop: " + loop.company(), PageLayout.Section.MOCK, view);
     }
 

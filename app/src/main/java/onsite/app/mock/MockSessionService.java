@@ -29,36 +29,23 @@ import onsite.coach.mock.RoundResult;
 import onsite.exercise.interview.RoundType;
 
 /// Starts, updates and loads one user's mock rounds and loops. Thread-safe.
-public final class MockSessionService {
-    private final Journal journal;
-    private final RoundScorer scores;
-    private final MockEventLog log;
-    private final Clock clock;
-    private final RandomGenerator random;
-    private final Function<RoundType, OptionalDouble> foreseen;
-    private final Consumer<SessionId> changed;
-
-    /// @param random must be unpredictable
-    /// @param foreseen the predicted chance of passing a round type, based on practice so far
-    /// @param changed called with a loop's id when it changes, to notify its viewers
-    public MockSessionService(
-            Journal journal,
-            RoundScorer scores,
-            Clock clock,
-            RandomGenerator random,
-            Function<RoundType, OptionalDouble> foreseen,
-            Consumer<SessionId> changed) {
-        this.journal = journal;
-        this.scores = scores;
-        this.log = journal.sessions();
-        this.clock = clock;
-        this.random = random;
-        this.foreseen = foreseen;
-        this.changed = changed;
+///
+/// @param random must be unpredictable
+/// @param foreseen the predicted chance of passing a round type, based on practice so far
+/// @param onChange called with a loop's id when it changes, to notify its viewers
+public record MockSessionService(
+        Journal journal,
+        RoundScorer scores,
+        Clock clock,
+        RandomGenerator random,
+        Function<RoundType, OptionalDouble> foreseen,
+        Consumer<SessionId> onChange) {
+    private MockEventLog log() {
+        return journal.sessions();
     }
 
     public Optional<RoundState> round(SessionId id) {
-        return RoundState.of(log.of(id));
+        return RoundState.of(log().of(id));
     }
 
     /// The latest attempt at a round of a loop.
@@ -67,12 +54,12 @@ public final class MockSessionService {
     }
 
     public Optional<InterviewLoopState> loop(SessionId id) {
-        return InterviewLoopState.of(log.of(id));
+        return InterviewLoopState.of(log().of(id));
     }
 
     /// The loop that an interviewer's link points to.
     public Optional<InterviewLoopState> behind(SessionId link) {
-        return log.of(link).stream()
+        return log().of(link).stream()
                 .filter(event -> event.kind() == Kind.LINK)
                 .findFirst()
                 .flatMap(event -> MockEventCodec.read(event, MockEvent.Link.class))
@@ -100,7 +87,7 @@ public final class MockSessionService {
 
     /// The rounds that belong to no loop, newest first.
     public List<RoundState> singles(int limit) {
-        return log.startingWith(Kind.ROUND).reversed().stream()
+        return log().startingWith(Kind.ROUND).reversed().stream()
                 .filter(events -> !MockEventCodec.namesLoop(events.getFirst()))
                 .limit(limit)
                 .flatMap(events -> RoundState.of(events).stream())
@@ -108,7 +95,7 @@ public final class MockSessionService {
     }
 
     public List<InterviewLoopState> loops(int limit) {
-        return log.startingWith(Kind.LOOP).reversed().stream()
+        return log().startingWith(Kind.LOOP).reversed().stream()
                 .limit(limit)
                 .flatMap(events -> InterviewLoopState.of(events).stream())
                 .toList();
@@ -142,17 +129,13 @@ public final class MockSessionService {
         int number = round.number();
         SessionId id = begin(RoundPlan.of(loop.id(), round));
         append(loop.id(), new MockEvent.Begun(number, id, again));
-        changed.accept(loop.id());
+        onChange.accept(loop.id());
         // If two were started concurrently, the first one wins.
         return loop(loop.id()).map(now -> now.rounds().getOrDefault(number, id)).orElse(id);
     }
 
     public MockRoundLinker ownRooms() {
-        return new MockRoundLinker(log, clock, this::begin, this::changed);
-    }
-
-    RoundScorer scores() {
-        return scores;
+        return new MockRoundLinker(log(), clock, this::begin, this::changed);
     }
 
     /// A round's result; for a running round, as if it ended now.
@@ -183,12 +166,12 @@ public final class MockSessionService {
     }
 
     private void append(SessionId session, MockEvent event) {
-        MockEventCodec.append(log, session, event, clock.instant());
+        MockEventCodec.append(log(), session, event, clock.instant());
     }
 
     /// Notifies the loop's viewers of a change, such as a new verdict.
     public void changed(RoundState round) {
-        round.plan().loop().ifPresent(changed);
+        round.plan().loop().ifPresent(onChange);
     }
 
     /// The drafts of a round, most recently edited first.

@@ -49,9 +49,10 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         }
     }
 
+    private record Connection(Side side, Consumer<String> line) {}
+
     private static final class Room {
-        private final Map<Object, Side> sides = new LinkedHashMap<>();
-        private final Map<Object, Consumer<String>> lines = new LinkedHashMap<>();
+        private final Map<Object, Connection> connections = new LinkedHashMap<>();
         private @Nullable String code;
     }
 
@@ -68,8 +69,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         Name loop = Name.of(id);
         synchronized (this) {
             Room room = rooms.computeIfAbsent(loop, _ -> new Room());
-            room.sides.put(who, side);
-            room.lines.put(who, line);
+            room.connections.put(who, new Connection(side, line));
             if (room.code == null) {
                 room.code = kept;
             }
@@ -85,11 +85,10 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         Name loop = Name.of(id);
         synchronized (this) {
             Room room = rooms.get(loop);
-            if (room == null || room.sides.remove(who) == null) {
+            if (room == null || room.connections.remove(who) == null) {
                 return;
             }
-            room.lines.remove(who);
-            if (room.lines.isEmpty()) {
+            if (room.connections.isEmpty()) {
                 rooms.remove(loop);
             }
             tellPresence(loop);
@@ -127,7 +126,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
     synchronized void tellHere(Name id, String message) {
         Room room = rooms.get(id);
         if (room != null) {
-            room.lines.values().forEach(line -> send(line, message));
+            room.connections.values().forEach(each -> send(each.line(), message));
         }
     }
 
@@ -143,7 +142,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
         Set<Side> sides = EnumSet.noneOf(Side.class);
         Room room = rooms.get(id);
         if (room != null) {
-            sides.addAll(room.sides.values());
+            room.connections.values().forEach(each -> sides.add(each.side()));
         }
         return sides;
     }
@@ -180,11 +179,7 @@ public final class RoomPresenceRegistry implements AutoCloseable {
     }
 
     private static void tell(Room room, Side side, String text) {
-        room.lines.forEach((who, line) -> {
-            if (room.sides.get(who) == side) {
-                send(line, text);
-            }
-        });
+        room.connections.values().stream().filter(each -> each.side() == side).forEach(each -> send(each.line(), text));
     }
 
     private static void send(Consumer<String> line, String text) {

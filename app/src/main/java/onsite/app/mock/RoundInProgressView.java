@@ -26,7 +26,7 @@ public record RoundInProgressView(
                 mock.hasInterviewer(round),
                 mock.sessions().result(round).counts(),
                 mock.entrance(round).orElse(""),
-                current.flatMap(item -> new CodingViewBuilder(mock).view(round, item)),
+                current.flatMap(item -> CodingView.of(mock, round, item)),
                 current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, item)),
                 current.map(item -> new LlmInterviewer(mock, round, item).conversation()));
     }

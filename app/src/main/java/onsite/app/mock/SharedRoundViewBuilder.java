@@ -76,7 +76,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                 brief.name(),
                 problem.map(it -> ProblemStatement.of(it, brief.asks())),
                 problem.isPresent() ? Html.NONE : Markdown.render(brief.asks()),
-                problem.map(CodingViewBuilder::sampleInput).orElse(""));
+                problem.map(CodingView::sampleInput).orElse(""));
     }
 
     private static List<Shown> shown(RoundExerciseState item, InterviewerNotes secrets) {
@@ -178,7 +178,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
     private List<ScoreRow> rows(RoundWithFriend shared) {
         RoundState round = shared.round();
         RoundExerciseState item = shared.item();
-        List<ScoreRow> rows = new ArrayList<>(RoundDebriefBuilder.graded(rounds.mocks(), round));
+        List<ScoreRow> rows = new ArrayList<>(RoundDebrief.graded(rounds.mocks(), round));
         if (shared.isCoding()) {
             List<String> runs = new ArrayList<>();
             for (RoundExerciseState.Sent sent : item.submissions()) {

@@ -4,10 +4,10 @@
 @param RoundInProgressView view
 @param CodingView coding
 <section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">
-  <h2 id="problem-title">${coding.name()}</h2>
+  <h2 id="problem-title">${coding.problem().name()}</h2>
   <div class="blocks">@template.coding.blocks(statement = coding.statement())</div>
 </section>
-<section class="desk" id="coding" data-slug="${coding.slug()}" aria-label="Your code">
+<section class="desk" id="coding" data-slug="${coding.problem().slug().text()}" aria-label="Your code">
   <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item(), view.live())}</script>
   <div class="pane-head">
     <fieldset class="languages" id="languages">
@@ -41,10 +41,10 @@
       <form method="post" action="${view.address()}/test" class="stack" data-parts="own-tests talk-log" data-focus="test-input">
         <input type="hidden" name="item" value="${view.round().item()}">
         <label for="test-input">Input</label>
-        @if(!coding.sampleInput().isEmpty())
-        <div class="hint-line" id="test-format"><p>${coding.inputHelp()} For example:</p><pre class="value">${coding.sampleInput()}</pre></div>
+        @if(!CodingView.sampleInput(coding.problem()).isEmpty())
+        <div class="hint-line" id="test-format"><p>${coding.inputHelp()} For example:</p><pre class="value">${CodingView.sampleInput(coding.problem())}</pre></div>
         @endif
-        <textarea class="code" id="test-input" name="input" rows="2" maxlength="20000" required spellcheck="false" aria-describedby="${coding.sampleInput().isEmpty() ? null : "test-format"}"></textarea>
+        <textarea class="code" id="test-input" name="input" rows="2" maxlength="20000" required spellcheck="false" aria-describedby="${CodingView.sampleInput(coding.problem()).isEmpty() ? null : "test-format"}"></textarea>
         <label for="test-expected">Expected</label>
         <input type="text" class="code" id="test-expected" name="expected" maxlength="2000" required spellcheck="false" autocomplete="off">
         <div class="row"><button>Add test</button></div>

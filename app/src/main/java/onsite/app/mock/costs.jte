@@ -11,5 +11,5 @@
     @for(var growth : coding.growths())<option value="${growth.notation()}" selected="${growth.notation().equals(chosen)}">O(${growth.words()})</option>@endfor
   </select>
   @endfor
-  @if(!coding.sizeMeans().isEmpty())<span class="hint-line">n: ${coding.sizeMeans()}</span>@endif
+  @if(!coding.problem().complexity().sizeMeans().isEmpty())<span class="hint-line">n: ${coding.problem().complexity().sizeMeans()}</span>@endif
 </div>

@@ -1,17 +1,18 @@
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
 @param onsite.app.mock.RoundDebrief view
-@template.rounds.debrief(chrome = chrome, view = view.debrief(), counts = view.counts(), next = @`
+!{var parts = view.parts();}
+@template.rounds.debrief(chrome = chrome, view = view.debrief(), counts = view.result().counts(), next = @`
   @if(view.onward().isPresent())@template.rounds.onward(address = view.onward().get())
   @elseif(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "small")@endif
 `, moment = @`
-  @if(!view.settled())<p class="notice warn">The judge is still working on your code, so this result may change. <a href="${view.address()}">Check again</a></p>@endif
+  @if(!view.result().settled())<p class="notice warn">The judge is still working on your code, so this result may change. <a href="${view.round().address()}">Check again</a></p>@endif
   @if(view.failing().isPresent())<div class="evidence failing"><section>@template.submissions.evidence(evidence = view.failing().get())</section></div>@endif
-  @if(!view.remark().isEmpty())<dl class="moment"><div><dt>Interviewer</dt><dd class="asks">${view.remark()}</dd></div></dl>@endif
-  @template.speaking.slot(chrome = chrome, subject = view.address().substring(view.address().lastIndexOf('/') + 1))
+  @if(!view.round().remark().isEmpty())<dl class="moment"><div><dt>Interviewer</dt><dd class="asks">${view.round().remark()}</dd></div></dl>@endif
+  @template.speaking.slot(chrome = chrome, subject = view.round().address().substring(view.round().address().lastIndexOf('/') + 1))
 `, more = @`
-  @for(var part : view.parts())
-  @template.rounds.fold(title = view.parts().size() > 1 ? part.name() : "Your answer and a strong one", open = part.open(), content = @`
+  @for(var part : parts)
+  @template.rounds.fold(title = parts.size() > 1 ? part.name() : "Your answer and a strong one", open = part.open(), content = @`
     @template.rounds.scores(rows = part.rows())
     @if(!part.strong().isEmpty())@template.rounds.compared(yours = part.yours(), strong = part.strong())@else<p class="asks">${part.yours().isBlank() ? "You took no notes." : part.yours()}</p>@endif
     @if(!part.stories().isEmpty())<p>${part.stories()} <a href="/stories">Your stories</a></p>@endif
@@ -21,9 +22,9 @@
     @endif
   `)
   @endfor
-  @if(!view.parts().isEmpty())
+  @if(!parts.isEmpty())
   @template.rounds.fold(title = "The conversation", id = "conversation", content = @`
-    @for(var part : view.parts())
+    @for(var part : parts)
     <div class="lines">@for(var line : part.lines())<div class="${line.mine() ? "me" : line.byModel() ? "by-model" : null}"><b>${line.speaker()}</b><div class="prose">${line.text()}</div></div>@endfor</div>
     @if(!part.stages().isEmpty())<p class="hint-line">Time by stage: ${part.stages()}</p>@endif
     @endfor
@@ -31,9 +32,9 @@
   @endif
   @if(view.rubric().isPresent())
   @template.rounds.fold(title = "Grade yourself", id = "own-grades", content = @`
-    <form method="post" action="${view.address()}/grade" class="stack">
+    <form method="post" action="${view.round().address()}/grade" class="stack">
       <p class="hint-line">These are the criteria that interviewers use. Your own grades don't change the result.</p>
-      @template.mock.grades(rubric = view.rubric().get(), chosen = view.own())
+      @template.mock.grades(rubric = view.rubric().get(), chosen = view.round().self())
       <div class="row"><button>Save grades</button></div>
     </form>
   `)

@@ -3,19 +3,20 @@
 @import onsite.app.mock.LoopView
 @param PageLayout chrome
 @param LoopView view
+!{var rounds = view.rounds(); var current = rounds.stream().filter(LoopView.Round::next).findFirst();}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside debrief">
   <section aria-labelledby="state">
     <p class="muted">${view.loop().company()} mock interview, ${view.loop().loop().level().label()}, ${view.length()}</p>
-    <h1 id="state">${view.rounds().getFirst().address().isEmpty() ? view.loop().company() : view.state()}</h1>
+    <h1 id="state">${rounds.getFirst().address().isEmpty() ? view.loop().company() : view.state()}</h1>
     @if(!view.reasons().isEmpty())<p class="lead" id="reasons">${String.join(" ", view.reasons())}</p>@endif
-    @if(view.next().isPresent())
-    !{var next = view.next().get();}
+    @if(current.isPresent())
+    !{var next = current.get();}
     @template.web.panel(eyebrow = "Up next", note = next.minutes() + " min", size = "low", title = next.name(), sketch = onsite.app.web.ExerciseThumbnail.named("mock"), text = next.action().equals("Start") ? "The clock starts right away." : "", actions = @`<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
     @elseif(view.step().isPresent())
     @template.practice.next(next = view.step().get(), size = "low")
     @endif
-    <ol class="tasks rounds" id="rounds" aria-label="Rounds">@for(var round : view.rounds())
+    <ol class="tasks rounds" id="rounds" aria-label="Rounds">@for(var round : rounds)
       <li class="${round.next() ? "now" : round.passed() ? "passed" : round.icon().equals("circle-x") ? "failed" : null}"><div>
         ${Icons.of(round.icon())}
         <p><span class="name">@if(round.address().isEmpty())${round.name()}@else<a href="${round.address()}">${round.name()}</a>@endif</span> @for(String line : round.lines())<span class="hint-line">${line}</span> @endfor</p>

@@ -2,7 +2,7 @@
 ///
 /// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
 /// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
-/// [InterviewConversation] and [ScriptedInterviewerReplies] script the interviewer, and [RoundDebriefBuilder] describes
+/// [InterviewConversation] and [ScriptedInterviewerReplies] script the interviewer, and [RoundDebrief] describes
 /// the result.
 ///
 /// A friend can conduct a round through a link ([InvitePages], [SharedRoundPages]; see `docs/mock-interviews.md`).

@@ -1,10 +1,11 @@
 @import onsite.app.mock.CodingView
 @param CodingView coding
 <div id="runs">
-@if(coding.result().isPresent())
-@template.submissions.result(result = coding.result().get())
+!{var result = coding.result();}
+@if(result.isPresent())
+@template.submissions.result(result = result.get())
 @endif
 @if(!coding.runs().isEmpty())
-<details class="more" open="${coding.result().isEmpty()}"><summary>All runs</summary><ul class="shortcuts">@for(var run : coding.runs())<li><a href="/submissions/${run.id()}">${run.title()}</a> @template.submissions.verdict(sign = run.verdict())</li>@endfor</ul></details>
+<details class="more" open="${result.isEmpty()}"><summary>All runs</summary><ul class="shortcuts">@for(var run : coding.runs())<li><a href="/submissions/${run.id()}">${run.title()}</a> @template.submissions.verdict(sign = run.verdict())</li>@endfor</ul></details>
 @endif
 </div>

@@ -69,9 +69,9 @@
     @if(script.item().index() == state.item() && script.coding().isPresent())
     <section aria-labelledby="approach-title">
       <h2 id="approach-title">Approach</h2>
-      @if(script.coding().get().approach().isPresent())
-      <p class="asks">${script.coding().get().approach().get().text()}</p>
-      @if(!script.coding().get().approach().get().costs().time().isEmpty())<p class="hint-line">Time O(${HumanFormat.growth(script.coding().get().approach().get().costs().time())})</p>@endif
+      @if(script.coding().get().item().approach().isPresent())
+      <p class="asks">${script.coding().get().item().approach().get().text()}</p>
+      @if(!script.coding().get().item().approach().get().costs().time().isEmpty())<p class="hint-line">Time O(${HumanFormat.growth(script.coding().get().item().approach().get().costs().time())})</p>@endif
       @else
       <p class="hint-line">Nothing yet.</p>
       @endif

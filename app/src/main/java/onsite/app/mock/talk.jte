@@ -33,20 +33,20 @@
   @if(coding.askedForCosts())
   <form method="post" action="${view.address()}/complexity" class="stack" data-parts="talk-log final-costs" data-focus="follow-up">
     <input type="hidden" name="item" value="${view.round().item()}">
-    @template.mock.costs(coding = coding, costs = coding.complexity().or(() -> coding.approach().map(each -> each.costs())), prefix = "final", required = true)
-    <div class="row"><button class="${coding.complexity().isEmpty() ? "primary" : null}">${Icons.of("send")}Answer</button></div>
+    @template.mock.costs(coding = coding, costs = coding.item().complexity().or(() -> coding.item().approach().map(each -> each.costs())), prefix = "final", required = true)
+    <div class="row"><button class="${coding.item().complexity().isEmpty() ? "primary" : null}">${Icons.of("send")}Answer</button></div>
   </form>
   @endif
   </div>
-  !{boolean due = coding.approach().isEmpty() || coding.doubted();}
+  !{boolean due = coding.item().approach().isEmpty() || coding.doubted();}
   <details class="more ${due ? "awaited" : ""}" id="explain" open="${coding.doubted() || due && view.timer().index() > 0}">
     <summary>${due ? "Explain your approach" : "Change your approach"}</summary>
     <form method="post" action="${view.address()}/approach" class="stack" data-parts="session-head talk-log explain" data-focus="approach-reply">
       <input type="hidden" name="item" value="${view.round().item()}">
       <label class="unseen" for="approach">Your approach</label>
-      <textarea id="approach" name="text" rows="3" maxlength="20000" placeholder="What you'll do, and why it works">${coding.approach().map(each -> each.text()).orElse("")}</textarea>
+      <textarea id="approach" name="text" rows="3" maxlength="20000" placeholder="What you'll do, and why it works">${coding.item().approach().map(each -> each.text()).orElse("")}</textarea>
       <p class="hint-line narrow-only" id="explain-first" role="alert" hidden></p>
-      @template.mock.costs(coding = coding, costs = coding.approach().map(each -> each.costs()), prefix = "approach", required = false)
+      @template.mock.costs(coding = coding, costs = coding.item().approach().map(each -> each.costs()), prefix = "approach", required = false)
       <div class="row"><button class="${due ? "primary" : null}">${Icons.of("send")}Explain</button></div>
     </form>
   </details>

@@ -32,7 +32,7 @@ enum NegotiatedRaiseGuess implements KebabCaseEnum {
 
     static VoteGuessView view(String id, Negotiation practice) {
         return new VoteGuessView(
-                NegotiationResultPresenter.subject(practice.setup()),
+                NegotiationResultView.subject(practice.setup()),
                 "How much of the possible raise did you get?",
                 "/negotiation/" + id + "/guess",
                 Stream.of(values())

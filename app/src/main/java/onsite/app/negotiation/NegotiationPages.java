@@ -22,6 +22,7 @@ import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.career.negotiation.Negotiation;
+import onsite.career.negotiation.NegotiationDebrief;
 import onsite.career.negotiation.NegotiationMove;
 import onsite.career.negotiation.PracticeOffer;
 import onsite.career.negotiation.Recruiter;
@@ -108,7 +109,7 @@ public record NegotiationPages(AppContext app) implements Routes {
                 practice.setup().company(),
                 practice.setup().recruiter().person(),
                 app.formatted(stored.row().at()),
-                NegotiationResultPresenter.result(practice));
+                NegotiationResultView.result(practice));
     }
 
     private void begin(Context context) {
@@ -157,15 +158,20 @@ public record NegotiationPages(AppContext app) implements Routes {
                     "negotiation/debrief",
                     "Debrief: " + company + " offer",
                     PageLayout.Section.MOCK,
-                    NegotiationResultPresenter.view(stored.id(), stored.practice(), stored.guess()));
+                    new NegotiationResultView(
+                            stored.id(), stored.practice(), NegotiationDebrief.of(stored.practice()), stored.guess()));
         }
     }
 
     /// @param kind the submitted move, if it was invalid
     private void call(Context context, Stored stored, String kind, Form sent) {
-        RecruiterCallView view =
-                RecruiterCallPresenter.view(stored.id(), stored.row().events().size(), stored.practice(), kind, sent);
-        app.show(context, "negotiation/call", view.company() + " offer", PageLayout.Section.MOCK, view);
+        var view = new RecruiterCallView(stored.id(), stored.row().events().size(), stored.practice(), kind, sent);
+        app.show(
+                context,
+                "negotiation/call",
+                stored.practice().setup().company() + " offer",
+                PageLayout.Section.MOCK,
+                view);
     }
 
     private void say(Context context) {
@@ -175,9 +181,9 @@ public record NegotiationPages(AppContext app) implements Routes {
         String id = stored.id();
         if (seq == stored.row().events().size() && stored.practice().state().isOpen()) {
             String kind = FormParams.field(context, "say");
-            String field = RecruiterCallPresenter.field(kind);
-            var form = new Form(FormParams.typed(context, RecruiterCallPresenter.FIELDS, 200));
-            if (!RecruiterCallPresenter.check(stored.practice(), kind, form)) {
+            String field = RecruiterCallView.field(kind);
+            var form = new Form(FormParams.typed(context, RecruiterCallView.FIELDS, 200));
+            if (!RecruiterCallView.check(stored.practice(), kind, form)) {
                 context.status(HttpStatus.UNPROCESSABLE_CONTENT);
                 call(context, stored, kind, form);
                 return;

@@ -5,20 +5,20 @@
 @param RecruiterCallView view
 @template.web.layout(chrome = chrome, top = @`
 <header class="top">
-  <h1 class="brand">${Icons.of("circle-check")}<span>${view.company()} offer</span></h1>
+  <h1 class="brand">${Icons.of("circle-check")}<span>${view.practice().setup().company()} offer</span></h1>
   <ol class="road" aria-label="Days until the deadline">
     @for(var day : view.days())
     <li class="${day.done() ? "done" : null}" aria-current="${day.today() ? "date" : null}"><span>@if(day.done())${Icons.of("check")}@endif${day.name()}</span><progress max="2" value="${day.done() ? 2 : day.today() ? 1 : 0}" aria-label="${day.name()}${day.done() ? ": over" : ""}"></progress></li>
     @endfor
   </ol>
-  <p class="clock left"><strong class="time">${view.left().number()}</strong> <span class="unit">${view.left().unit()}</span></p>
+  <p class="clock left"><strong class="time">${RecruiterCallView.left(view.practice().state()).number()}</strong> <span class="unit">${RecruiterCallView.left(view.practice().state()).unit()}</span></p>
   <a class="button" href="/negotiation">Pause</a>
 </header>
 `, content = @`
 <div class="panes deal">
-  <section class="call" aria-label="Call with ${view.person()}">
+  <section class="call" aria-label="Call with ${view.practice().setup().recruiter().person()}">
     <div class="so-far" role="log" aria-label="Conversation" tabindex="0">
-      <div class="dialogue">@template.negotiation.talks(talks = view.talks(), person = view.person())</div>
+      <div class="dialogue">@template.negotiation.talks(talks = RecruiterCallView.talks(view.practice()), person = view.practice().setup().recruiter().person())</div>
     </div>
     <form class="replies" method="post" action="/negotiation/${view.id()}#complaint">
       <p class="hint-line row narrow-only">@for(var row : view.rows())@if(!row.none())<span>${row.name()} <b>${row.now()}</b></span> @endif@endfor</p>
@@ -43,13 +43,13 @@
       @endfor
     </dl>
     <p class="hint-line">We made up the market data for this practice.</p>
-    @if(!view.told().isEmpty())
-    <h2 class="last">What ${view.person()} told you</h2>
-    <div class="prose">@for(String each : view.told())<p>${each}</p>@endfor</div>
+    @if(!view.practice().told().isEmpty())
+    <h2 class="last">What ${view.practice().setup().recruiter().person()} told you</h2>
+    <div class="prose">@for(String each : view.practice().told())<p>${each}</p>@endfor</div>
     @endif
-    @if(!view.open().isEmpty())
+    @if(!view.practice().unknown().isEmpty())
     <h2 class="last">What you don’t know yet</h2>
-    <div class="prose muted"><ul>@for(String each : view.open())<li>${each}</li>@endfor</ul></div>
+    <div class="prose muted"><ul>@for(String each : view.practice().unknown())<li>${each}</li>@endfor</ul></div>
     @endif
   </aside>
 </div>

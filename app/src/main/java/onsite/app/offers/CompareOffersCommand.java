@@ -117,7 +117,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
                     .enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN)
                     .writeValueAsString(report(comparison)));
         } else {
-            new ComparisonPrinter(comparison, out).print();
+            new ComparisonPrinter(comparison, new ComparisonSummary(comparison), out).print();
         }
         return ExitCode.DONE;
     }

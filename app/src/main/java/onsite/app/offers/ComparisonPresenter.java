@@ -58,7 +58,7 @@ final class ComparisonPresenter {
         var summary = new ComparisonSummary(comparison);
         var columns = new OfferChartBuilder(comparison, summary);
         List<Column> shown = new ArrayList<>();
-        List<OffersView.Exits> exits = new ArrayList<>();
+        List<OptionPayoutTable> exits = new ArrayList<>();
         List<OffersView.Doubt> doubts = new ArrayList<>();
         for (int i = 0; i < own.size(); i++) {
             String id = own.get(i).id();
@@ -66,7 +66,8 @@ final class ComparisonPresenter {
             shown.add(columns.column(id, pay, OfferPreferences.limit(wishes, offers())));
             pay.offer()
                     .options()
-                    .ifPresent(options -> exits.add(OptionPayoutTable.of(id, summary.name(pay), pay.offer(), options)));
+                    .ifPresent(
+                            options -> exits.add(new OptionPayoutTable(id, summary.name(pay), pay.offer(), options)));
             own.get(i).doubt().ifPresent(doubt -> doubts.add(new OffersView.Doubt(id, summary.name(pay), doubt)));
         }
         return new OffersView(
@@ -86,21 +87,8 @@ final class ComparisonPresenter {
                                 Optional.ofNullable(context.queryParam("ask")).orElse("")),
                 rateForm,
                 exits,
-                criteria(),
-                own.stream().map(one -> OfferFitScore.score(wishes, one.id())).toList(),
+                new OfferFitScore(wishes),
                 removed);
-    }
-
-    private List<OffersView.Criterion> criteria() {
-        return OfferFitScore.CRITERIA.stream()
-                .map(each -> new OffersView.Criterion(
-                        each.id(),
-                        each.name(),
-                        OfferFitScore.weight(wishes, each),
-                        own.stream()
-                                .map(one -> OfferFitScore.rating(wishes, each, one.id()))
-                                .toList()))
-                .toList();
     }
 
     private static int price(Context context) {

@@ -9,21 +9,11 @@ import onsite.career.offer.OfferComparison;
 import onsite.career.offer.StockOptions;
 
 /// Prints a comparison in 80 columns.
-final class ComparisonPrinter {
+record ComparisonPrinter(OfferComparison comparison, ComparisonSummary summary, PrintStream out) {
     private static final int NAME_WIDTH = 20;
     private static final int YEAR_WIDTH = 9;
     private static final int YEARS_SHOWN = 5;
     private static final int PAYOUT_WIDTH = 22;
-
-    private final OfferComparison comparison;
-    private final ComparisonSummary summary;
-    private final PrintStream out;
-
-    ComparisonPrinter(OfferComparison comparison, PrintStream out) {
-        this.comparison = comparison;
-        this.summary = new ComparisonSummary(comparison);
-        this.out = out;
-    }
 
     void print() {
         out.println(TextLayout.cut(String.join(" ", summary.headline()), Terminal.WIDTH));
@@ -59,7 +49,7 @@ final class ComparisonPrinter {
     }
 
     private void payouts(Compensation pay, StockOptions options) {
-        OffersView.Exits exits = OptionPayoutTable.of("", summary.name(pay), pay.offer(), options);
+        var exits = new OptionPayoutTable("", summary.name(pay), pay.offer(), options);
         paragraph("What your options pay if " + exits.name() + " sells for");
         row("", exits.years());
         exits.sales().forEach(sale -> row(sale.price(), sale.amounts()));

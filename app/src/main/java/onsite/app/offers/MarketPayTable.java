@@ -1,9 +1,12 @@
 package onsite.app.offers;
 
 import java.nio.file.Path;
+import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.ContentYamlFile;
+import onsite.career.offer.Money;
+import onsite.career.offer.MoneyFormat;
 import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.interview.IntRange;
 
@@ -76,5 +79,31 @@ public record MarketPayTable(
                 at.of(company, "pay").mistake("pay needs " + table.levels().size() + " numbers, one per level");
             }
         }
+    }
+
+    /// The range of the middle level.
+    public Optional<String> headline(int place) {
+        if (companies.isEmpty() || levels.isEmpty()) {
+            return Optional.empty();
+        }
+        int level = levels.size() / 2;
+        IntRange percent = places.get(place).percent();
+        var pay = companies.stream().mapToInt(each -> each.pay().get(level)).summaryStatistics();
+        return Optional.of("%s roles pay %s to %s."
+                .formatted(
+                        levels.get(level),
+                        rounded(pay.getMin() * percent.least()),
+                        rounded(pay.getMax() * percent.most())));
+    }
+
+    /// A company's pay in one of the [#places], rounded to the nearest $5K, because the numbers aren't more exact.
+    public String words(int thousands, int place) {
+        IntRange percent = places.get(place).percent();
+        String least = rounded(thousands * percent.least());
+        return percent.least() == percent.most() ? least : least + "–" + rounded(thousands * percent.most());
+    }
+
+    private static String rounded(int thousandPercents) {
+        return MoneyFormat.words(Money.of(Math.round(thousandPercents / 500.0) * 5000L), Currency.getInstance("USD"));
     }
 }

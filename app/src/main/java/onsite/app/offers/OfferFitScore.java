@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Scores an offer on non-monetary criteria: the weighted average of the candidate's ratings.
-final class OfferFitScore {
+/// The candidate's non-monetary criteria for offers, with the weights and ratings from their [OfferPreferences].
+public record OfferFitScore(Map<String, String> wishes) {
     /// A criterion, rated from 1 to 5 and weighted from 0 to 5.
     ///
     /// @param id of the fields `weight-ID` and `rate-ID-OFFER`
     public record Criterion(String id, String name) {}
 
-    static final List<Criterion> CRITERIA = List.of(
+    public static final List<Criterion> CRITERIA = List.of(
             new Criterion("work", "The work itself"),
             new Criterion("team", "Team and manager"),
             new Criterion("growth", "Growth"),
@@ -23,28 +23,26 @@ final class OfferFitScore {
 
     private static final int USUAL_WEIGHT = 3;
 
-    private OfferFitScore() {}
-
     /// From 0 to 5.
-    static int weight(Map<String, String> wishes, Criterion criterion) {
+    public int weight(Criterion criterion) {
         return number(wishes.get("weight-" + criterion.id())).orElse(USUAL_WEIGHT);
     }
 
     /// From 1 to 5; 0 if the candidate hasn't rated it.
-    static int rating(Map<String, String> wishes, Criterion criterion, String offer) {
+    public int rating(Criterion criterion, String offer) {
         return number(wishes.get("rate-" + criterion.id() + "-" + offer)).orElse(0);
     }
 
     /// The weighted average of the ratings there are, from 1 to 5, such as `4.2`; empty without
     /// any.
-    static String score(Map<String, String> wishes, String offer) {
+    public String score(String offer) {
         double sum = 0;
         int weights = 0;
         for (Criterion each : CRITERIA) {
-            int rating = rating(wishes, each, offer);
+            int rating = rating(each, offer);
             if (rating > 0) {
-                sum += weight(wishes, each) * rating;
-                weights += weight(wishes, each);
+                sum += weight(each) * rating;
+                weights += weight(each);
             }
         }
         return weights == 0 ? "" : String.format(Locale.ROOT, "%.1f", sum / weights);

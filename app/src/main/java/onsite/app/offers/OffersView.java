@@ -1,6 +1,7 @@
 package onsite.app.offers;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// View model of the offer comparison.
@@ -11,7 +12,6 @@ import java.util.Optional;
 /// @param prices share price scenarios
 /// @param ranked the same offers, highest pay first
 /// @param rates empty if everything is in one currency
-/// @param fits each offer's non-monetary score, such as `4.2`; empty without ratings
 /// @param removed the offer that was just deleted
 public record OffersView(
         List<String> headline,
@@ -22,9 +22,8 @@ public record OffersView(
         List<Column> ranked,
         Optional<Panel> panel,
         Optional<ExchangeRateForm> rates,
-        List<Exits> exits,
-        List<Criterion> criteria,
-        List<String> fits,
+        List<OptionPayoutTable> exits,
+        OfferFitScore fit,
         Optional<Removed> removed) {
 
     static OffersView empty(Optional<Removed> removed) {
@@ -38,8 +37,7 @@ public record OffersView(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of(),
-                List.of(),
+                new OfferFitScore(Map.of()),
                 removed);
     }
 
@@ -112,18 +110,7 @@ public record OffersView(
             List<Fact> others) {}
 
     /// @param id of the offer
-    /// @param chance how likely the options pay nothing, in a sentence; empty without an estimate
-    public record Exits(
-            String id, String name, List<String> years, List<Payout> sales, String chance, String assumes) {}
-
-    /// @param amounts one for each of the years in [Exits]
-    public record Payout(String price, List<String> amounts) {}
-
-    /// @param id of the offer
     public record Doubt(String id, String name, String question) {}
-
-    /// @param ratings for each offer, from 1 to 5; 0 if there is none
-    public record Criterion(String id, String name, int weight, List<Integer> ratings) {}
 
     public record Removed(String id, String name) {}
 }

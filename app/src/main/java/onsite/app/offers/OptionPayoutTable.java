@@ -3,7 +3,6 @@ package onsite.app.offers;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.offers.OffersView.Exits;
 import onsite.career.offer.ExitWaterfall;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
@@ -12,45 +11,43 @@ import onsite.career.offer.OptionsValuation;
 import onsite.career.offer.StockOptions;
 import onsite.exercise.text.HumanFormat;
 
-/// Builds the table of startup option payouts, by exit price and years vested. For the page and the terminal.
-final class OptionPayoutTable {
-    private final Offer offer;
-    private final StockOptions options;
+/// The table of startup option payouts, by exit price and years vested. For the page and the terminal.
+///
+/// @param id of the offer
+public record OptionPayoutTable(String id, String name, Offer offer, StockOptions options) {
+    /// @param amounts one for each of the [#years]
+    public record Payout(String price, List<String> amounts) {}
 
-    private OptionPayoutTable(Offer offer, StockOptions options) {
-        this.offer = offer;
-        this.options = options;
-    }
-
-    static Exits of(String id, String name, Offer offer, StockOptions options) {
-        return new OptionPayoutTable(offer, options).exits(id, name);
-    }
-
-    private Exits exits(String id, String name) {
-        OptionsValuation outlook = OptionsValuation.of(options);
+    private Stream<Integer> vested() {
         int all = options.vestingYears();
-        List<Integer> years =
-                Stream.of(1, 2, all).filter(each -> each <= all).distinct().toList();
-        return new Exits(
-                id,
-                name,
-                years.stream()
-                        .map(each -> "After " + HumanFormat.count(each, "year"))
-                        .toList(),
-                outlook.sales().stream()
-                        .map(sale -> new OffersView.Payout(
-                                words(sale.price()),
-                                years.stream().map(each -> payout(sale, each)).toList()))
-                        .toList(),
-                outlook.nothingPercent()
-                        .map(nothing ->
-                                "By your estimate, there’s a %s%% chance that your options pay nothing. Fully vested, they pay %s on average%s."
-                                        .formatted(
-                                                MoneyFormat.plain(nothing),
-                                                words(outlook.expected()),
-                                                options.lacksInvestors() ? ", going by the lower amounts" : ""))
-                        .orElse(""),
-                vesting() + " " + assumes() + investors());
+        return Stream.of(1, 2, all).filter(each -> each <= all).distinct();
+    }
+
+    public List<String> years() {
+        return vested().map(each -> "After " + HumanFormat.count(each, "year")).toList();
+    }
+
+    public List<Payout> sales() {
+        return OptionsValuation.of(options).sales().stream()
+                .map(sale -> new Payout(
+                        words(sale.price()),
+                        vested().map(each -> payout(sale, each)).toList()))
+                .toList();
+    }
+
+    /// How likely the options pay nothing, in a sentence; empty without an estimate.
+    public String chance() {
+        OptionsValuation outlook = OptionsValuation.of(options);
+        String sentence =
+                "By your estimate, there’s a %s%% chance that your options pay nothing. Fully vested, they pay %s on average%s.";
+        String basis = options.lacksInvestors() ? ", going by the lower amounts" : "";
+        return outlook.nothingPercent()
+                .map(nothing -> sentence.formatted(MoneyFormat.plain(nothing), words(outlook.expected()), basis))
+                .orElse("");
+    }
+
+    public String assumes() {
+        return vesting() + " " + dilution() + investors();
     }
 
     private String payout(ExitWaterfall sale, int years) {
@@ -67,7 +64,7 @@ final class OptionPayoutTable {
                         : ", with nothing vesting before month " + options.cliffMonths() + ".");
     }
 
-    private String assumes() {
+    private String dilution() {
         String rounds = options.dilution().stream()
                 .map(each -> MoneyFormat.plain(each) + "%")
                 .collect(Collectors.joining(", then "));

@@ -21,12 +21,9 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.career.offer.Money;
-import onsite.career.offer.MoneyFormat;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParsedAmount;
-import onsite.exercise.interview.IntRange;
 
 /// Routes for the pay page: market data, the candidate's own data points, and their private goal and minimum.
 public record PayPages(AppContext app) implements Routes {
@@ -64,51 +61,12 @@ public record PayPages(AppContext app) implements Routes {
                 .toList()
                 .indexOf(context.queryParam("place"));
         var view = new PayView(
-                table.flatMap(found -> headline(found, Math.max(0, place))).orElse("What companies pay"),
                 table,
                 Math.max(0, place),
-                table.map(found -> rows(found, Math.max(0, place))).orElse(List.of()),
                 points(user).current().stream().map(PayPages::point).toList(),
                 form,
                 OfferPreferences.of(user.journal()));
         app.show(context, "offers/pay", "What companies pay", PageLayout.Section.JOBS, view);
-    }
-
-    /// The range of the middle level.
-    static Optional<String> headline(MarketPayTable table, int place) {
-        if (table.companies().isEmpty() || table.levels().isEmpty()) {
-            return Optional.empty();
-        }
-        int level = table.levels().size() / 2;
-        IntRange percent = table.places().get(place).percent();
-        var pay = table.companies().stream()
-                .mapToInt(each -> each.pay().get(level))
-                .summaryStatistics();
-        return Optional.of("%s roles pay %s to %s."
-                .formatted(
-                        table.levels().get(level),
-                        rounded(pay.getMin() * percent.least()),
-                        rounded(pay.getMax() * percent.most())));
-    }
-
-    private static List<PayView.Row> rows(MarketPayTable table, int place) {
-        IntRange percent = table.places().get(place).percent();
-        return table.companies().stream()
-                .map(company -> new PayView.Row(
-                        company.name(),
-                        company.levels(),
-                        company.pay().stream().map(pay -> words(pay, percent)).toList()))
-                .toList();
-    }
-
-    /// Rounded to the nearest $5K, because the numbers aren't more exact than that.
-    private static String words(int thousands, IntRange percent) {
-        String least = rounded(thousands * percent.least());
-        return percent.least() == percent.most() ? least : least + "–" + rounded(thousands * percent.most());
-    }
-
-    private static String rounded(int thousandPercents) {
-        return MoneyFormat.words(Money.of(Math.round(thousandPercents / 500.0) * 5000L), DOLLARS);
     }
 
     private static PayView.Point point(JournalEntry<Fields> entry) {

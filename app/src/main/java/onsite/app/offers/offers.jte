@@ -89,12 +89,12 @@
     <form method="post" action="/offers/weights" class="inside" id="fit">
       <div class="table-frame" tabindex="0" role="group" aria-label="Ratings, where 5 is best"><table class="dense">
         <thead><tr><th scope="col">What matters</th><th scope="col">Weight</th>@for(var offer : view.offers())<th scope="col">${offer.name()}</th>@endfor</tr></thead>
-        <tbody>@for(var each : view.criteria())
+        <tbody>@for(var each : onsite.app.offers.OfferFitScore.CRITERIA)
           <tr><th scope="row">${each.name()}</th>
-            <td><input type="hidden" name="weight-${each.id()}-was" value="${each.weight()}"><select name="weight-${each.id()}" aria-label="How much it matters: ${each.name()}">@for(int weight = 0; weight <= 5; weight++)<option value="${weight}" selected="${weight == each.weight()}">${weight == 0 ? "None" : String.valueOf(weight)}</option>@endfor</select></td>
-            @for(int i = 0; i < view.offers().size(); i++)<td><input type="hidden" name="rate-${each.id()}-${view.offers().get(i).id()}-was" value="${each.ratings().get(i)}"><select name="rate-${each.id()}-${view.offers().get(i).id()}" aria-label="${each.name()} at ${view.offers().get(i).name()}">@for(int rating = 0; rating <= 5; rating++)<option value="${rating}" selected="${rating == each.ratings().get(i)}">${rating == 0 ? "–" : String.valueOf(rating)}</option>@endfor</select></td>@endfor</tr>
+            <td><input type="hidden" name="weight-${each.id()}-was" value="${view.fit().weight(each)}"><select name="weight-${each.id()}" aria-label="How much it matters: ${each.name()}">@for(int weight = 0; weight <= 5; weight++)<option value="${weight}" selected="${weight == view.fit().weight(each)}">${weight == 0 ? "None" : String.valueOf(weight)}</option>@endfor</select></td>
+            @for(int i = 0; i < view.offers().size(); i++)<td><input type="hidden" name="rate-${each.id()}-${view.offers().get(i).id()}-was" value="${view.fit().rating(each, view.offers().get(i).id())}"><select name="rate-${each.id()}-${view.offers().get(i).id()}" aria-label="${each.name()} at ${view.offers().get(i).name()}">@for(int rating = 0; rating <= 5; rating++)<option value="${rating}" selected="${rating == view.fit().rating(each, view.offers().get(i).id())}">${rating == 0 ? "–" : String.valueOf(rating)}</option>@endfor</select></td>@endfor</tr>
         @endfor</tbody>
-        <tfoot><tr><th scope="row">Weighted average</th><td></td>@for(String fit : view.fits())<td>${fit.isEmpty() ? "–" : fit}</td>@endfor</tr></tfoot>
+        <tfoot><tr><th scope="row">Weighted average</th><td></td>@for(var offer : view.offers())!{String fit = view.fit().score(offer.id());}<td>${fit.isEmpty() ? "–" : fit}</td>@endfor</tr></tfoot>
       </table></div>
       <p class="row"><button>Save ratings</button></p>
     </form>`)

@@ -18,8 +18,8 @@
     </form>
     <div class="table-frame" id="table" tabindex="0" role="group" aria-label="Pay by company and level"><table class="dense">
       <thead><tr><th scope="col">Company</th>@for(String level : table.levels())<th scope="col" class="number">${level}</th>@endfor</tr></thead>
-      <tbody>@for(var row : view.rows())
-        <tr><th scope="row"><b>${row.company()}</b> <span class="muted wide-only">${row.levels()}</span></th>@for(String pay : row.pay())<td class="number">${pay}</td>@endfor</tr>
+      <tbody>@for(var row : table.companies())
+        <tr><th scope="row"><b>${row.name()}</b> <span class="muted wide-only">${row.levels()}</span></th>@for(int pay : row.pay())<td class="number">${table.words(pay, view.place())}</td>@endfor</tr>
       @endfor</tbody>
     </table></div>
     <p class="hint-line">Ballpark numbers before taxes, from a ${String.valueOf(table.year())} interview guide. Treat them as an indication: pay changes fast, and varies within a company.</p>

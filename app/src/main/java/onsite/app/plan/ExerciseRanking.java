@@ -40,7 +40,7 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
     /// An interview that comes before the one that the plan is for.
     Optional<Interview> sooner() {
         LocalDate planned = target().map(StoredInterviewTarget::date).orElse(LocalDate.MAX);
-        return new UpcomingInterviews(journal, practice.zone(), planning)
+        return new UpcomingInterviews(journal, planning)
                 .all().stream().filter(each -> each.date().isBefore(planned)).findFirst();
     }
 

@@ -5,82 +5,63 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Function;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
+import onsite.coach.plan.InterviewTargetValidator;
 import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 
 /// The interview target form, with its current values.
 ///
-/// @param fields the date, the hours, and comma-separated dates off
-public record InterviewTargetForm(
-        List<Option> companies,
-        List<Option> levels,
-        Form fields,
-        List<Option> daysOff,
-        List<Option> languages,
-        List<Option> known,
-        List<Option> lists) {
-
-    /// An option of a select, radio group or checkbox list.
+/// @param fields those with one value
+/// @param checked the values of each list of checkboxes
+public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<String, List<String>> checked) {
+    /// An option of a select or a list of checkboxes.
     public record Option(String value, String label, boolean chosen) {}
 
-    public InterviewTargetForm {
-        companies = List.copyOf(companies);
-        levels = List.copyOf(levels);
-        daysOff = List.copyOf(daysOff);
-        languages = List.copyOf(languages);
-        known = List.copyOf(known);
-        lists = List.copyOf(lists);
+    static InterviewTargetForm of(Optional<StoredInterviewTarget> stored, StudyPlanService planning) {
+        if (stored.isEmpty()) {
+            String date = planning.today().plusWeeks(12).toString();
+            var usual = new Form(Map.of("level", Level.SENIOR.id(), "date", date, "hours", "3"));
+            return new InterviewTargetForm(planning, usual, Map.of());
+        }
+        StoredInterviewTarget target = stored.get();
+        var fields = new Form(Map.ofEntries(
+                Map.entry("company", target.company().map(Slug::text).orElse("")),
+                Map.entry("level", target.level().id()),
+                Map.entry("date", target.date().toString()),
+                Map.entry("hours", InterviewTargetValidator.hours(target.minutesADay())),
+                Map.entry("dates-off", String.join(", ", texts(target.datesOff(), LocalDate::toString))),
+                Map.entry("list", target.list().orElse(""))));
+        Map<String, List<String>> checked = Map.ofEntries(
+                Map.entry("off", texts(target.daysOff(), DayOfWeek::name)),
+                Map.entry("language", texts(target.languages(), Language::id)),
+                Map.entry("known", List.copyOf(target.known())));
+        return new InterviewTargetForm(planning, fields, checked);
     }
 
-    static InterviewTargetForm of(Optional<StoredInterviewTarget> target, StudyPlanService planning) {
-        return form(
-                planning,
-                company -> target.flatMap(StoredInterviewTarget::company)
-                        .filter(slug -> slug.text().equals(company))
-                        .isPresent(),
-                level -> target.map(StoredInterviewTarget::level)
-                        .orElse(Level.SENIOR)
-                        .id()
-                        .equals(level),
-                target.map(there -> there.date().toString())
-                        .orElse(planning.today().plusWeeks(12).toString()),
-                target.map(there -> hours(there.minutesADay())).orElse("3"),
-                day -> target.map(there -> there.daysOff().contains(DayOfWeek.valueOf(day)))
-                        .orElse(false),
-                target.stream()
-                        .flatMap(there -> there.datesOff().stream())
-                        .map(LocalDate::toString)
-                        .collect(Collectors.joining(", ")),
-                language -> target.stream()
-                        .flatMap(there -> there.languages().stream())
-                        .anyMatch(l -> l.id().equals(language)),
-                topic -> target.map(there -> there.known().contains(topic)).orElse(false),
-                target.flatMap(StoredInterviewTarget::list).orElse("")::equals);
+    private static <T> List<String> texts(Set<T> values, Function<T, String> text) {
+        return values.stream().map(text).toList();
     }
 
     /// Refills the form from the request, so that nothing has to be retyped.
     static InterviewTargetForm typed(Context context, StudyPlanService planning) {
-        return form(
-                planning,
-                FormParams.field(context, "company")::equals,
-                FormParams.field(context, "level")::equals,
-                answered(context, "date"),
-                FormParams.field(context, "hours"),
-                context.formParams("off")::contains,
-                FormParams.field(context, "dates-off"),
-                context.formParams("language")::contains,
-                context.formParams("known")::contains,
-                FormParams.field(context, "list")::equals);
+        var values = new HashMap<>(Map.of("date", answered(context, "date")));
+        List.of("company", "level", "hours", "dates-off", "list")
+                .forEach(name -> values.put(name, FormParams.field(context, name)));
+        return new InterviewTargetForm(planning, new Form(values), context.formParamMap());
     }
 
     static InterviewTargetInput words(Context context) {
@@ -104,44 +85,36 @@ public record InterviewTargetForm(
         return FormParams.typed(context, List.of(field), Integer.MAX_VALUE).getOrDefault(field, "");
     }
 
-    private static InterviewTargetForm form(
-            StudyPlanService planning,
-            Predicate<String> company,
-            Predicate<String> level,
-            String date,
-            String hours,
-            Predicate<String> dayOff,
-            String datesOff,
-            Predicate<String> language,
-            Predicate<String> known,
-            Predicate<String> list) {
-        return new InterviewTargetForm(
-                planning.companies().stream()
-                        .map(c -> option(c.slug().text(), c.name(), company))
-                        .toList(),
-                Stream.of(Level.values())
-                        .map(l -> option(l.id(), l.label(), level))
-                        .toList(),
-                new Form(Map.of("date", date, "hours", hours, "dates-off", datesOff)),
-                Stream.of(DayOfWeek.values())
-                        .map(day -> option(day.name(), day.getDisplayName(TextStyle.SHORT, Locale.US), dayOff))
-                        .toList(),
-                Stream.of(Language.values())
-                        .map(l -> option(l.id(), l.label(), language))
-                        .toList(),
-                planning.topics().entrySet().stream()
-                        .map(topic -> option(topic.getKey(), topic.getValue(), known))
-                        .toList(),
-                planning.lists().stream()
-                        .map(each -> option(each.id(), each.name(), list))
-                        .toList());
+    public List<Option> companies() {
+        return options("company", planning.companies(), each -> each.slug().text(), Company::name);
     }
 
-    private static Option option(String value, String label, Predicate<String> chosen) {
-        return new Option(value, label, chosen.test(value));
+    public List<Option> levels() {
+        return options("level", List.of(Level.values()), Level::id, Level::label);
     }
 
-    private static String hours(int minutes) {
-        return minutes % 60 == 0 ? String.valueOf(minutes / 60) : String.valueOf(Math.round(minutes / 0.6) / 100.0);
+    public List<Option> lists() {
+        return options("list", planning.lists(), CuratedProblemList::id, CuratedProblemList::name);
+    }
+
+    public List<Option> daysOff() {
+        List<DayOfWeek> days = List.of(DayOfWeek.values());
+        return options("off", days, DayOfWeek::name, day -> day.getDisplayName(TextStyle.SHORT, Locale.US));
+    }
+
+    public List<Option> languages() {
+        return options("language", List.of(Language.values()), Language::id, Language::label);
+    }
+
+    public List<Option> known() {
+        return options("known", planning.topics().entrySet(), Map.Entry::getKey, Map.Entry::getValue);
+    }
+
+    private <T> List<Option> options(
+            String field, Collection<T> all, Function<T, String> value, Function<T, String> label) {
+        List<String> chosen = fields.has(field) ? List.of(fields.value(field)) : checked.getOrDefault(field, List.of());
+        return all.stream()
+                .map(each -> new Option(value.apply(each), label.apply(each), chosen.contains(value.apply(each))))
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
     private static final String DATE = "date";
     private static final String HOURS = "hours";
     private static final String LANGUAGE = "language";
+    private static final String STARTUPS = "startups";
     private static final int WEEKS_USUAL = 12;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMMM d", Locale.US);
     private static final List<Answer> TIMES = List.of(
@@ -147,14 +149,11 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
 
     /// Startups come last.
     private List<Answer> companies(UserContext user) {
-        List<Answer> answers = new ArrayList<>();
-        plans.of(user).companies().stream()
-                .filter(company -> !company.slug().text().equals("startups"))
-                .forEach(company -> answers.add(new Answer(company.slug().text(), company.name())));
-        plans.of(user).companies().stream()
-                .filter(company -> company.slug().text().equals("startups"))
-                .forEach(company -> answers.add(new Answer(company.slug().text(), "A startup")));
-        return answers;
+        return plans.of(user).companies().stream()
+                .map(each ->
+                        new Answer(each.slug().text(), each.slug().text().equals(STARTUPS) ? "A startup" : each.name()))
+                .sorted(Comparator.comparing(answer -> answer.value().equals(STARTUPS)))
+                .toList();
     }
 
     /// Such as `Google, January 28, 2 hours a day`.
@@ -181,10 +180,7 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
     private void finish(Context context) {
         UserContext user = app.user(context);
         try {
-            StoredInterviewTarget read = plans.of(user).read(InterviewTargetForm.words(context), Optional.empty());
-            StoredInterviewTarget target = user.target()
-                    .map(before -> read.replacing(before, plans.of(user).today()))
-                    .orElse(read);
+            StoredInterviewTarget target = plans.of(user).replace(InterviewTargetForm.words(context), user.target());
             user.journal().entries(JournalEntryKind.TARGET).put(plans.of(user).checked(target), target.at());
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } catch (InterviewTargetInput.InvalidTargetException e) {

@@ -79,22 +79,15 @@ public final class PlanCommand implements Callable<Integer> {
                     store.journal().entries(JournalEntryKind.TARGET).only();
             var words =
                     new InterviewTargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
-            StoredInterviewTarget target = read(planning, words, before);
+            StoredInterviewTarget target = planning.read(words, before);
             switch (planning.plan(target)) {
                 case PlanOutcome.Refused(String sentence) -> throw new BadInputException(sentence);
                 case Plan plan -> show(plan, target, store.journal(), planning);
             }
-        }
-        return ExitCode.DONE;
-    }
-
-    static StoredInterviewTarget read(
-            StudyPlanService planning, InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
-        try {
-            return planning.read(words, before);
         } catch (InterviewTargetInput.InvalidTargetException e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);
         }
+        return ExitCode.DONE;
     }
 
     private void show(Plan plan, StoredInterviewTarget target, Journal journal, StudyPlanService planning) {

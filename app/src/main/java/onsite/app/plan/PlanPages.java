@@ -3,10 +3,8 @@ package onsite.app.plan;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
@@ -16,36 +14,19 @@ import onsite.app.store.CustomExercise;
 import onsite.app.store.JournalEntry;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
-import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.app.web.Templates;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanOutcome;
 import onsite.exercise.Slug;
 
 /// Routes for the Plan page: the interview target, the study plan, and exercises from other sites.
-public final class PlanPages implements Routes {
+public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, PerPersonCache<TodaysList> lists)
+        implements Routes {
     private static final String PATH = "/plan";
-
-    private final AppContext app;
-    private final PerPersonCache<StudyPlanService> plans;
-    private final PerPersonCache<TodaysList> lists;
-    private final Templates templates;
-    private final Clock clock;
-    private final RandomGenerator random;
-
-    public PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, PerPersonCache<TodaysList> lists) {
-        this.app = app;
-        this.plans = plans;
-        this.lists = lists;
-        this.templates = app.templates();
-        this.clock = app.clock();
-        this.random = app.random();
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -57,12 +38,8 @@ public final class PlanPages implements Routes {
         routes.post("/plan/exercises/{id}/remove", this::remove);
     }
 
-    private InterviewTargetForm stored(UserContext user) {
-        return InterviewTargetForm.of(user.target(), plans.of(user));
-    }
-
     private void show(UserContext user, Context context, Form adding) {
-        show(user, context, stored(user), adding);
+        show(user, context, InterviewTargetForm.of(user.target(), plans.of(user)), adding);
     }
 
     private void show(UserContext user, Context context, InterviewTargetForm form, Form adding) {
@@ -83,7 +60,7 @@ public final class PlanPages implements Routes {
                 lists.of(user).fixed(),
                 plans.of(user).reasons(target),
                 target.flatMap(plans.of(user)::progress));
-        templates.show(context, "plan/plan", "Plan", PageLayout.Section.TODAY, view);
+        app.templates().show(context, "plan/plan", "Plan", PageLayout.Section.TODAY, view);
     }
 
     private void refuse(
@@ -99,14 +76,7 @@ public final class PlanPages implements Routes {
     private void set(Context context) {
         UserContext user = app.user(context);
         try {
-            // The form is complete: an empty field means no days off, not "keep the previous value".
-            StoredInterviewTarget read = plans.of(user).read(InterviewTargetForm.words(context), Optional.empty());
-            save(
-                    user,
-                    context,
-                    user.target()
-                            .map(before -> read.replacing(before, plans.of(user).today()))
-                            .orElse(read));
+            save(user, context, plans.of(user).replace(InterviewTargetForm.words(context), user.target()));
         } catch (InterviewTargetInput.InvalidTargetException e) {
             refuse(user, context, InterviewTargetForm.typed(context, plans.of(user)), e);
         }
@@ -135,7 +105,7 @@ public final class PlanPages implements Routes {
             return;
         }
         StoredInterviewTarget target =
-                interview.target(before.get(), plans.of(user).today(), clock.instant());
+                interview.target(before.get(), plans.of(user).today(), app.now());
         try {
             save(user, context, target);
         } catch (InterviewTargetInput.InvalidTargetException e) {
@@ -160,9 +130,9 @@ public final class PlanPages implements Routes {
     private void add(Context context) {
         UserContext user = app.user(context);
         CustomExerciseForm form = CustomExerciseForm.typed(context);
-        String id = SubmissionId.next(clock.instant(), random).text();
+        String id = app.newId().text();
         Optional<CustomExercise> exercise =
-                form.exercise(id, plans.of(user).topics().keySet(), clock.instant());
+                form.exercise(id, plans.of(user).topics().keySet(), app.now());
         if (exercise.isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             show(user, context, form);
@@ -176,11 +146,11 @@ public final class PlanPages implements Routes {
 
     private void remove(Context context) {
         UserContext user = app.user(context);
-        user.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(context.pathParam("id"), clock.instant());
+        user.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(context.pathParam("id"), app.now());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 
     private UpcomingInterviews interviews(UserContext user) {
-        return new UpcomingInterviews(user.journal(), app.zone(), plans.of(user));
+        return new UpcomingInterviews(user.journal(), plans.of(user));
     }
 }

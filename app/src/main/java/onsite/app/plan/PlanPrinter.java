@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
+import onsite.coach.plan.InterviewTarget;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudyPhase;
@@ -30,7 +31,7 @@ public final class PlanPrinter {
         out.println(terminal.paint()
                 .strong(HumanFormat.count(plan.days().size(), "study day")
                         + " of "
-                        + duration(plan.target().minutesADay())
+                        + InterviewTarget.time(plan.target().minutesADay())
                         + " until your interview on "
                         + plan.target().date()));
         out.println(TextLayout.padded("target", LABEL) + plan.target().loop().name());
@@ -69,9 +70,9 @@ public final class PlanPrinter {
     private static void standing(Plan plan, PrintStream out) {
         var standing = plan.standing();
         out.println(TextLayout.padded("so far", LABEL)
-                + duration(standing.actualMinutes())
+                + InterviewTarget.time(standing.actualMinutes())
                 + " of "
-                + duration(standing.expectedMinutes())
+                + InterviewTarget.time(standing.expectedMinutes())
                 + ", "
                 + standing.actualExercises()
                 + " of "
@@ -100,14 +101,5 @@ public final class PlanPrinter {
                             + TextLayout.cut(session.title() + link, width));
             start = "";
         }
-    }
-
-    private static String duration(int minutes) {
-        if (minutes % 60 == 0) {
-            return HumanFormat.count(minutes / 60, "hour");
-        }
-        return minutes < 60
-                ? minutes + " minutes"
-                : HumanFormat.count(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
     }
 }

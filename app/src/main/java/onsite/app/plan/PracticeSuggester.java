@@ -1,7 +1,6 @@
 package onsite.app.plan;
 
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,7 +9,6 @@ import java.util.stream.Stream;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.Journal;
@@ -23,24 +21,8 @@ import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 
 /// Suggests practice when there's no plan, or beyond it.
-final class PracticeSuggester {
+record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning, ExerciseRanking ranking) {
     static final String CARDS = "cards";
-
-    private final Decks decks;
-    private final Journal journal;
-    private final StudyPlanService planning;
-    private final ExerciseRanking ranking;
-    private final ZoneId zone;
-    private final ExerciseRegistry exercises;
-
-    PracticeSuggester(Journal journal, Decks decks, PracticeHistory practice, StudyPlanService planning) {
-        this.decks = decks;
-        this.journal = journal;
-        this.planning = planning;
-        this.ranking = new ExerciseRanking(journal, practice, planning);
-        this.zone = practice.zone();
-        this.exercises = practice.exercises();
-    }
 
     /// Cards, one exercise to repeat, one to finish, and a new problem. Before an interview, also a
     /// behavioral question.
@@ -81,7 +63,7 @@ final class PracticeSuggester {
     }
 
     private Stream<Step> due(DueCardQueue queue) {
-        Function<ExerciseId, Optional<Exercise>> finder = exercises.finder();
+        Function<ExerciseId, Optional<Exercise>> finder = planning.exercises().finder();
         return queue.exercises().stream()
                 .flatMap(known -> finder.apply(known.exercise()).stream())
                 .map(exercise -> step(StudySession.Kind.REVIEW, exercise));
@@ -90,7 +72,7 @@ final class PracticeSuggester {
     private Stream<Step> unfinished(PracticeSnapshot remembered) {
         return remembered.unsolved().keySet().stream()
                 .sorted()
-                .flatMap(id -> exercises.find(id).stream())
+                .flatMap(id -> planning.exercises().find(id).stream())
                 .map(exercise -> step(StudySession.Kind.NEW, exercise));
     }
 
@@ -102,7 +84,7 @@ final class PracticeSuggester {
     /// The start of the day of the next interview among the applications.
     Optional<Instant> interviewDay() {
         return ranking.sooner()
-                .map(interview -> interview.date().atStartOfDay(zone).toInstant());
+                .map(interview -> interview.date().atStartOfDay(planning.zone()).toInstant());
     }
 
     Optional<Company> company() {
@@ -110,7 +92,8 @@ final class PracticeSuggester {
     }
 
     DueCardQueue queue(PracticeSnapshot remembered) {
-        return DueCardQueue.of(remembered, CustomCardDeck.with(decks, journal), exercises, planning.now(), zone);
+        return DueCardQueue.of(
+                remembered, CustomCardDeck.with(decks, journal), planning.exercises(), planning.now(), planning.zone());
     }
 
     static Step step(StudySession.Kind kind, Exercise exercise) {

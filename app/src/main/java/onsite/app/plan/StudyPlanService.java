@@ -23,6 +23,7 @@ import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeHistory;
+import onsite.app.store.SingleEntryCache;
 import onsite.app.store.Store;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
@@ -35,6 +36,7 @@ import onsite.coach.plan.InterviewTargetValidator;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlannableExercises;
 import onsite.coach.plan.Planner;
+import onsite.coach.plan.StudyHistory;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -64,11 +66,7 @@ public final class StudyPlanService {
     private final List<Roadmap.Topic> roadmap;
 
     /// Caches the latest plan. It doesn't change during the day, whatever the candidate does.
-    private volatile Optional<Answered> last = Optional.empty();
-
-    private record Asked(StoredInterviewTarget target, List<Exercise> exercises, LocalDate today) {}
-
-    private record Answered(Asked asked, PlanOutcome outcome) {}
+    private final SingleEntryCache<PlanOutcome> latest = new SingleEntryCache<>();
 
     public StudyPlanService(LoadedContent content, PracticeHistory practice, Clock clock) {
         this.interviews = content.interview();
@@ -129,6 +127,12 @@ public final class StudyPlanService {
         return words.read(before, companies(), topics, lists, today(), clock.instant());
     }
 
+    /// Parses a complete form, in which an empty field means "none" rather than "keep the previous value".
+    StoredInterviewTarget replace(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
+        StoredInterviewTarget read = read(words, Optional.empty());
+        return before.map(old -> read.replacing(old, today())).orElse(read);
+    }
+
     /// @throws InterviewTargetInput.InvalidTargetException if no plan is possible for it
     StoredInterviewTarget checked(StoredInterviewTarget target) {
         if (plan(target) instanceof PlanOutcome.Refused(String sentence)) {
@@ -139,29 +143,16 @@ public final class StudyPlanService {
     }
 
     public PlanOutcome plan(StoredInterviewTarget target) {
-        Asked asked = asked(target);
-        Optional<Answered> before = last;
-        if (before.isPresent() && before.get().asked().equals(asked)) {
-            return before.get().outcome();
-        }
-        PlanOutcome outcome = Planner.plan(
-                target(target),
-                catalog(asked.exercises(), target),
-                practice.history(target.startedOn(), clock.instant()),
-                asked.today());
-        last = Optional.of(new Answered(asked, outcome));
-        return outcome;
-    }
-
-    private Asked asked(StoredInterviewTarget target) {
         ExerciseRegistry all = practice.exercises().in(target.languages(), this::isStarted);
-        return new Asked(
-                target,
-                all.all()
-                        .filter(each -> !all.hasHandsOnVersion(each.id())
-                                || practice.now().isDone(each.id()))
-                        .toList(),
-                today());
+        List<Exercise> exercises = all.all()
+                .filter(each ->
+                        !all.hasHandsOnVersion(each.id()) || practice.now().isDone(each.id()))
+                .toList();
+        LocalDate today = today();
+        return latest.get(List.of(target, exercises, today), () -> {
+            StudyHistory history = practice.history(target.startedOn(), clock.instant());
+            return Planner.plan(target(target), catalog(exercises, target), history, today);
+        });
     }
 
     /// A started exercise stays in the plan, whatever its language.

@@ -191,8 +191,7 @@ public final class TodayPages implements Routes {
                 .toList();
         return switch (titles.size()) {
             case 0 -> "";
-            case 1 -> "Tomorrow: " + titles.getFirst() + ".";
-            case 2 -> "Tomorrow: " + String.join(" and ", titles) + ".";
+            case 1, 2 -> "Tomorrow: " + String.join(" and ", titles) + ".";
             default ->
                 "Tomorrow: "
                         + titles.stream().limit(titles.size() - 1L).collect(Collectors.joining(", "))

@@ -59,7 +59,8 @@ public final class TodaysList {
     public TodaysList(Journal journal, Decks decks, PracticeHistory practice, StudyPlanService planning) {
         this.planning = planning;
         this.practice = practice;
-        this.suggestions = new PracticeSuggester(journal, decks, practice, planning);
+        this.suggestions =
+                new PracticeSuggester(journal, decks, planning, new ExerciseRanking(journal, practice, planning));
         this.journal = journal;
     }
 

@@ -2,12 +2,10 @@ package onsite.app.plan;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.app.store.ApplicationStore;
 import onsite.app.store.Journal;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.career.application.ApplicationStage;
@@ -18,16 +16,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 
 /// The upcoming interviews in the candidate's applications.
-final class UpcomingInterviews {
-    private final ApplicationStore applications;
-    private final StudyPlanService planning;
-    private final ZoneId zone;
-
-    UpcomingInterviews(Journal journal, ZoneId zone, StudyPlanService planning) {
-        this.applications = journal.applications();
-        this.planning = planning;
-        this.zone = zone;
-    }
+record UpcomingInterviews(Journal journal, StudyPlanService planning) {
 
     /// @param application its id
     /// @param slug of the company; empty if the content folder doesn't have it
@@ -65,7 +54,7 @@ final class UpcomingInterviews {
 
     /// The interviews after today, earliest first.
     List<Interview> all() {
-        return applications.board(zone, planning.date()).scheduled().stream()
+        return journal.applications().board(planning.zone(), planning.date()).scheduled().stream()
                 .flatMap(each -> interview(each).stream())
                 .sorted(Comparator.comparing(Interview::date))
                 .toList();

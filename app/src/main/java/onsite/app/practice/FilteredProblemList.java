@@ -34,8 +34,6 @@ public record FilteredProblemList(
     /// @param state in the query's language
     public record Row(String slug, State state) {}
 
-    public record Topic(String name, String address) {}
-
     /// @param name of its query parameter
     /// @param chosen the selected value; empty for any
     public record Filter(String name, String chosen, List<Choice> choices) {}
@@ -79,9 +77,7 @@ public record FilteredProblemList(
                         .filter(problem -> list.map(l -> l.has(problem)).orElse(true))
                         .filter(problem -> road.map(t -> t.problems().contains(problem.slug()))
                                 .orElse(true))
-                        .map(problem -> new Row(
-                                problem.slug().text(),
-                                progress.with(problem.slug()).state()))
+                        .map(problem -> new Row(problem.slug().text(), progress.state(problem.slug())))
                         .toList();
         return new FilteredProblemList(query, rows, filters(query, catalog, coding, lists), road, company);
     }
@@ -110,9 +106,7 @@ public record FilteredProblemList(
         return query.topic().map(problem.topics()::contains).orElse(true)
                 && query.difficulty().map(d -> d == problem.difficulty()).orElse(true)
                 && query.category().map(c -> c == problem.category()).orElse(true)
-                && query.state()
-                        .map(s -> s == progress.with(problem.slug()).state())
-                        .orElse(true);
+                && query.state().map(s -> s == progress.state(problem.slug())).orElse(true);
     }
 
     public static Optional<String> leetCodeNumber(Collection<String> aliases) {

@@ -2,16 +2,14 @@ package onsite.app.practice;
 
 import java.util.List;
 import java.util.function.Function;
+import onsite.app.store.SingleEntryCache;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
-import org.jspecify.annotations.Nullable;
 
 /// A lazily loaded part of the content, which speeds up startup. Reloads when the content changes. Thread-safe.
 public final class LazyContent<T> {
     private final Function<LoadedContent, T> read;
-    private @Nullable Part<T> latest;
-
-    private record Part<T>(LoadedContent content, T value) {}
+    private final SingleEntryCache<T> latest = new SingleEntryCache<>();
 
     private record Listed(List<Exercise> exercises) {}
 
@@ -27,13 +25,7 @@ public final class LazyContent<T> {
         this.read = read;
     }
 
-    @SuppressWarnings("ReferenceEquality") // content that is read again is another object
-    public synchronized T of(LoadedContent content) {
-        Part<T> there = latest;
-        if (there == null || there.content != content) {
-            there = new Part<>(content, read.apply(content));
-            latest = there;
-        }
-        return there.value;
+    public T of(LoadedContent content) {
+        return latest.of(content, read);
     }
 }

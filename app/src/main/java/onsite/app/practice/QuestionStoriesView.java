@@ -19,17 +19,12 @@ public record QuestionStoriesView(String question, List<StoryFeedbackView> fitti
         return new QuestionStoriesView(
                 question.slug().text(),
                 all.stream()
-                        .filter(story -> fits(story, question))
+                        .filter(story -> story.fits(question))
                         .map(StoryFeedbackView::of)
                         .toList(),
                 all.stream()
-                        .filter(story -> !fits(story, question))
+                        .filter(story -> !story.fits(question))
                         .map(StoryFeedbackView::of)
                         .toList());
-    }
-
-    private static boolean fits(Story story, Question question) {
-        return story.answers().contains(question.slug().text())
-                || story.answers().contains(question.theme());
     }
 }

@@ -1,6 +1,7 @@
 package onsite.app.practice;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// A text or snippet with the search terms highlighted.
@@ -34,7 +35,7 @@ public record SearchExcerpt(List<Piece> pieces) {
         var found = new boolean[text.length()];
         for (String word : words) {
             for (int at = lower.indexOf(word); at >= 0; at = lower.indexOf(word, at + 1)) {
-                mark(found, at, at + word.length());
+                Arrays.fill(found, at, at + word.length(), true);
             }
         }
         return marked(text, found);
@@ -56,7 +57,7 @@ public record SearchExcerpt(List<Piece> pieces) {
         var found = new boolean[part.length()];
         for (String word : words) {
             for (int at = beginning(lower, word, 0); at >= 0; at = beginning(lower, word, at + 1)) {
-                mark(found, at, at + word.length());
+                Arrays.fill(found, at, at + word.length(), true);
             }
         }
         return marked(part, found);
@@ -79,12 +80,6 @@ public record SearchExcerpt(List<Piece> pieces) {
             }
         }
         return -1;
-    }
-
-    private static void mark(boolean[] found, int from, int to) {
-        for (int i = from; i < Math.min(to, found.length); i++) {
-            found[i] = true;
-        }
     }
 
     private static SearchExcerpt marked(String text, boolean[] found) {

@@ -1,6 +1,5 @@
 package onsite.app.practice;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,21 +11,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// A summary of the candidate's submissions for each exercise.
-public record SubmissionProgress(Map<ExerciseId, ExerciseStatus> exercises) {
-
-    /// @param last the time of the latest submission
-    public record ExerciseStatus(State state, int tries, Optional<Instant> last) {
-        static final ExerciseStatus NOTHING = new ExerciseStatus(State.NEW, 0, Optional.empty());
-
-        private ExerciseStatus and(Standing standing) {
-            State reached = standing.solved() ? State.SOLVED : State.TRIED;
-            return new ExerciseStatus(
-                    reached.compareTo(state) > 0 ? reached : state,
-                    tries + standing.submissions(),
-                    last.filter(at -> at.isAfter(standing.lastAt())).or(() -> Optional.of(standing.lastAt())));
-        }
-    }
+/// The candidate's state on each exercise that they've submitted code for.
+public record SubmissionProgress(Map<ExerciseId, State> exercises) {
 
     public SubmissionProgress {
         exercises = Map.copyOf(exercises);
@@ -38,24 +24,24 @@ public record SubmissionProgress(Map<ExerciseId, ExerciseStatus> exercises) {
 
     /// @param language only submissions in this language count; all do when it's empty
     public static SubmissionProgress in(Optional<Language> language, List<Standing> standings) {
-        Map<ExerciseId, ExerciseStatus> exercises = new HashMap<>();
+        Map<ExerciseId, State> exercises = new HashMap<>();
         for (Standing standing : standings) {
             if (language.isEmpty() || language.get() == standing.language()) {
                 exercises.merge(
                         standing.exercise(),
-                        ExerciseStatus.NOTHING.and(standing),
-                        (before, now) -> before.and(standing));
+                        standing.solved() ? State.SOLVED : State.TRIED,
+                        (before, now) -> before == State.SOLVED ? before : now);
             }
         }
         return new SubmissionProgress(exercises);
     }
 
-    public ExerciseStatus with(Slug problem) {
-        return exercises.getOrDefault(ExerciseId.problem(problem), ExerciseStatus.NOTHING);
+    public State state(Slug problem) {
+        return exercises.getOrDefault(ExerciseId.problem(problem), State.NEW);
     }
 
     public boolean solved(Slug problem) {
-        return with(problem).state == State.SOLVED;
+        return state(problem) == State.SOLVED;
     }
 
     public int solved(Collection<Slug> some) {

@@ -12,10 +12,10 @@ import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextLayout;
-import onsite.coach.memory.LearningPhase;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewReplay;
 import onsite.coach.memory.SchedulerSettings;
+import onsite.exercise.text.HumanFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -141,7 +141,7 @@ public final class FsrsReplayCommand implements Callable<Integer> {
                     + TextLayout.right(number(step.memory().state().difficulty(), 4), 12)
                     + TextLayout.right(interval(step.memory().interval()), 13)
                     + "  "
-                    + phase(step.memory().phase()));
+                    + step.memory().phase().name().toLowerCase(Locale.ROOT));
         }
     }
 
@@ -154,16 +154,8 @@ public final class FsrsReplayCommand implements Callable<Integer> {
     private static String interval(Duration interval) {
         long days = interval.toDays();
         if (days > 0) {
-            return days == 1 ? "in 1 day" : "in " + days + " days";
+            return "in " + HumanFormat.count(days, "day");
         }
         return "in " + (interval.toSecondsPart() == 0 ? interval.toMinutes() : interval.toMinutes() + ".5") + " min";
-    }
-
-    private static String phase(LearningPhase phase) {
-        return switch (phase) {
-            case LEARNING -> "learning";
-            case REVIEW -> "review";
-            case RELEARNING -> "relearning";
-        };
     }
 }

@@ -34,28 +34,16 @@ import onsite.coach.memory.StudyDay;
 import onsite.coach.readiness.ReadinessEstimator;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.interview.RoundOutline;
-import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 
 /// The Progress page: activity, retention, mistakes and readiness.
-public final class ProgressPages implements Routes {
+public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadiness> readiness) implements Routes {
     private static final RoundReadiness WITHOUT_CONTENT =
             new RoundReadiness(InterviewSkillArea.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
 
     private static final int WEEKS = 26;
     private static final int COMING_DAYS = 14;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d", Locale.US);
-
-    private final AppContext app;
-    private final PerPersonCache<InterviewLoopReadiness> readiness;
-    private final Map<RoundType, RoundOutline> frames;
-
-    public ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadiness> readiness) {
-        this.app = app;
-        this.readiness = readiness;
-        this.frames = app.interview().frames();
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -87,7 +75,8 @@ public final class ProgressPages implements Routes {
                 selfRated,
                 tried,
                 ready,
-                MedianStageDurations.of(user.practice().rounds().all(), frames),
+                MedianStageDurations.of(
+                        user.practice().rounds().all(), app.interview().frames()),
                 remembered.all(ExerciseId.PROBLEM).size(),
                 remembered.all(ExerciseId.CARD).size(),
                 CustomCardDeck.with(app.decks(), user.journal()).cards().size());

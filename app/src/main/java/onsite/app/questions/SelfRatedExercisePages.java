@@ -13,7 +13,6 @@ import onsite.app.web.Markdown;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
-import onsite.catalog.interview.QuestionBank;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -21,18 +20,10 @@ import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for self-rated exercises: interview questions, and exercises that the candidate added from other sites.
-public final class SelfRatedExercisePages implements Routes {
+record SelfRatedExercisePages(AppContext app) implements Routes {
     private static final Set<RoundType> SHORT_ANSWERS =
             Set.of(RoundType.BEHAVIORAL, RoundType.CROSS_FUNCTIONAL, RoundType.DOMAIN);
     private static final int ANSWER_MINUTES = 2;
-
-    private final QuestionBank questions;
-    private final AppContext app;
-
-    SelfRatedExercisePages(AppContext app) {
-        this.app = app;
-        this.questions = app.interview().questions();
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -51,8 +42,10 @@ public final class SelfRatedExercisePages implements Routes {
     }
 
     private void show(UserContext user, Context context, Exercise exercise) {
-        Optional<Question> question = Optional.ofNullable(
-                        questions.questions().get(exercise.id().slug()))
+        Optional<Question> question = Optional.ofNullable(app.interview()
+                        .questions()
+                        .questions()
+                        .get(exercise.id().slug()))
                 .filter(_ -> exercise.id().is(ExerciseId.QUESTION));
         String about = question.map(asked -> asked.round().label() + " · " + exercise.group())
                 .orElse("");

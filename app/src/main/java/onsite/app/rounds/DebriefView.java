@@ -3,7 +3,6 @@ package onsite.app.rounds;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.exercise.interview.Grade;
 
@@ -38,25 +37,6 @@ public record DebriefView(
         headline = List.copyOf(headline);
         rows = List.copyOf(rows);
         links = List.copyOf(links);
-    }
-
-    /// For a result that the rows explain.
-    public DebriefView(
-            String subject,
-            List<String> headline,
-            Optional<Weakest> weakest,
-            String result,
-            String guess,
-            List<ScoreRow> rows,
-            List<Link> links) {
-        this(subject, headline, weakest, result, "", guess, rows, links);
-    }
-
-    /// Such as `16 of 20: Yes`.
-    ///
-    /// @param vote empty if there's not enough to tell
-    public static String result(int points, Optional<Grade> vote) {
-        return Scorecard.words(points, vote);
     }
 
     public static String guess(Optional<Grade> guess) {

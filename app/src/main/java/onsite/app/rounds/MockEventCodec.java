@@ -36,19 +36,14 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.app.store.MockEventLog;
 import onsite.app.store.MockEventLog.Event;
 import onsite.app.store.MockEventLog.Kind;
 import onsite.app.store.SessionId;
 import onsite.app.store.SubmissionId;
-import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Level;
-import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
 import org.jspecify.annotations.Nullable;
 
@@ -67,17 +62,12 @@ public final class MockEventCodec {
     @Retention(RetentionPolicy.RUNTIME)
     @interface SkipUnreadable {}
 
-    private static final Map<Class<?>, Function<String, Optional<?>>> PARSERS = Map.of(
-            String.class, Optional::of,
-            SessionId.class, SessionId::of,
-            SubmissionId.class, SubmissionId::of,
-            Slug.class, text -> Optional.of(text).filter(Slug::isSlug).map(Slug::new),
-            RoundType.class, RoundType::of,
-            Grade.class, Grade::of,
-            Level.class, Level::of,
-            LoopPhase.class, LoopPhase::of,
-            Difficulty.class, Difficulty::of,
-            Intent.class, id -> KebabCaseEnum.of(Intent.class, id));
+    private static final Map<Class<?>, Function<String, Optional<?>>> PARSERS = Map.ofEntries(
+            Map.entry(String.class, Optional::of),
+            Map.entry(SessionId.class, SessionId::of),
+            Map.entry(SubmissionId.class, SubmissionId::of),
+            Map.entry(Slug.class, text -> Optional.of(text).filter(Slug::isSlug).map(Slug::new)),
+            Map.entry(RoundType.class, RoundType::of));
 
     private static final Map<Class<?>, Function<JsonNode, Object>> CONVERTERS = Map.of(
             boolean.class, JsonNode::asBoolean,
@@ -217,6 +207,10 @@ public final class MockEventCodec {
                 return PARSERS.get(raw).apply(json.asText());
             } else if (CONVERTERS.containsKey(raw)) {
                 return Optional.of(CONVERTERS.get(raw).apply(json));
+            } else if (raw.isEnum()) {
+                return Stream.of(raw.getEnumConstants())
+                        .filter(each -> ((KebabCaseEnum) each).id().equals(json.asText()))
+                        .findFirst();
             } else if (raw == int.class) {
                 Default missing = field.getAnnotation(Default.class);
                 return Optional.of(json.asInt(missing == null ? -1 : missing.value()));

@@ -5,6 +5,8 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
@@ -24,19 +26,12 @@ import onsite.exercise.Exercise;
 import onsite.exercise.interview.Grade;
 
 /// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the guess, then
-/// the
-/// debrief.
+/// the debrief.
 ///
 /// @param kind the prefix of the exercises' ids
 public record SessionRunner<V, S extends SessionState>(AppContext app, String kind, SessionType<V, S> type)
         implements Routes {
     private static final int RECENT = 20;
-
-    /// Handles a form of an open session.
-    public interface Action<V, S extends SessionState> {
-        /// @return the suffix of the redirect URL, such as `?at=feed`
-        String handle(Context request, Session<V, S> session);
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -55,11 +50,19 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     }
 
     /// Adds a form's route. Once the session is over, it only redirects to the debrief.
-    public void post(RoutesConfig routes, String suffix, Action<V, S> action) {
+    public void post(RoutesConfig routes, String suffix, BiConsumer<Context, Session<V, S>> action) {
+        postWithQuery(routes, suffix, (request, session) -> {
+            action.accept(request, session);
+            return "";
+        });
+    }
+
+    /// Like [#post], for an action that returns the query of the redirect, such as `?at=feed`.
+    public void postWithQuery(RoutesConfig routes, String suffix, BiFunction<Context, Session<V, S>, String> action) {
         routes.post(path(suffix), request -> {
             Session<V, S> session = load(request);
-            String rest = session.state().isOver() ? "" : action.handle(request, session);
-            request.redirect(session.address() + rest, HttpStatus.SEE_OTHER);
+            String query = session.state().isOver() ? "" : action.apply(request, session);
+            request.redirect(session.address() + query, HttpStatus.SEE_OTHER);
         });
     }
 
@@ -116,7 +119,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
         var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
         user.journal().inTransaction(() -> {
             String round = Optional.ofNullable(request.queryParam("round"))
-                    .or(() -> Optional.of("").filter(_ -> type.isInterview()))
+                    .or(() -> Optional.of("").filter(_ -> type.guessStep().isPresent()))
                     .map(sender -> mockRounds(user)
                             .enter(sender, item, sessions.address(id))
                             .text())

@@ -31,9 +31,6 @@ public interface SessionType<V, S extends SessionState> {
 
     SessionStore.Format<V, S> format(Exercise exercise);
 
-    /// Whether a session that no mock round asked for becomes a mock round of its own.
-    boolean isInterview();
-
     /// Reads the start form, and returns the first events, given the mock round's id or an empty string. Slow or
     /// failing work belongs here, because the returned function runs in a transaction.
     Function<String, List<V>> begin(Context request, UserContext user, Exercise exercise, SessionStore<V, S> sessions);
@@ -46,6 +43,7 @@ public interface SessionType<V, S extends SessionState> {
     /// @param onward the URL at which the mock round continues
     void showDebrief(Context request, UserContext user, Session<V, S> session, Optional<String> onward);
 
+    /// Present for an interview, which becomes a mock round of its own if no mock round asked for it.
     default Optional<GuessStep<V, S>> guessStep() {
         return Optional.empty();
     }

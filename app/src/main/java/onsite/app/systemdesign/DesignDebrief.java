@@ -13,6 +13,7 @@ import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
 import onsite.app.session.Session;
+import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignEvent;
@@ -111,7 +112,7 @@ public record DesignDebrief(
                                 HumanFormat.clock(Duration.between(over.began(), flaw.at())),
                                 flaw.measured(),
                                 flaw.advice())),
-                over.isRepair() ? "A repair isn't graded" : DebriefView.result(marks.points(), marks.vote()),
+                over.isRepair() ? "A repair isn't graded" : Scorecard.words(marks.points(), marks.vote()),
                 marks.works() || over.isRepair() ? marks.withheld() : rest,
                 DebriefView.guess(over.guess()),
                 rows,

@@ -37,54 +37,47 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
         runner.post(routes, "/say", this::say);
-        runner.post(routes, "/remark", this::remark);
+        runner.post(
+                routes,
+                "/remark",
+                (context, session) -> new DesignLlmInterviewer(app, app.user(context), session).reply());
         runner.post(routes, "/estimate", DesignInterviewActions::estimate);
         runner.post(routes, "/draw", (context, session) -> draw(session, text(context, "text")));
         runner.post(
                 routes,
                 "/note",
                 (context, session) ->
-                        append(session, new DesignEvent.Note(text(context, "api"), text(context, "data"))));
-        runner.post(
+                        session.append(new DesignEvent.Note(text(context, "api"), text(context, "data"))));
+        runner.postWithQuery(
                 routes, "/part", (context, session) -> edit(session, old -> DiagramFormEdits.add(context, old, true)));
-        runner.post(routes, "/edit", (context, session) -> edit(session, old -> DiagramFormEdits.change(context, old)));
+        runner.postWithQuery(
+                routes, "/edit", (context, session) -> edit(session, old -> DiagramFormEdits.change(context, old)));
         runner.post(routes, "/undo", (_, session) -> undo(session));
         runner.post(routes, "/go", this::go);
         runner.post(routes, "/choose", DesignInterviewActions::choose);
         runner.post(routes, "/run", this::run);
-        runner.post(routes, "/next", (_, session) -> append(session, new DesignEvent.Next()));
-        runner.post(routes, "/end", (_, session) -> {
-            end(session);
-            return "";
-        });
+        runner.post(routes, "/next", (_, session) -> session.append(new DesignEvent.Next()));
+        runner.post(routes, "/end", (_, session) -> end(session));
         routes.post(runner.path("/fix"), context -> fix(context, runner.load(context)));
     }
 
-    private static String append(Session<DesignEvent, DesignSession> session, DesignEvent event) {
-        session.append(event);
-        return "";
-    }
-
-    private String say(Context context, Session<DesignEvent, DesignSession> session) {
+    private void say(Context context, Session<DesignEvent, DesignSession> session) {
         String text = FormParams.text(context, "text", WORDS_MAX);
-        return append(session, DesignMessageMatcher.match(app.understanding(), text, session.state()));
+        session.append(DesignMessageMatcher.match(app.understanding(), text, session.state()));
     }
 
-    private String remark(Context context, Session<DesignEvent, DesignSession> session) {
-        new DesignLlmInterviewer(app, app.user(context), session).reply();
-        return "";
-    }
-
-    private static String estimate(Context context, Session<DesignEvent, DesignSession> session) {
+    private static void estimate(Context context, Session<DesignEvent, DesignSession> session) {
         String id = FormParams.text(context, "id", 40);
         String text = text(context, "text");
-        return text.equals(session.state().estimates().getOrDefault(id, ""))
-                ? ""
-                : append(session, new DesignEvent.Estimate(id, text));
+        if (!text.equals(session.state().estimates().getOrDefault(id, ""))) {
+            session.append(new DesignEvent.Estimate(id, text));
+        }
     }
 
-    private static String draw(Session<DesignEvent, DesignSession> session, String text) {
-        return text.equals(session.state().drawing()) ? "" : append(session, new DesignEvent.Draw(text));
+    private static void draw(Session<DesignEvent, DesignSession> session, String text) {
+        if (!text.equals(session.state().drawing())) {
+            session.append(new DesignEvent.Draw(text));
+        }
     }
 
     private static String edit(Session<DesignEvent, DesignSession> session, Function<String, Edited> edit) {
@@ -99,7 +92,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     }
 
     /// Restores the drawing before the last change. Doing it twice restores the change.
-    private static String undo(Session<DesignEvent, DesignSession> session) {
+    private static void undo(Session<DesignEvent, DesignSession> session) {
         List<String> drawings = session.events().stream()
                 .flatMap(each -> switch (each.event()) {
                     case DesignEvent.Begin begin -> Stream.of(begin.drawing());
@@ -107,28 +100,29 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                     default -> Stream.empty();
                 })
                 .toList();
-        return drawings.size() < 2 ? "" : draw(session, drawings.get(drawings.size() - 2));
+        if (drawings.size() >= 2) {
+            draw(session, drawings.get(drawings.size() - 2));
+        }
     }
 
     /// Records a walkthrough answer. A second click, or one in a stale tab, is ignored.
-    private static String choose(Context context, Session<DesignEvent, DesignSession> session) {
+    private static void choose(Context context, Session<DesignEvent, DesignSession> session) {
         String id = FormParams.text(context, "id", 80);
         String text = FormParams.text(context, "text", WORDS_MAX);
         WalkthroughQuiz walk = session.state().walkthrough();
         Optional<WalkthroughQuiz.Question> open =
                 walk.open().filter(it -> it.id().equals(id) && session.state().step() == DesignPhase.DEEP_DIVE);
         if (open.isEmpty()) {
-            return "";
+            return;
         }
         if (!text.equals(WalkthroughQuiz.UNSURE) && !walk.choices(open.get()).contains(text)) {
             throw new HttpErrorException(422, "No such answer", "Choose one of the answers on the page.");
         }
-        return append(
-                session, new DesignEvent.Choose(id, text, text.equals(open.get().right())));
+        session.append(new DesignEvent.Choose(id, text, text.equals(open.get().right())));
     }
 
     /// Moves to another step. An invalid design stays in the editor, which shows the errors.
-    private String go(Context context, Session<DesignEvent, DesignSession> session) {
+    private void go(Context context, Session<DesignEvent, DesignSession> session) {
         DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
                 .orElseThrow(() -> new HttpErrorException(422, "No such step", "Choose a step."));
         Optional<Session<DesignEvent, DesignSession>> ready =
@@ -136,11 +130,10 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                         ? run(session, Optional.empty(), Map.of())
                         : Optional.of(session);
         ready.ifPresent(now -> now.append(new DesignEvent.Go(step)));
-        return "";
     }
 
     /// Simulates the deep dive's event on the candidate's design, and records their predictions.
-    private String run(Context context, Session<DesignEvent, DesignSession> session) {
+    private void run(Context context, Session<DesignEvent, DesignSession> session) {
         DeepDiveQuestion dive = session.state()
                 .current()
                 .filter(each -> each.event().isPresent())
@@ -152,7 +145,6 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         if (run(session, Optional.of(dive), fields).isEmpty()) {
             session.append(new DesignEvent.Go(DesignPhase.DESIGN));
         }
-        return "";
     }
 
     /// @return empty if the design is invalid

@@ -66,11 +66,6 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     }
 
     @Override
-    public boolean isInterview() {
-        return true;
-    }
-
-    @Override
     public Optional<GuessStep<DesignEvent, DesignSession>> guessStep() {
         return Optional.of(
                 new GuessStep<>("/guess", DesignDebrief::subject, (_, guess) -> new DesignEvent.Guess(guess)));

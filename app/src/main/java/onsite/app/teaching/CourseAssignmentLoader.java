@@ -104,10 +104,7 @@ final class CourseAssignmentLoader {
 
     /// Joins names alphabetically, so that the order implies no ranking: `Ana, Ben and Cy`.
     static String names(List<String> names) {
-        List<String> sorted =
-                names.stream().sorted(Collator.getInstance(Locale.US)).toList();
-        return sorted.size() < 2
-                ? String.join("", sorted)
-                : String.join(", ", sorted.subList(0, sorted.size() - 1)) + " and " + sorted.getLast();
+        return HumanFormat.list(
+                names.stream().sorted(Collator.getInstance(Locale.US)).toList());
     }
 }

@@ -22,7 +22,7 @@ class PayPagesTest {
                 List.of(),
                 List.of());
 
-        assertThat(PayPages.headline(table, 0)).contains("Senior roles pay $150K to $270K.");
+        assertThat(table.headline(0)).contains("Senior roles pay $150K to $270K.");
     }
 
     @Test

@@ -195,9 +195,7 @@ class StoreTest {
     }
 
     private State state(Slug problem) {
-        return SubmissionProgress.of(store.journal().history().standings())
-                .with(problem)
-                .state();
+        return SubmissionProgress.of(store.journal().history().standings()).state(problem);
     }
 
     @Test

@@ -8,6 +8,7 @@ import onsite.coach.loop.InterviewLoop;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
+import onsite.exercise.text.HumanFormat;
 
 /// The interview that a candidate prepares for, and how much time they have. [InterviewTargetValidator] validates the
 /// values.
@@ -39,5 +40,15 @@ public record InterviewTarget(
 
     public boolean isOff(LocalDate day) {
         return daysOff.contains(day.getDayOfWeek()) || datesOff.contains(day);
+    }
+
+    /// Such as `1 hour 30 minutes`.
+    public static String time(int minutes) {
+        if (minutes % 60 == 0) {
+            return HumanFormat.count(minutes / 60, "hour");
+        }
+        return minutes < 60
+                ? minutes + " minutes"
+                : HumanFormat.count(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
     }
 }

@@ -59,7 +59,8 @@ public final class InterviewTargetValidator {
         return Optional.empty();
     }
 
-    private static String hours(int minutes) {
+    /// Such as `3` or `1.5`.
+    public static String hours(int minutes) {
         return minutes % 60 == 0 ? String.valueOf(minutes / 60) : String.valueOf(Math.round(minutes / 0.6) / 100.0);
     }
 }

@@ -27,7 +27,7 @@ final class PlanShortfalls {
                 + " of "
                 + HumanFormat.count(standing.studyDays(), "study day")
                 + ". The days ahead don't get longer: you still practice "
-                + time(minutesADay)
+                + InterviewTarget.time(minutesADay)
                 + " a day.");
     }
 
@@ -50,15 +50,6 @@ final class PlanShortfalls {
                     + HumanFormat.count(left, "problem")
                     + " on your list. The plan has the ones that are asked most.");
         }
-    }
-
-    static String time(int minutes) {
-        if (minutes % 60 == 0) {
-            return HumanFormat.count(minutes / 60, "hour");
-        }
-        return minutes < 60
-                ? minutes + " minutes"
-                : HumanFormat.count(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
     }
 
     private static String shortened(List<String> names) {

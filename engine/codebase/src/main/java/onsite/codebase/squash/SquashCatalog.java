@@ -1,6 +1,5 @@
 package onsite.codebase.squash;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,9 +9,9 @@ import java.util.regex.Pattern;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.file.UnreadableFileException;
-import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.codebase.Codebase;
+import onsite.codebase.ExerciseFolderReader;
 import onsite.codebase.LinePatch;
 import onsite.codebase.StdioTestCase;
 import onsite.exercise.Slug;
@@ -31,129 +30,84 @@ public record SquashCatalog(List<BugSquash> all, List<Diagnostic> diagnostics) {
     }
 
     public static SquashCatalog read(Path content) {
-        var all = new ArrayList<BugSquash>();
         var diagnostics = new Diagnostics();
-        try {
-            if (Files.exists(content.resolve(FOLDER))) {
-                UntrustedFolder folder = UntrustedFolder.open(content.resolve(FOLDER));
-                folder.names().stream()
-                        .filter(name -> folder.isFolder(name) && Slug.isSlug(name))
-                        .forEach(name ->
-                                read(content, new Slug(name), diagnostics).ifPresent(all::add));
-            }
-        } catch (UnreadableFileException e) {
-            diagnostics.add(Path.of(FOLDER), e);
-        }
+        List<BugSquash> all =
+                ExerciseFolderReader.readAll(content, FOLDER, diagnostics, slug -> read(content, slug, diagnostics));
         return new SquashCatalog(all, diagnostics.all());
     }
 
     /// Loads one exercise. Returns empty if it's missing or invalid.
     public static Optional<BugSquash> read(Path content, Slug slug, Diagnostics diagnostics) {
-        var reader = new Reader(Path.of(FOLDER, slug.text()), diagnostics);
-        try {
-            UntrustedFolder folder = UntrustedFolder.open(content.resolve(reader.shown));
-            return reader.read(slug, folder).filter(_ -> reader.sound);
-        } catch (UnreadableFileException e) {
-            diagnostics.add(reader.shown.resolve(reader.file), e);
-            return Optional.empty();
-        }
+        var folder = new ExerciseFolderReader(content, Path.of(FOLDER, slug.text()), diagnostics);
+        return folder.read(files -> parse(slug, files));
     }
 
     public Optional<BugSquash> find(Slug slug) {
         return all.stream().filter(squash -> squash.slug().equals(slug)).findFirst();
     }
 
-    private static final class Reader {
-        private final Path shown;
-        private final Diagnostics diagnostics;
-
-        /// The file opened last; errors are reported against it.
-        private String file = "";
-
-        private boolean sound = true;
-
-        Reader(Path shown, Diagnostics diagnostics) {
-            this.shown = shown;
-            this.diagnostics = diagnostics;
+    private static Optional<BugSquash> parse(Slug slug, ExerciseFolderReader files) throws UnreadableFileException {
+        Optional<BugSquash.About> about = new YamlBinder(files::mistake)
+                .range("minutes", 5, 90)
+                .read(files.text("squash.yaml"), BugSquash.About.class);
+        if (about.isEmpty()) {
+            return Optional.empty();
         }
 
-        Optional<BugSquash> read(Slug slug, UntrustedFolder folder) throws UnreadableFileException {
-            Optional<BugSquash.About> about = new YamlBinder(this::mistake)
-                    .range("minutes", 5, 90)
-                    .read(text(folder, "squash.yaml"), BugSquash.About.class);
-            if (about.isEmpty()) {
-                return Optional.empty();
+        Codebase program = files.program("program", about.get().language());
+        String readme = files.text("program/README.md");
+        String examples = files.text("example.txt");
+        tests(files, examples);
+        var hidden = new ArrayList<>(tests(files, files.text("hidden.txt")));
+        hidden.addAll(tests(files, files.text("generated.txt")));
+        return Optional.of(new BugSquash(
+                slug,
+                about.get(),
+                files.text("report.md"),
+                readme,
+                program,
+                examples,
+                hidden,
+                repairs(files, files.text(REPAIRS), program),
+                files.text("solution.md")));
+    }
+
+    private static List<StdioTestCase> tests(ExerciseFolderReader files, String text) {
+        List<StdioTestCase> tests = StdioTestCase.parse(text);
+        if (tests.isEmpty()) {
+            files.mistake(0, "there is no test: start one with === NAME");
+        }
+        for (StdioTestCase test : tests) {
+            if (test.expected().isEmpty()) {
+                files.mistake(
+                        line(text, Math.max(0, text.indexOf("=== " + test.name()))),
+                        "'" + test.name() + "' has no output: add it below --- expected");
             }
-            file = "program";
-            Codebase program = Codebase.read(about.get().language(), folder.folder(file));
-            String readme = text(folder, "program/README.md");
-            String examples = text(folder, "example.txt");
-            tests(examples);
-            var hidden = new ArrayList<>(tests(text(folder, "hidden.txt")));
-            hidden.addAll(tests(text(folder, "generated.txt")));
-            return Optional.of(new BugSquash(
-                    slug,
-                    about.get(),
-                    text(folder, "report.md"),
-                    readme,
-                    program,
-                    examples,
-                    hidden,
-                    repairs(text(folder, REPAIRS), program),
-                    text(folder, "solution.md")));
         }
+        return tests;
+    }
 
-        private String text(UntrustedFolder folder, String name) throws UnreadableFileException {
-            file = name;
-            return folder.read(name);
-        }
-
-        private void mistake(int line, String sentence) {
-            sound = false;
-            diagnostics.add(shown.resolve(file), line, sentence);
-        }
-
-        private List<StdioTestCase> tests(String text) {
-            List<StdioTestCase> tests = StdioTestCase.parse(text);
-            if (tests.isEmpty()) {
-                mistake(0, "there is no test: start one with === NAME");
+    private static List<BugSquash.Repair> repairs(ExerciseFolderReader files, String text, Codebase program) {
+        List<MatchResult> heads = REPAIR.matcher(text).results().toList();
+        var repairs = new ArrayList<BugSquash.Repair>();
+        for (int i = 0; i < heads.size(); i++) {
+            MatchResult head = heads.get(i);
+            int end = i + 1 < heads.size() ? heads.get(i + 1).start() : text.length();
+            if (head.group(1) == null) {
+                files.mistake(line(text, head.start()), "write === right: … or === wrong: …");
+                continue;
             }
-            for (StdioTestCase test : tests) {
-                if (test.expected().isEmpty()) {
-                    mistake(
-                            line(text, Math.max(0, text.indexOf("=== " + test.name()))),
-                            "'" + test.name() + "' has no output: add it below --- expected");
-                }
+            try {
+                Codebase changed = program.with(LinePatch.parse(text.substring(head.end(), end)));
+                repairs.add(new BugSquash.Repair(head.group(1).equals("right"), head.group(2), changed));
+            } catch (IllegalArgumentException e) {
+                files.mistake(line(text, head.start()), String.valueOf(e.getMessage()));
             }
-            return tests;
         }
+        return repairs;
+    }
 
-        private List<BugSquash.Repair> repairs(String text, Codebase program) {
-            List<MatchResult> heads = REPAIR.matcher(text).results().toList();
-            var repairs = new ArrayList<BugSquash.Repair>();
-            for (int i = 0; i < heads.size(); i++) {
-                MatchResult head = heads.get(i);
-                int end = i + 1 < heads.size() ? heads.get(i + 1).start() : text.length();
-                if (head.group(1) == null) {
-                    mistake(line(text, head.start()), "write === right: … or === wrong: …");
-                    continue;
-                }
-                try {
-                    Codebase changed = program.with(LinePatch.parse(text.substring(head.end(), end)));
-                    repairs.add(new BugSquash.Repair(head.group(1).equals("right"), head.group(2), changed));
-                } catch (IllegalArgumentException e) {
-                    mistake(line(text, head.start()), String.valueOf(e.getMessage()));
-                }
-            }
-            return repairs;
-        }
-
-        private static int line(String text, int index) {
-            return 1
-                    + (int) text.substring(0, index)
-                            .chars()
-                            .filter(c -> c == '\n')
-                            .count();
-        }
+    private static int line(String text, int index) {
+        return 1 + (int) text.substring(0, index).chars().filter(c -> c == '\n').count();
     }
 }

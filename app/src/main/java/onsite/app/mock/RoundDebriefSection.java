@@ -11,29 +11,47 @@ import onsite.app.rounds.RoundState;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.mock.TargetComplexity;
+import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.text.HumanFormat;
 
-/// Builds the debrief's section for each exercise: the candidate's answer beside a strong one, the follow-up questions,
-/// and the conversation.
-record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
+/// The debrief's section for one exercise: the candidate's answer beside a strong one, the follow-up questions, and
+/// the conversation.
+///
+/// @param rows its own table, if the round has several exercises
+/// @param yours the candidate's approach or notes
+/// @param strong the points of a strong answer
+/// @param stories which of the candidate's stories fit; empty if the question doesn't ask for one
+/// @param followUps each with its answer, if it has one
+/// @param stages how long each one took; may be empty
+/// @param open whether to expand the comparison, because there's nothing else to show
+public record RoundDebriefSection(
+        String name,
+        List<ScoreRow> rows,
+        String yours,
+        List<String> strong,
+        String stories,
+        List<InterviewerNotes.Question> followUps,
+        List<InterviewConversation.Line> lines,
+        String stages,
+        boolean open) {
 
-    RoundDebrief.Part of(RoundExerciseState item, RoundResult result) {
+    static RoundDebriefSection of(MockUserContext mock, RoundState round, RoundExerciseState item, RoundResult result) {
         Optional<Scorecard> score = Optional.ofNullable(result.scores().get(item.index()));
         InterviewerNotes notes = mock.notes(item);
-        return new RoundDebrief.Part(
+        return new RoundDebriefSection(
                 mock.name(item),
                 score.filter(_ -> round.items().size() > 1)
-                        .map(RoundDebriefBuilder::rows)
+                        .map(RoundDebrief::rows)
                         .orElse(List.of()),
                 yours(item),
-                mock.problem(item).map(DebriefSectionBuilder::strong).orElse(notes.signals()),
+                mock.problem(item).map(RoundDebriefSection::strong).orElse(notes.signals()),
                 mock.stories().of(item),
                 notes.followUps(),
                 new LlmInterviewer(mock, round, item).conversation().lines(),
-                stages(item),
+                stages(mock, item),
                 score.isEmpty() && (item.index() == 0 || !item.notes().isBlank()));
     }
 
@@ -64,7 +82,7 @@ record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
         return strong;
     }
 
-    private String stages(RoundExerciseState item) {
+    private static String stages(MockUserContext mock, RoundExerciseState item) {
         List<RoundOutline.Stage> stages = mock.mocks().stages(item);
         var times = new StringJoiner(", ");
         for (int i = 0; i < stages.size(); i++) {

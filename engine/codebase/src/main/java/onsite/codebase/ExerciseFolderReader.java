@@ -1,0 +1,84 @@
+package onsite.codebase;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.catalog.Diagnostics;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+
+/// Reads the folder of one exercise, and reports each mistake against the file that it opened last.
+public final class ExerciseFolderReader {
+    private final Path content;
+    private final Path shown;
+    private final Diagnostics diagnostics;
+    private String file = "";
+    private boolean sound = true;
+
+    /// Builds an exercise from its files.
+    public interface Parser<E> {
+        Optional<E> parse(ExerciseFolderReader files) throws UnreadableFileException;
+    }
+
+    /// @param shown the folder's path inside `content`
+    public ExerciseFolderReader(Path content, Path shown, Diagnostics diagnostics) {
+        this.content = content;
+        this.shown = shown;
+        this.diagnostics = diagnostics;
+    }
+
+    /// Loads the valid exercises in a type's folder, sorted by slug.
+    public static <E> List<E> readAll(
+            Path content, String type, Diagnostics diagnostics, Function<Slug, Optional<E>> read) {
+        if (!Files.exists(content.resolve(type))) {
+            return List.of();
+        }
+        try {
+            UntrustedFolder folder = UntrustedFolder.open(content.resolve(type));
+            return folder.names().stream()
+                    .filter(name -> folder.isFolder(name) && Slug.isSlug(name))
+                    .flatMap(name -> read.apply(new Slug(name)).stream())
+                    .toList();
+        } catch (UnreadableFileException e) {
+            diagnostics.add(Path.of(type), e);
+            return List.of();
+        }
+    }
+
+    /// Empty if the exercise is missing or invalid.
+    public <E> Optional<E> read(Parser<E> parser) {
+        try {
+            return parser.parse(this).filter(_ -> sound);
+        } catch (UnreadableFileException e) {
+            diagnostics.add(shown.resolve(file), e);
+            return Optional.empty();
+        }
+    }
+
+    public String text(String name) throws UnreadableFileException {
+        return open(name).read(name);
+    }
+
+    public Codebase program(String name, Language language) throws UnreadableFileException {
+        return Codebase.read(language, open(name).folder(name));
+    }
+
+    private UntrustedFolder open(String name) throws UnreadableFileException {
+        UntrustedFolder folder = UntrustedFolder.open(content.resolve(shown));
+        file = name;
+        return folder;
+    }
+
+    public void mistake(int line, String sentence) {
+        mistake(file, line, sentence);
+    }
+
+    public void mistake(String in, int line, String sentence) {
+        sound = false;
+        diagnostics.add(shown.resolve(in), line, sentence);
+    }
+}
