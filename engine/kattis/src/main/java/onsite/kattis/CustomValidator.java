@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioLanguage;
@@ -173,8 +174,7 @@ final class CustomValidator implements AutoCloseable {
     private static String report(StdioRun run) {
         String judge = run.feedback().getOrDefault("judgemessage.txt", "").strip();
         String team = run.feedback().getOrDefault("teammessage.txt", "").strip();
-        String report = judge.isEmpty() ? team : judge;
-        return report.length() <= 2_000 ? report : report.substring(0, 2_000) + "…";
+        return HumanFormat.truncate(judge.isEmpty() ? team : judge, 2_000);
     }
 
     @Override

@@ -1,9 +1,11 @@
 package onsite.kattis;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.run.CapturedOutput;
 
 /// The format's default output validator, which compares token by token.
@@ -163,9 +165,8 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
     }
 
     private static String cut(String word) {
-        String text = new String(
-                word.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1), java.nio.charset.StandardCharsets.UTF_8);
-        return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
+        return HumanFormat.truncate(
+                new String(word.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8), SHOWN_MAX);
     }
 
     private static String shownSpace(String space) {

@@ -151,9 +151,7 @@ final class KattisJudge {
         }
 
         KattisJudgement rejected(List<CompilerMessage> messages) {
-            CompilerMessage first = messages.getFirst();
-            Optional<Integer> line = Optional.of(first.line()).filter(number -> number > 0);
-            return withoutTests(Verdict.COMPILE_ERROR, Failure.of(first.message(), line), messages);
+            return withoutTests(Verdict.COMPILE_ERROR, Failure.of(messages.getFirst()), messages);
         }
 
         KattisJudgement concluded(TestGroupRunner walk) throws IOException {

@@ -120,13 +120,9 @@ record YamlSettings(String file, Map<String, YamlValue> values, PackageDiagnosti
             findings.block(
                     file,
                     get(key).map(YamlValue::line).orElse(0),
-                    key + " is '" + text.get() + "': write a number of at least " + shown(min));
+                    key + " is '" + text.get() + "': write a number of at least " + DecimalNumbers.shown(min));
             return fallback;
         }
         return number.get();
-    }
-
-    private static String shown(double number) {
-        return number == Math.rint(number) ? Long.toString((long) number) : Double.toString(number);
     }
 }

@@ -9,8 +9,7 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /// Applies the servers' disk operations and the disk faults. In a [storage lab][LabSettings#isStorageLab], it also
-/// counts
-/// every byte.
+/// counts every byte.
 final class DiskOperationExecutor {
     private static final Pattern OFFSET = Pattern.compile("\\d{1,8}");
 
