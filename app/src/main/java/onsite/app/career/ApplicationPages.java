@@ -125,7 +125,12 @@ public record ApplicationPages(AppContext app) implements Routes {
         ApplicationBoard board = board(app, user);
         TrackedApplication application = application(context, board);
         Optional<LocalDate> planned = user.target().map(StoredInterviewTarget::date);
-        ApplicationView view = new ApplicationPresenter(board, application, planned).view(typed, since);
+        var view = new ApplicationView(
+                board,
+                application,
+                planned,
+                typed.orElseGet(() -> ApplicationForm.of(application.now())),
+                since.orElseGet(() -> ApplicationForm.on(application.since())));
         app.show(context, "career/application", application.company(), PageLayout.Section.JOBS, view);
     }
 

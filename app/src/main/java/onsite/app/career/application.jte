@@ -6,7 +6,7 @@
 @import onsite.career.application.ApplicationStage
 @param PageLayout chrome
 @param ApplicationView view
-!{var now = view.now(); var form = view.form(); var page = "/applications/" + view.id();}
+!{var now = view.application().now(); var letters = EmailWriter.fitting(now); var form = view.form(); var page = "/applications/" + view.application().id();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`
 <div class="page beside jobs">
   @template.career.tabs(current = "/applications")
@@ -64,16 +64,16 @@
     <p class="last"><button class="big">Save</button></p>
   </form>
   <aside aria-label="Emails and history">
-    @if(!view.letters().isEmpty())
+    @if(!letters.isEmpty())
     <h2>Emails</h2>
-    <ul class="shortcuts">@for(var letter : view.letters())<li><a href="${page}/write/${letter.id()}">${EmailWriter.title(letter, now)}</a></li>@endfor</ul>
+    <ul class="shortcuts">@for(var letter : letters)<li><a href="${page}/write/${letter.id()}">${EmailWriter.title(letter, now)}</a></li>@endfor</ul>
     @endif
     <h2 id="history">History</h2>
     <dl class="pairs">@for(var event : view.history())<div><dt>${event.date()}</dt><dd>${event.what()}</dd></div>@endfor</dl>
     <details class="more" open="${view.since().hasComplaints()}"><summary>Fix a mistake</summary>
       <form method="post" action="${page}/since" class="fields">
         @template.web.field(form = view.since(), name = "on", label = now.isOpen() ? "In this stage since" : "Closed on")
-        <p class="row"><button>Change date</button><button form="undoing">${view.isNew() ? "Remove this application" : "Undo the last change"}</button></p>
+        <p class="row"><button>Change date</button><button form="undoing">${view.application().changes().size() == 1 ? "Remove this application" : "Undo the last change"}</button></p>
       </form>
       <form method="post" action="${page}/undo" id="undoing"><input type="hidden" name="stay" value="1"><input type="hidden" name="at" value="${String.valueOf(view.lastChange())}"></form>
     </details>

@@ -1,32 +1,36 @@
 package onsite.app.systemdesign;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import onsite.app.context.AppContext;
 import onsite.app.models.LlmInterviewerRemarks;
 import onsite.design.CalculationStep;
 import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
+import onsite.design.Estimate;
+import onsite.design.Quantity;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.interview.RoundType;
 
 /// The view model of a design interview in progress.
 ///
 /// @param address the interview's URL, which its forms post to
-/// @param confirmed the facts that the candidate has discovered
-/// @param dive the current deep dive; empty if there is none
 /// @param more whether the round has another question after this interview
 /// @param remarks of the candidate's language model, each placed after `turn` lines
 public record DesignRoomView(
+        AppContext app,
         String address,
         DesignSession now,
-        List<Stage> stages,
-        long usedSeconds,
-        List<String> confirmed,
-        List<Sum> sums,
         DiagramEditorView board,
-        Optional<Dive> dive,
         boolean more,
         List<LlmInterviewerRemarks.Remark> remarks,
         Optional<LlmInterviewerRemarks.PendingRemark> awaited) {
+    private static final int STEP_MINUTES = 5;
 
     /// A step of the interview, and how long it should take.
     public record Stage(DesignPhase step, int minutes, boolean current, boolean done) {}
@@ -42,11 +46,25 @@ public record DesignRoomView(
     /// @param result of the latest run; empty before the first
     public record Dive(DeepDiveQuestion dive, String ask, boolean answered, Optional<SimulationResultView> result) {}
 
-    public DesignRoomView {
-        stages = List.copyOf(stages);
-        confirmed = List.copyOf(confirmed);
-        sums = List.copyOf(sums);
-        remarks = List.copyOf(remarks);
+    public long usedSeconds() {
+        return now.used(app.now()).toSeconds();
+    }
+
+    /// The facts that the candidate has discovered.
+    public List<String> confirmed() {
+        return now.confirmed().stream()
+                .map(fact -> now.scale().fill(fact.confirmed()))
+                .toList();
+    }
+
+    /// The current deep dive; empty if there is none.
+    public Optional<Dive> dive() {
+        return now.current()
+                .map(dive -> new Dive(
+                        dive,
+                        now.scale().fill(now.fitted(dive).ask()),
+                        now.isAnswered(dive),
+                        now.last(dive).map(run -> new SimulationResultView(dive, run, now))));
     }
 
     /// The collapsed chat history beside the diagram: everything before the latest exchange.
@@ -57,5 +75,43 @@ public record DesignRoomView(
                         .takeWhile(it -> it.at().isBefore(lines.getLast().at()))
                         .toList()
                 : List.of();
+    }
+
+    /// Each step's time budget, from the round outline where it has one.
+    public List<Stage> stages() {
+        Iterator<RoundOutline.Stage> frame = Optional.ofNullable(
+                        app.interview().frames().get(RoundType.DESIGN))
+                .map(RoundOutline::stages)
+                .orElse(List.of())
+                .iterator();
+        List<Stage> stages = new ArrayList<>();
+        for (DesignPhase step : DesignPhase.values()) {
+            stages.add(new Stage(
+                    step,
+                    frame.hasNext() ? frame.next().minutes().least() : STEP_MINUTES,
+                    step == now.step(),
+                    step.compareTo(now.step()) < 0));
+        }
+        return stages;
+    }
+
+    public List<Sum> sums() {
+        Map<String, Quantity> names = new HashMap<>();
+        List<Sum> sums = new ArrayList<>();
+        for (Estimate estimate : now.interview().estimates()) {
+            String text = now.estimates().getOrDefault(estimate.id(), "");
+            List<CalculationStep> steps = CalculationStep.steps(text, names);
+            Optional<Quantity> result =
+                    steps.isEmpty() ? Optional.empty() : steps.getLast().result();
+            result.ifPresent(it -> names.put(estimate.id(), estimate.inUnit(it)));
+            sums.add(new Sum(
+                    estimate.id(),
+                    estimate.label(),
+                    now.interview().counts(estimate),
+                    text,
+                    steps,
+                    result.map(estimate::words).orElse("")));
+        }
+        return sums;
     }
 }

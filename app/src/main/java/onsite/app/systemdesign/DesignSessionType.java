@@ -120,7 +120,11 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
         boolean more = app.rooms()
                 .apply(user.person())
                 .hasAnotherQuestion(session.state().mockRound());
-        DesignRoomView room = DesignRoomViewBuilder.view(session, app, user, at, more);
+        app.understanding().prepare();
+        var model = new DesignLlmInterviewer(app, user, session);
+        var board = DiagramEditorView.of(session.state(), at);
+        var room =
+                new DesignRoomView(app, session.address(), session.state(), board, more, model.said(), model.awaited());
         RequestGuard.allowRecording(request);
         app.show(request, "systemdesign/room", session.state().interview().title(), PageLayout.Section.PRACTICE, room);
     }

@@ -1,21 +1,83 @@
 package onsite.app.systemdesign;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
+import onsite.design.DeepDiveQuestion;
+import onsite.design.DesignSession;
+import onsite.design.DesignSession.DiveRun;
+import onsite.design.MetricFormat;
+import onsite.design.PredictionComparison;
+import onsite.design.ServiceObjective;
+import onsite.design.ServiceObjectives;
+import onsite.exercise.KebabCaseEnum;
 
 /// The view model of a design's result in one simulation.
-///
-/// @param tone `good`, `bad`, or empty if there was no objective to meet
-/// @param headline such as `Objective missed`
-/// @param summary in a sentence
-public record SimulationResultView(
-        String tone, String headline, String summary, ThroughputChart chart, DesignCanvas canvas, List<Row> rows) {
+public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSession now) {
 
     /// @param predicted empty if nobody predicted it
     /// @param objective empty if there is none
     public record Row(String name, String predicted, String measured, String objective, boolean missed) {}
 
-    public SimulationResultView {
-        rows = List.copyOf(rows);
+    /// `good`, `bad`, or empty if there was no objective to meet.
+    public String tone() {
+        return dive.isGrowth() ? "" : now.failed(run) ? "bad" : "good";
+    }
+
+    public String headline() {
+        if (dive.isGrowth()) {
+            return "Bottleneck: " + MetricFormat.label(run.outcome().bottleneck());
+        }
+        return !run.unmet().isEmpty() ? "Something is missing" : now.failed(run) ? "Objective missed" : "It held";
+    }
+
+    public String summary() {
+        if (dive.isGrowth()) {
+            Optional<String> limit = now.drawn((_, _) -> {}).flatMap(it -> it.limit(run.outcome()));
+            return limit.map(it -> it + " ").orElse("") + dive.strong();
+        }
+        String clause = MetricFormat.clause(dive, run.outcome(), now.interview().objectives(), now.scale());
+        return run.unmet().isEmpty() ? MetricFormat.sentence(clause) : run.unmet();
+    }
+
+    public ThroughputChart chart() {
+        return ThroughputChart.of(run.outcome());
+    }
+
+    public DesignCanvas canvas() {
+        return DesignCanvas.of(now.drawing(), "", run.outcome().busy());
+    }
+
+    public List<Row> rows() {
+        return Stream.of(DeepDiveQuestion.Measure.values())
+                .flatMap(it -> row(it).stream())
+                .toList();
+    }
+
+    /// One measurement, beside the candidate's prediction and the objective.
+    private Optional<Row> row(DeepDiveQuestion.Measure measure) {
+        ServiceObjectives goals = now.interview().objectives();
+        Optional<DeepDiveQuestion.Prediction> prediction = dive.predict().stream()
+                .filter(each -> each.measure() == measure)
+                .findFirst();
+        // A hung component leaves no delay to measure.
+        Optional<ServiceObjective.Measure> goal = KebabCaseEnum.of(ServiceObjective.Measure.class, measure.id())
+                .filter(each -> !dive.isGrowth() && goals.of(each).isPresent())
+                .filter(each -> each != ServiceObjective.Measure.FRESHNESS
+                        || run.outcome().freshness() > 0);
+        return Optional.ofNullable(MetricFormat.words(run.outcome()).get(measure.id()))
+                .filter(_ -> prediction.isPresent() || goal.isPresent())
+                .map(measured -> new Row(
+                        measure.label(),
+                        prediction
+                                .map(each -> PredictionComparison.typed(each, run))
+                                .orElse(""),
+                        measured,
+                        goal.flatMap(goals::of)
+                                .map(each -> "Under " + each.under().replaceFirst("(?<=\\d)(?=m?s$)", " "))
+                                .orElse(""),
+                        goal.filter(each -> !run.outcome().meets(goals, each, now.scale()))
+                                .isPresent()));
     }
 }

@@ -1,7 +1,7 @@
 @import onsite.app.systemdesign.SimulationResultView
 @param SimulationResultView result
-!{var chart = result.chart();}
-<div class="result-head ${result.tone()}"><h2 id="result" tabindex="-1">${result.headline()}</h2><p>${result.summary()}</p></div>
+!{var chart = result.chart(); String summary = result.summary();}
+<div class="result-head ${result.tone()}"><h2 id="result" tabindex="-1">${result.headline()}</h2><p>${summary}</p></div>
 <table class="dense">
   <thead><tr><td></td><th scope="col">Predicted</th><th scope="col">Measured</th><th scope="col">Objective</th></tr></thead>
   <tbody>
@@ -13,7 +13,7 @@
 <div class="two">
   <figure>
     <figcaption>Successful requests per second</figcaption>
-    <svg class="plot" viewBox="0 0 ${chart.width()} ${chart.height()}" role="img" aria-label="${result.summary()}">
+    <svg class="plot" viewBox="0 0 ${chart.width()} ${chart.height()}" role="img" aria-label="${summary}">
       @for(var tick : chart.ticks())
       <path class="grid" d="M64 ${tick.at()}H${chart.width()}"/><text class="left" x="56" y="${tick.at()}">${tick.label()}</text>
       @endfor

@@ -45,10 +45,11 @@
     @if(now.step() == DesignPhase.ESTIMATE)
     <div class="sums">
       <div><h2>Size the system</h2><p class="hint-line">Start from the interviewer's numbers, and show your math: <code>20M users × 10/day ÷ 86,400</code></p></div>
-      @for(var sum : view.sums())@if(sum.counts())@template.systemdesign.sum(sum = sum, address = view.address())@endif@endfor
-      @if(view.sums().stream().anyMatch(sum -> !sum.counts()))
-      <details class="more" open="${view.sums().stream().anyMatch(sum -> !sum.counts() && !sum.text().isEmpty())}"><summary>Optional estimates</summary>
-        @for(var sum : view.sums())@if(!sum.counts())@template.systemdesign.sum(sum = sum, address = view.address())@endif@endfor
+      !{var sums = view.sums();}
+      @for(var sum : sums)@if(sum.counts())@template.systemdesign.sum(sum = sum, address = view.address())@endif@endfor
+      @if(sums.stream().anyMatch(sum -> !sum.counts()))
+      <details class="more" open="${sums.stream().anyMatch(sum -> !sum.counts() && !sum.text().isEmpty())}"><summary>Optional estimates</summary>
+        @for(var sum : sums)@if(!sum.counts())@template.systemdesign.sum(sum = sum, address = view.address())@endif@endfor
       </details>
       @endif
     </div>

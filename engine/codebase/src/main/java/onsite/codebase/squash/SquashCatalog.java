@@ -42,10 +42,6 @@ public record SquashCatalog(List<BugSquash> all, List<Diagnostic> diagnostics) {
         return folder.read(files -> parse(slug, files));
     }
 
-    public Optional<BugSquash> find(Slug slug) {
-        return all.stream().filter(squash -> squash.slug().equals(slug)).findFirst();
-    }
-
     private static Optional<BugSquash> parse(Slug slug, ExerciseFolderReader files) throws UnreadableFileException {
         Optional<BugSquash.About> about = new YamlBinder(files::mistake)
                 .range("minutes", 5, 90)
