@@ -47,9 +47,7 @@ public final class AuthorWorker {
         var thread = new Thread(null, () -> serve(new ProtocolReader(judge), replies), "author", STACK_BYTES);
         thread.start();
         thread.join();
-        if (args.length == 0) { // a training run ends in the ordinary way, which writes the cache
-            Runtime.getRuntime().halt(0);
-        }
+        Runtime.getRuntime().halt(0);
     }
 
     private static void serve(ProtocolReader in, OutputStream replies) {

@@ -150,6 +150,11 @@ public final class ProgramRunner implements AutoCloseable {
         return cache;
     }
 
+    /// The folder for compiled files that several data folders can share.
+    public Path toolchains() {
+        return tools.toolchains();
+    }
+
     public JavaToolchain jdk() {
         return jdk;
     }

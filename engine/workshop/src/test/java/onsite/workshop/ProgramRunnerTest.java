@@ -2,10 +2,12 @@ package onsite.workshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
@@ -41,6 +43,19 @@ class ProgramRunnerTest {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         return ProgramRunner.open(
                 new ProgramRunnerSettings(cache, 1).withToolchains(toolchains).forOneIn(Language.PYTHON));
+    }
+
+    /// A training run that leaves no cache would be repeated at every start, and takes seconds.
+    @Test
+    void everyTrainingRunLeavesItsCache() throws Exception {
+        try (ProgramRunner programRunner = open();
+                Stream<Path> files = Files.list(
+                        programRunner.toolchains().resolve(programRunner.jdk().harnessVersion()))) {
+            assertThat(files.map(Path::toString).filter(name -> name.endsWith(".aot.lock")))
+                    .isNotEmpty()
+                    .allSatisfy(lock -> assertThat(Path.of(lock.replaceFirst("\\.lock$", "")))
+                            .isNotEmptyFile());
+        }
     }
 
     @Test

@@ -21,7 +21,7 @@ import onsite.workshop.sandbox.SharedLibraries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts the sandboxed JVMs, using the judge's own JDK and an AOT cache for each kind of worker.
+/// Starts the sandboxed JVMs, using the judge's own JDK and AOT caches for the workers that a verdict waits for.
 public final class JavaToolchain {
     private static final Logger LOG = LoggerFactory.getLogger(JavaToolchain.class);
     private static final long OVERHEAD_BYTES = 320L << 20;
@@ -204,7 +204,7 @@ public final class JavaToolchain {
     public void train() {
         try (var executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().daemon().name("training-", 1).factory())) {
-            for (String worker : List.of(RUN_WORKER, COMPILE_WORKER, "AuthorWorker")) {
+            for (String worker : List.of(RUN_WORKER, COMPILE_WORKER)) {
                 executor.execute(() -> train(worker));
             }
         }
