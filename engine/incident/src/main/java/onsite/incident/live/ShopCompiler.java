@@ -108,7 +108,7 @@ final class ShopCompiler {
     }
 
     private Path folder() {
-        return programRunner.cache().toAbsolutePath().resolve("shops");
+        return programRunner.toolchains().toAbsolutePath().resolve("shops");
     }
 
     /// @param name for error messages
