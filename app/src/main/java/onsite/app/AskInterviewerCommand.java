@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
 import onsite.app.mock.ClarifyingQuestions;
 import onsite.app.systemdesign.DesignMessageMatcher;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.session.TimedEvent;
 import onsite.design.DesignEvent;
@@ -33,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ask", description = "Shows what the interviewer says to clarifying questions.")
-final class AskInterviewerCommand implements Callable<Integer> {
+final class AskInterviewerCommand implements Runnable {
     private static final String DESIGN = "design:";
 
     private final CommandContext context;
@@ -46,7 +44,7 @@ final class AskInterviewerCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         List<String> lines = read();
         LoadedContent content = context.loadContent();
         DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
@@ -78,7 +76,6 @@ final class AskInterviewerCommand implements Callable<Integer> {
                     .println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
         }
         printed.forEach(context.terminal().out()::println);
-        return ExitCode.DONE;
     }
 
     private List<String> read() {

@@ -2,20 +2,18 @@ package onsite.app;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.people.InvitationService;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// Lets the operator of a group's server create invitations, for example when the only administrator is locked out.
 @Command(name = "invite", description = "Prints invitations to a group's server.")
-final class InviteCommand implements Callable<Integer> {
+final class InviteCommand implements Runnable {
     private final CommandContext context;
 
     @Option(names = "--database", paramLabel = "URL", description = "default: ONSITE_DATABASE")
@@ -35,7 +33,7 @@ final class InviteCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         Role chosen = Role.of(role)
                 .orElseThrow(
                         () -> new BadInputException("--role is member, teacher or administrator, not '" + role + "'."));
@@ -56,6 +54,5 @@ final class InviteCommand implements Callable<Integer> {
                 context.terminal().out().println(server + invitations.fromCommandLine(chosen));
             }
         }
-        return ExitCode.DONE;
     }
 }

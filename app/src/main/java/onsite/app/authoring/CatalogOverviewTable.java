@@ -2,8 +2,10 @@ package onsite.app.authoring;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,25 +50,16 @@ public final class CatalogOverviewTable {
 
     private void lists(StringBuilder text) {
         text.append("\n## Well-known lists\n\n| list | problems | in the catalog |\n|---|--:|--:|\n");
-        for (CuratedProblemList list : lists) {
-            text.append("| ")
-                    .append(list.name())
-                    .append(" | ")
-                    .append(list.problems().size());
-            text.append(" | ").append(count(list::has)).append(" |\n");
-        }
-        text.append("\n| LeetCode | problem |");
-        lists.forEach(list -> text.append(' ').append(list.name()).append(" |"));
-        text.append("\n|--:|---|").append("---|".repeat(lists.size())).append('\n');
+        lists.forEach(list -> text.append(row(list.name(), list.problems().size(), count(list::has))));
+        text.append("\n" + row("LeetCode", "problem", cells(lists.stream(), CuratedProblemList::name)));
+        text.append("|--:|---|" + "---|".repeat(lists.size()) + "\n");
         lists.stream()
                 .flatMap(list -> list.problems().stream())
                 .distinct()
                 .sorted()
                 .forEach(number -> {
-                    text.append("| ").append(number).append(" | ").append(named(number));
-                    for (CuratedProblemList list : lists) {
-                        text.append(list.problems().contains(number) ? " | ✓" : " |");
-                    }
+                    text.append("| " + number + " | " + named(number));
+                    lists.forEach(list -> text.append(list.problems().contains(number) ? " | ✓" : " |"));
                     text.append(" |\n");
                 });
     }
@@ -97,75 +90,67 @@ public final class CatalogOverviewTable {
     }
 
     private void solutions(StringBuilder text) {
-        text.append("\n## Accepted solutions\n\n`content check` judges them all.\n\n| problem |");
-        for (Language language : Language.values()) {
-            text.append(' ').append(language.label()).append(" |");
-        }
-        text.append("\n|---|").append("---|".repeat(Language.values().length)).append('\n');
+        text.append("\n## Accepted solutions\n\n`content check` judges them all.\n\n");
+        text.append(row("problem", cells(Stream.of(Language.values()), Language::label)));
+        text.append("|---|" + "---|".repeat(Language.values().length) + "\n");
         catalog.problems().values().stream()
                 .sorted(Comparator.comparing(problem -> problem.slug().toString()))
-                .forEach(problem -> solutions(text, problem));
+                .forEach(problem -> text.append(row("`" + problem.slug() + "`", solutions(problem))));
     }
 
-    private static void solutions(StringBuilder text, Problem problem) {
+    private static String solutions(Problem problem) {
         List<ExampleSubmission> accepted = ExampleSubmission.list(problem.directory()).stream()
                 .filter(ExampleSubmission::solvesEverything)
                 .toList();
-        text.append("| `").append(problem.slug()).append("` |");
-        for (Language language : Language.values()) {
-            text.append(' ')
-                    .append(accepted.stream()
-                            .filter(submission -> submission.language() == language)
-                            .map(submission -> String.valueOf(submission.file().getFileName()))
-                            .sorted()
-                            .collect(Collectors.joining(", ")))
-                    .append(" |");
-        }
-        text.append('\n');
+        return cells(
+                Stream.of(Language.values()),
+                language -> accepted.stream()
+                        .filter(submission -> submission.language() == language)
+                        .map(submission -> String.valueOf(submission.file().getFileName()))
+                        .sorted()
+                        .collect(Collectors.joining(", ")));
     }
 
     private void counts(StringBuilder text) {
-        text.append("## Problems\n\n| category |");
-        for (Difficulty difficulty : Difficulty.values()) {
-            text.append(' ').append(difficulty.id()).append(" |");
-        }
-        text.append(" all | the guide asks for |\n|---|");
-        text.append("--:|".repeat(Difficulty.values().length + 2)).append('\n');
+        text.append("## Problems\n\n" + row("category", byDifficulty(Difficulty::id), "all", "the guide asks for"));
+        text.append("|---|" + "--:|".repeat(Difficulty.values().length + 2) + "\n");
         for (Category category : Category.values()) {
-            row(text, category.label(), p -> p.category() == category, target(List.of(category)));
+            text.append(counts(category.label(), List.of(category)));
         }
-        row(text, "all", p -> true, target(List.of(Category.values())));
+        text.append(counts("all", List.of(Category.values())));
         long all = catalog.problems().size();
-        text.append("| in percent |");
-        for (Difficulty difficulty : Difficulty.values()) {
-            text.append(' ')
-                    .append(percent(count(p -> p.difficulty() == difficulty), all))
-                    .append(" |");
-        }
-        text.append(" 100 % | ")
-                .append(catalog.guide()
-                        .roadmap()
-                        .map(Roadmap::targets)
-                        .map(targets -> targets.percent().entrySet().stream()
-                                .map(e -> e.getKey().id() + " " + e.getValue())
-                                .collect(Collectors.joining(", ", "", " %")))
-                        .orElse(""))
-                .append(" |\n");
+        String shares = byDifficulty(difficulty -> percent(count(p -> p.difficulty() == difficulty), all));
+        String wanted = catalog.guide()
+                .roadmap()
+                .map(Roadmap::targets)
+                .map(targets -> targets.percent().entrySet().stream()
+                        .map(e -> e.getKey().id() + " " + e.getValue())
+                        .collect(Collectors.joining(", ", "", " %")))
+                .orElse("");
+        text.append(row("in percent", shares, "100 %", wanted));
     }
 
     private static String percent(long part, long all) {
         return all == 0 ? "" : Math.round(100.0 * part / all) + " %";
     }
 
-    private void row(StringBuilder text, String label, Predicate<Problem> chosen, int target) {
-        text.append("| ").append(label).append(" |");
-        for (Difficulty difficulty : Difficulty.values()) {
-            text.append(' ')
-                    .append(count(chosen.and(p -> p.difficulty() == difficulty)))
-                    .append(" |");
-        }
-        text.append(' ').append(count(chosen)).append(" | ");
-        text.append(target == 0 ? "" : target).append(" |\n");
+    private String counts(String label, List<Category> categories) {
+        Predicate<Problem> chosen = problem -> categories.contains(problem.category());
+        String counts = byDifficulty(difficulty -> count(chosen.and(p -> p.difficulty() == difficulty)));
+        int target = target(categories);
+        return row(label, counts, count(chosen), target == 0 ? "" : target);
+    }
+
+    private static String row(Object... cells) {
+        return "| " + cells(Stream.of(cells), cell -> cell) + " |\n";
+    }
+
+    private static <T> String cells(Stream<T> columns, Function<T, Object> cell) {
+        return columns.map(cell).map(Object::toString).collect(Collectors.joining(" | "));
+    }
+
+    private static String byDifficulty(Function<Difficulty, Object> cell) {
+        return cells(Stream.of(Difficulty.values()), cell);
     }
 
     private long count(Predicate<Problem> chosen) {
@@ -184,29 +169,15 @@ public final class CatalogOverviewTable {
 
     private void coverage(StringBuilder text, GuideCoverage coverage) {
         text.append("\n## The guide's algorithms\n");
-        for (String chapter : coverage.sections().stream()
-                .map(GuideCoverage.Section::chapter)
-                .distinct()
-                .toList()) {
-            text.append("\n### ").append(chapter).append('\n');
-            text.append("\n| part | algorithm, pattern or example | problems |\n|---|---|---|\n");
-            coverage.sections().stream()
-                    .filter(section -> section.chapter().equals(chapter))
-                    .flatMap(CatalogOverviewTable::rows)
-                    .forEach(row -> text.append("| ")
-                            .append(row.part)
-                            .append(" | ")
-                            .append(row.item.name())
-                            .append(" | ")
-                            .append(problems(row.item))
-                            .append(" |\n"));
-        }
-    }
-
-    private record Row(String part, GuideCoverage.Item item) {}
-
-    private static Stream<Row> rows(GuideCoverage.Section section) {
-        return section.items().stream().map(item -> new Row(section.name(), item));
+        coverage.sections().stream()
+                .collect(Collectors.groupingBy(GuideCoverage.Section::chapter, LinkedHashMap::new, Collectors.toList()))
+                .forEach((chapter, sections) -> {
+                    text.append("\n### " + chapter
+                            + "\n\n| part | algorithm, pattern or example | problems |\n|---|---|---|\n");
+                    for (GuideCoverage.Section section : sections) {
+                        section.items().forEach(item -> text.append(row(section.name(), item.name(), problems(item))));
+                    }
+                });
     }
 
     private String problems(GuideCoverage.Item item) {

@@ -2,17 +2,15 @@ package onsite.app.authoring;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.catalog.ProblemSkeleton;
 import onsite.exercise.Slug;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "new", description = "Creates a problem. Each file tells you what to fill in.")
-public final class ContentNewCommand implements Callable<Integer> {
+public final class ContentNewCommand implements Runnable {
     private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "KIND", description = "problem")
@@ -26,13 +24,12 @@ public final class ContentNewCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         try {
             Path folder = ProblemSkeleton.write(kind, new Slug(slug), context.content());
             var out = context.terminal().out();
             out.println("Wrote " + folder + ".");
             out.println("Fill in its files, then run ./onsite content check " + slug + ".");
-            return ExitCode.DONE;
         } catch (IllegalArgumentException e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -1,9 +1,7 @@
 package onsite.app.authoring;
 
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.practice.CuratedProblemList;
-import onsite.app.terminal.ExitCode;
 import onsite.catalog.snapshot.LoadedContent;
 import picocli.CommandLine.Command;
 
@@ -13,7 +11,7 @@ import picocli.CommandLine.Command;
             "Prints every problem, and the problems that cover each of the guide's",
             "algorithms, as Markdown."
         })
-public final class ContentTableCommand implements Callable<Integer> {
+public final class ContentTableCommand implements Runnable {
     private final CommandContext context;
 
     public ContentTableCommand(CommandContext context) {
@@ -21,10 +19,9 @@ public final class ContentTableCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         LoadedContent content = context.loadContent();
         var table = new CatalogOverviewTable(content.catalog(), CuratedProblemList.of(content));
         context.terminal().out().print(table.markdown());
-        return ExitCode.DONE;
     }
 }

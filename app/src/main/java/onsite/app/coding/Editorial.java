@@ -2,7 +2,6 @@ package onsite.app.coding;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import org.commonmark.node.Document;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
@@ -56,28 +54,8 @@ public record Editorial(List<Block> blocks) {
 
     /// @throws IllegalArgumentException if a diagram is invalid, or a solution file doesn't exist
     public static Editorial of(Problem problem) {
-        List<Block> blocks = new ArrayList<>();
-        var prose = new Document();
-        boolean best = false;
-        Node node = Markdown.parse(problem.editorial()).getFirstChild();
-        while (node != null) {
-            Node next = node.getNext();
-            if (node instanceof Heading heading && heading.getFirstChild() instanceof Text text) {
-                best = text.getLiteral().startsWith("Best");
-            }
-            Optional<Block> special = node instanceof FencedCodeBlock code
-                    ? special(problem, code, blocks.size(), best)
-                    : Optional.empty();
-            if (special.isPresent()) {
-                prose = flush(blocks, prose);
-                blocks.add(special.get());
-            } else {
-                prose.appendChild(node);
-            }
-            node = next;
-        }
-        flush(blocks, prose);
-        return new Editorial(blocks);
+        return new Editorial(Markdown.split(
+                problem.editorial(), Block.Prose::new, (code, before) -> special(problem, code, before.size())));
     }
 
     /// The lenient version of [#of]: falls back to plain Markdown if a diagram or a solution is invalid.
@@ -90,21 +68,24 @@ public record Editorial(List<Block> blocks) {
         }
     }
 
-    private static Document flush(List<Block> blocks, Document prose) {
-        if (prose.getFirstChild() != null) {
-            blocks.add(new Block.Prose(Markdown.render(prose)));
+    /// Whether the nearest heading above a node announces the best approach.
+    private static boolean isBest(Node node) {
+        for (Node above = node.getPrevious(); above != null; above = above.getPrevious()) {
+            if (above instanceof Heading && above.getFirstChild() instanceof Text title) {
+                return title.getLiteral().startsWith("Best");
+            }
         }
-        return new Document();
+        return false;
     }
 
-    private static Optional<Block> special(Problem problem, FencedCodeBlock code, int number, boolean best) {
+    private static Optional<Block> special(Problem problem, FencedCodeBlock code, int number) {
         String kind = code.getInfo() == null ? "" : code.getInfo().strip();
         if (!kind.equals("solutions")) {
             return DiagramSequence.of(kind, code.getLiteral()).map(Block.Drawn::new);
         }
         List<Solution> each =
                 code.getLiteral().lines().map(file -> solution(problem, file)).toList();
-        return Optional.of(new Block.Solutions(number, best, each));
+        return Optional.of(new Block.Solutions(number, isBest(code), each));
     }
 
     private static Solution solution(Problem problem, String file) {

@@ -16,15 +16,9 @@ import onsite.exercise.Problem;
 import onsite.judge.ProblemGrader;
 
 /// Judges any exercise type in the command line's own process, when no server does.
-final class InProcessJudge implements AutoCloseable {
-    private final CommandContext context;
-    private final SharedProgramRunner own;
-
-    /// @param own opened lazily
-    InProcessJudge(CommandContext context, SharedProgramRunner own) {
-        this.context = context;
-        this.own = own;
-    }
+///
+/// @param own opened lazily
+record InProcessJudge(CommandContext context, SharedProgramRunner own) implements AutoCloseable {
 
     /// @return the exit code
     /// @throws BadInputException if the exercise has no grader, or the language isn't installed

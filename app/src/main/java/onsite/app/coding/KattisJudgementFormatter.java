@@ -65,16 +65,11 @@ public final class KattisJudgementFormatter {
 
     private void diagnostic(CompilerMessage message) {
         String place = message.line() > 0 ? message.file() + ":" + message.line() + "  " : "";
+        List<String> text = message.message().lines().limit(4).toList();
         lines.add("");
-        message.message()
-                .lines()
-                .limit(4)
-                .forEach(line -> lines.add(
-                        "  " + TextLayout.cut((line.equals(first(message)) ? place : "") + line, Terminal.WIDTH - 2)));
-    }
-
-    private static String first(CompilerMessage message) {
-        return message.message().lines().findFirst().orElse("");
+        for (String line : text) {
+            lines.add("  " + TextLayout.cut((line.equals(text.getFirst()) ? place : "") + line, Terminal.WIDTH - 2));
+        }
     }
 
     private void failure(Failure failure) {

@@ -1,8 +1,8 @@
 package onsite.app.coding;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -119,17 +119,11 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
     }
 
     private static List<SubmissionResultView.Fact> limits(Limits limits) {
+        String factor = BigDecimal.valueOf(limits.factor()).stripTrailingZeros().toPlainString();
+        String time = "%s times the slowest accepted solution on this computer, from %s to %s per test"
+                .formatted(factor, HumanFormat.seconds(limits.cpuMin()), HumanFormat.seconds(limits.cpuMax()));
         return List.of(
-                new SubmissionResultView.Fact(
-                        "CPU time",
-                        String.format(
-                                Locale.ROOT,
-                                "%s times the slowest accepted solution on this computer, from %s to %s per test",
-                                limits.factor() == Math.rint(limits.factor())
-                                        ? String.valueOf((long) limits.factor())
-                                        : String.valueOf(limits.factor()),
-                                HumanFormat.seconds(limits.cpuMin()),
-                                HumanFormat.seconds(limits.cpuMax()))),
+                new SubmissionResultView.Fact("CPU time", time),
                 new SubmissionResultView.Fact("Memory", HumanFormat.bytes(limits.memoryBytes())),
                 new SubmissionResultView.Fact("Printed output", HumanFormat.bytes(limits.outputBytes())));
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import onsite.app.command.CommandContext;
 import onsite.app.context.Feature;
@@ -15,7 +14,6 @@ import onsite.app.practice.ExerciseSearch;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
 import onsite.catalog.Catalog;
@@ -29,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "problems", description = "Lists the problems.")
-public final class ProblemsCommand implements Callable<Integer> {
+public final class ProblemsCommand implements Runnable {
     private static final int OTHERS = 8;
     private static final int SLUG_WIDTH = 34;
     private static final int DIFFICULTY_WIDTH = 8;
@@ -59,7 +57,7 @@ public final class ProblemsCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         if (!difficulty.isEmpty() && Difficulty.of(difficulty).isEmpty()) {
             throw new BadInputException("'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
         }
@@ -99,7 +97,6 @@ public final class ProblemsCommand implements Callable<Integer> {
                     .println(
                             "Some problems are missing because of mistakes in their files. To see the mistakes, run ./onsite content check.");
         }
-        return ExitCode.DONE;
     }
 
     private List<Exercise> find(LoadedContent content) {

@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import onsite.app.command.BackgroundTestGeneration;
 import onsite.app.command.CommandContext;
 import onsite.app.context.CliAdapter;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.workshop.language.StarterCode;
@@ -32,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         description = "Creates starter code for a problem, a lab, an object design, a bug squash or an assisted round.")
-public final class StartCommand implements Callable<Integer> {
+public final class StartCommand implements Runnable {
     private final CommandContext context;
 
     @Spec
@@ -60,7 +58,7 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         Optional<ExerciseArgument> other = ExerciseArgument.named(context, slug);
         if (other.isPresent()) {
             CliAdapter exercise = other.get().text().orElseThrow(this::unknown);
@@ -77,7 +75,6 @@ public final class StartCommand implements Callable<Integer> {
             start(problem, spoken);
             new BackgroundTestGeneration(List.of(problem.slug()), spoken).begin(context);
         }
-        return ExitCode.DONE;
     }
 
     /// @param only the exercise's language, if it has just one

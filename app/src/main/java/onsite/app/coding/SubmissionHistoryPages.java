@@ -16,12 +16,12 @@ import onsite.app.practice.Recommendation;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.SubmissionHistoryView;
+import onsite.app.submissions.SubmissionResultView;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Problem;
 
 /// Routes for the submission history, and for a single submission.
 public record SubmissionHistoryPages(AppContext app) implements Routes {
@@ -92,15 +92,10 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
         UserContext user = app.user(context);
         StoredSubmission stored = user.lookup().submission(context);
         if (!redirected(user, context, stored)) {
-            Optional<Problem> problem =
-                    app.catalog().problem(stored.submission().exercise());
-            Map<String, Object> result = Map.of("result", user.results().view(stored, problem), "everyTest", true);
+            Map<String, Object> result = Map.of("result", view(user, stored), "everyTest", true);
+            String editor = ExerciseRegistry.address(stored.submission().exercise());
             SubmissionView.show(
-                    app,
-                    context,
-                    stored,
-                    ExerciseRegistry.address(stored.submission().exercise()),
-                    new Html(app.templates().text("submissions/result", result)));
+                    app, context, stored, editor, new Html(app.templates().text("submissions/result", result)));
         }
     }
 
@@ -109,14 +104,13 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
         UserContext user = app.user(context);
         StoredSubmission stored = user.lookup().submission(context);
         if (!redirected(user, context, stored)) {
-            Optional<Problem> problem =
-                    app.catalog().problem(stored.submission().exercise());
-            app.templates()
-                    .render(
-                            context,
-                            "submissions/result",
-                            Map.of("result", user.results().view(stored, problem)));
+            app.templates().render(context, "submissions/result", Map.of("result", view(user, stored)));
         }
+    }
+
+    private SubmissionResultView view(UserContext user, StoredSubmission stored) {
+        return user.results()
+                .view(stored, app.catalog().problem(stored.submission().exercise()));
     }
 
     /// Redirects to the exercise type's own submission page, if it has one.

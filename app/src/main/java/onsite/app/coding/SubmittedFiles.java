@@ -2,7 +2,6 @@ package onsite.app.coding;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.app.command.SourceFile;
 import onsite.app.context.CliAdapter;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
+import onsite.app.text.TextFileDecoder;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -71,12 +72,8 @@ record SubmittedFiles(List<Path> given, String named) {
         }
     }
 
-    private interface Choice {
-        boolean takes(Path file);
-    }
-
     /// @param choice filters the files of a folder
-    private SortedMap<String, String> texts(Choice choice) {
+    private SortedMap<String, String> texts(Predicate<Path> choice) {
         var texts = new TreeMap<String, String>();
         for (Path path : given) {
             for (Path file : Files.isDirectory(path) ? inside(path, choice) : List.of(path)) {
@@ -88,9 +85,9 @@ record SubmittedFiles(List<Path> given, String named) {
         return texts;
     }
 
-    private static List<Path> inside(Path folder, Choice choice) {
+    private static List<Path> inside(Path folder, Predicate<Path> choice) {
         try (Stream<Path> files = Files.list(folder)) {
-            List<Path> kept = files.filter(choice::takes).sorted().toList();
+            List<Path> kept = files.filter(choice).sorted().toList();
             for (Path each : kept) {
                 if (Files.isDirectory(each)) {
                     throw new BadInputException(each
@@ -115,10 +112,7 @@ record SubmittedFiles(List<Path> given, String named) {
 
     private static String text(SourceFile file) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(file.bytes().duplicate())
-                    .toString();
+            return TextFileDecoder.utf8(file.bytes());
         } catch (CharacterCodingException e) {
             throw new BadInputException(file.path() + " is binary: a submission is text in UTF-8.", e);
         }

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import onsite.app.store.DataFolder;
+import onsite.app.terminal.AtomicFile;
 import onsite.catalog.snapshot.ContentSnapshot;
 
 /// A server that is using a data folder. It writes a file there that tells the CLI its port. The CLI ignores the stale
@@ -47,10 +47,7 @@ public record RunningServerInfo(int port, long pid, long started, String build, 
         ProcessHandle self = ProcessHandle.current();
         String key = UUID.randomUUID().toString();
         var server = new RunningServerInfo(port, self.pid(), started(self), build(environment), key);
-        // Temporary files are readable only by their owner.
-        Path unfinished = Files.createTempFile(home.directory(), "server", ".tmp");
-        Files.writeString(unfinished, server.json());
-        Files.move(unfinished, server.file(home), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.write(server.file(home), server.json());
         return server;
     }
 

@@ -3,7 +3,6 @@ package onsite.app.command;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
+import onsite.app.text.TextFileDecoder;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -47,10 +47,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
                 && Language.ofFileName(given).filter(language::equals).isPresent();
         String name = kept ? given : language.fileName();
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(bytes.duplicate())
-                    .toString();
+            String text = TextFileDecoder.utf8(bytes);
             return new Submission(exercise, language, new TreeMap<>(Map.of(name, text)), Optional.empty());
         } catch (CharacterCodingException e) {
             String is = isBinary() ? " is binary" : " isn't in UTF-8";

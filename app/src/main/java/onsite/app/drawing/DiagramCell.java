@@ -2,6 +2,7 @@ package onsite.app.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /// A value in a drawing.
 ///
@@ -9,18 +10,12 @@ import java.util.List;
 record DiagramCell(String text, String note, Mark mark) {
 
     enum Mark {
-        PLAIN(""),
-        ON("on"),
-        OFF("off");
-
-        private final String style;
-
-        Mark(String style) {
-            this.style = style;
-        }
+        PLAIN,
+        ON,
+        OFF;
 
         String style() {
-            return style;
+            return this == PLAIN ? "" : name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -25,24 +25,14 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
 /// The editor's routes for one exercise type: stages, clarifying questions, hints, the solution and submissions.
-public final class EditorRoutes<E> implements Routes {
+///
+/// @param exercises looks up any of the type's listed exercises
+public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task, Function<Slug, E> exercises)
+        implements Routes {
     private static final Html LOCKED = Markdown.render("You can read the solution when your mock round is over.");
 
     /// Looks at a solution within this time are recorded once.
     private static final Duration ONE_READING = Duration.ofMinutes(1);
-
-    private final AppContext app;
-    private final String kind;
-    private final EditorAdapter<E> task;
-    private final Function<Slug, E> exercises;
-
-    /// @param exercises looks up any of the type's listed exercises
-    public EditorRoutes(AppContext app, String kind, EditorAdapter<E> task, Function<Slug, E> exercises) {
-        this.app = app;
-        this.kind = kind;
-        this.task = task;
-        this.exercises = exercises;
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.Map;
 import onsite.app.command.InputFile;
 import onsite.app.terminal.BadInputException;
 import onsite.app.text.SizeLimit;
+import onsite.app.text.TextFileDecoder;
 import onsite.linearizability.History;
 import onsite.linearizability.HistoryRecorder;
 import onsite.linearizability.Operation;
@@ -60,12 +60,7 @@ final class HistoryFileReader {
     private static List<String> text(Path file) {
         try {
             var bytes = ByteBuffer.wrap(InputFile.read(file, SIZE));
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(bytes)
-                    .toString()
-                    .lines()
-                    .toList();
+            return TextFileDecoder.utf8(bytes).lines().toList();
         } catch (CharacterCodingException e) {
             throw new BadInputException(file + " isn't a text file in UTF-8.", e);
         }

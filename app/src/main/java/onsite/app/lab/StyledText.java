@@ -6,21 +6,18 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import onsite.app.text.DisplaySanitizer;
 import onsite.app.text.TextLayout;
+import onsite.exercise.KebabCaseEnum;
 
 /// Styled text in a story, for a page or a terminal.
 public record StyledText(List<Piece> pieces) {
     private static final int ARGUMENTS_MAX = 40;
 
-    public enum Tone {
+    public enum Tone implements KebabCaseEnum {
         PLAIN,
         /// An injected fault.
         FAULT,
         /// Evidence of the bug.
-        WRONG;
-
-        public String id() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        WRONG
     }
 
     public record Piece(String text, boolean code, Tone tone) {}

@@ -1,11 +1,11 @@
 package onsite.app.models;
 
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.Reader;
-import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import onsite.app.store.StoreException;
+import onsite.app.terminal.AtomicFile;
 
 /// The candidate's language model settings. Thread-safe.
 ///
@@ -66,16 +67,11 @@ public final class LanguageModelSettings {
         long seconds = get().map(old -> old.patience().toSeconds()).orElse((long) SECONDS);
         saved.setProperty("seconds", String.valueOf(seconds));
         try {
-            // Temporary files are readable only by their owner.
-            Path part = Files.createTempFile(file.getParent(), "language-model", ".part");
-            try {
-                try (Writer out = Files.newBufferedWriter(part)) {
-                    saved.store(out, "Onsite waits this many seconds for a reply.");
-                }
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            AtomicFile.write(
+                    file,
+                    out -> saved.store(
+                            new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                            "Onsite waits this many seconds for a reply."));
         } catch (IOException e) {
             throw new StoreException("Onsite can't write " + file + ".", e);
         }

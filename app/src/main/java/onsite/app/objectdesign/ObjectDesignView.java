@@ -11,6 +11,7 @@ import onsite.app.web.Markdown;
 import onsite.app.web.StatementSection;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
+import onsite.exercise.text.HumanFormat;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 
@@ -89,8 +90,6 @@ public record ObjectDesignView(EditorRequest<ObjectDesign> request, DesignStage 
                 .filter(this::isChanged)
                 .map(file -> file.replace(".java", ""))
                 .toList();
-        return names.size() < 2
-                ? String.join("", names)
-                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+        return HumanFormat.list(names);
     }
 }

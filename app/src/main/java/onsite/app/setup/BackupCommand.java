@@ -6,12 +6,10 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.store.BackupService;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "backup", description = "Copies all your data to one file, even while Onsite runs.")
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand implements Runnable {
     private final CommandContext context;
 
     @Parameters(
@@ -36,7 +34,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         Path database = context.home().database();
         ZonedDateTime now = context.clock().instant().atZone(ZoneId.systemDefault());
         var backups = new BackupService(database);
@@ -47,7 +45,7 @@ public final class BackupCommand implements Callable<Integer> {
                 out.println("You have no backups yet. ./onsite backup makes one.");
             }
             rows.forEach(row -> out.printf("%-23s %9s  %s%n", row.at().exact(), row.size(), row.file()));
-            return ExitCode.DONE;
+            return;
         }
         Path file = target == null ? backups.folder().resolve(BackupService.manualName(now)) : target;
         if (Files.isDirectory(file)) {
@@ -63,6 +61,5 @@ public final class BackupCommand implements Callable<Integer> {
             backups.save(store, file, now.toInstant());
         }
         out.println("Wrote " + file + " (" + HumanFormat.bytes(file.toFile().length()) + ").");
-        return ExitCode.DONE;
     }
 }

@@ -1,9 +1,7 @@
 package onsite.app.setup;
 
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
 import onsite.workshop.JudgeEnvironment;
@@ -11,7 +9,7 @@ import onsite.workshop.language.Toolchain;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand implements Runnable {
     private static final int LABEL = 10;
     private final CommandContext context;
 
@@ -20,7 +18,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         try (SharedProgramRunner shared = context.programRunner()) {
             JudgeEnvironment environment = shared.environment();
             line("sandbox", environment.sandbox());
@@ -39,7 +37,6 @@ public final class DoctorCommand implements Callable<Integer> {
                                         + " change your files."
                                 : "Onsite will ask before it runs code without a sandbox.");
             }
-            return ExitCode.DONE;
         }
     }
 

@@ -3,7 +3,6 @@ package onsite.app.setup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.DiskFullException;
@@ -12,12 +11,11 @@ import onsite.app.store.ReadOnlyStoreOpener;
 import onsite.app.store.Store;
 import onsite.app.terminal.AtomicFile;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "export", description = "Exports all your data as JSON.")
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand implements Runnable {
     private final CommandContext context;
 
     @Parameters(paramLabel = "FILE|-", description = "the file to write; - for standard output")
@@ -28,7 +26,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         Path database = context.home().database();
         try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofDatabase(database)) {
             readable.losses()
@@ -50,7 +48,6 @@ public final class ExportCommand implements Callable<Integer> {
                         out -> archive.write(out, context.clock().instant()));
                 context.terminal().err().println("Wrote " + target + ".");
             }
-            return ExitCode.DONE;
         } catch (IOException e) {
             if (DiskFullException.caused(e)) {
                 throw new DiskFullException(Path.of(target), e);

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import onsite.app.anki.AnkiImport;
 import onsite.app.command.CommandContext;
 import onsite.app.command.InputFile;
@@ -17,14 +16,13 @@ import onsite.app.store.ImportConflict;
 import onsite.app.store.ImportResult;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.catalog.Decks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "import", description = "Imports an exported file. Skips what's already here.")
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand implements Runnable {
     private final CommandContext context;
 
     @Parameters(
@@ -47,14 +45,14 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         try (Store store = Store.open(context.home().database());
                 var in = new BufferedInputStream(Files.newInputStream(file))) {
             if (AnkiImport.recognizes(in, file.toString())) {
                 AnkiImport.read(in, file.toString(), Decks.read(context.content()))
                         .addTo(store.journal(), context.clock().instant())
                         .forEach(context.terminal().out()::println);
-                return ExitCode.DONE;
+                return;
             }
             if (file.toString().matches("(?i).*\\.[ct]sv")) {
                 throw new BadInputException(
@@ -71,7 +69,6 @@ public final class ImportCommand implements Callable<Integer> {
                             each -> replace || chosen.contains(each.number()),
                             context.clock().instant());
             print(new ImportReport(imported));
-            return ExitCode.DONE;
         } catch (AnkiImport.Refused e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -1,10 +1,8 @@
 package onsite.app.setup;
 
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextLayout;
 import onsite.listening.models.ModelException;
 import onsite.listening.models.ModelStore;
@@ -14,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "models", description = "Shows or installs the embedding and speech-to-text models.")
-public final class ModelsCommand implements Callable<Integer> {
+public final class ModelsCommand implements Runnable {
     private static final int LABEL = 10;
 
     private final CommandContext context;
@@ -24,19 +22,18 @@ public final class ModelsCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         ModelStore models = context.models();
         for (PretrainedModel model : PretrainedModel.values()) {
             var row = ModelsView.Row.of(model, models);
             println(TextLayout.padded(model.id(), LABEL) + row.state() + ". " + row.about());
         }
         println(TextLayout.padded("folder", LABEL) + models.folder());
-        return ExitCode.DONE;
     }
 
     /// `onsite models fetch`.
     @Command(name = "fetch", description = "Installs the models, and verifies their checksums.")
-    public static final class Fetch implements Callable<Integer> {
+    public static final class Fetch implements Runnable {
         private final CommandContext context;
 
         @Option(
@@ -50,7 +47,7 @@ public final class ModelsCommand implements Callable<Integer> {
         }
 
         @Override
-        public Integer call() {
+        public void run() {
             ModelStore models = context.models();
             ModelStore.Source source = from == null ? ModelDownloader.of(context.environment()) : ModelStore.from(from);
             for (PretrainedModel model : PretrainedModel.values()) {
@@ -62,7 +59,6 @@ public final class ModelsCommand implements Callable<Integer> {
                 String size = ModelsView.megabytes(model.bytes());
                 context.terminal().out().println("The model for " + model.id() + " is installed (" + size + ").");
             }
-            return ExitCode.DONE;
         }
     }
 

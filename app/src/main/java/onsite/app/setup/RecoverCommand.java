@@ -5,17 +5,15 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.store.BackupService;
 import onsite.app.store.DataLossReport;
 import onsite.app.store.DatabaseRecovery;
-import onsite.app.terminal.ExitCode;
 import onsite.exercise.text.HumanFormat;
 import picocli.CommandLine.Command;
 
 @Command(name = "recover", description = "Rescues what can be read from a damaged database, and lists what's lost.")
-public final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand implements Runnable {
     private static final int LINES_MAX = 15;
 
     private final CommandContext context;
@@ -25,20 +23,19 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         Path database = context.home().database();
         PrintStream out = context.terminal().out();
         Optional<DatabaseRecovery> recovery = recover(context);
         if (recovery.isEmpty()) {
             out.println(database + " isn't damaged, so nothing was changed.");
-            return ExitCode.DONE;
+            return;
         }
         DataLossReport losses = recovery.get().losses();
         if (!(losses.lost().isEmpty() && losses.complete())
                 && !new BackupService(database).all().isEmpty()) {
             out.println("Run ./onsite restore to add what's missing from your latest backup.");
         }
-        return ExitCode.DONE;
     }
 
     /// Recovers the database if it's damaged, and prints the result.

@@ -1,16 +1,14 @@
 package onsite.app.setup;
 
-import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.command.RunningServerInfo;
 import onsite.app.store.DataFolder;
 import onsite.app.terminal.BadInputException;
-import onsite.app.terminal.ExitCode;
 import onsite.app.web.AccessToken;
 import picocli.CommandLine.Command;
 
 @Command(name = "address", description = "Prints the server's address, with the token that lets a browser in.")
-public final class ServerUrlCommand implements Callable<Integer> {
+public final class ServerUrlCommand implements Runnable {
     private final CommandContext context;
 
     public ServerUrlCommand(CommandContext context) {
@@ -18,13 +16,12 @@ public final class ServerUrlCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public void run() {
         DataFolder home = context.home();
         String link = RunningServerInfo.any(home)
                 .flatMap(server -> AccessToken.read(home).map(token -> token.link(server.port())))
                 .orElseThrow(() -> new BadInputException(
                         "Onsite isn't running with the data in " + home.directory() + ". Start it with ./onsite."));
         context.terminal().out().println(link);
-        return ExitCode.DONE;
     }
 }

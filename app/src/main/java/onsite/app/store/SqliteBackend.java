@@ -9,7 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -68,24 +67,14 @@ record SqliteBackend(Path file, Duration patience) implements DatabaseDialect {
         // Open connections can still read a file that was deleted by mistake.
         config.setMaxLifetime(0);
         config.setIdleTimeout(0);
-        Map.of(
-                        "journal_mode",
-                        "WAL",
-                        "synchronous",
-                        "FULL",
-                        "busy_timeout",
-                        String.valueOf(patience.toMillis()),
-                        GENERATED_KEYS,
-                        "false",
-                        "foreign_keys",
-                        "on",
-                        "open_mode",
-                        String.valueOf(SQLiteOpenMode.READWRITE.flag),
-                        "secure_delete",
-                        "true", // overwrites a deleted transcript
-                        "transaction_mode",
-                        "IMMEDIATE")
-                .forEach(config::addDataSourceProperty);
+        config.addDataSourceProperty("journal_mode", "WAL");
+        config.addDataSourceProperty("synchronous", "FULL");
+        config.addDataSourceProperty("busy_timeout", String.valueOf(patience.toMillis()));
+        config.addDataSourceProperty(GENERATED_KEYS, "false");
+        config.addDataSourceProperty("foreign_keys", "on");
+        config.addDataSourceProperty("open_mode", String.valueOf(SQLiteOpenMode.READWRITE.flag));
+        config.addDataSourceProperty("secure_delete", "true"); // overwrites a deleted transcript
+        config.addDataSourceProperty("transaction_mode", "IMMEDIATE");
         return config;
     }
 

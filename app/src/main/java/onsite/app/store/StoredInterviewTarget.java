@@ -35,33 +35,6 @@ public record StoredInterviewTarget(
         Optional<String> list,
         Optional<LocalDate> firstDate) {
 
-    /// Without a list.
-    public StoredInterviewTarget(
-            Optional<Slug> company,
-            Level level,
-            LocalDate date,
-            int minutesADay,
-            SortedSet<DayOfWeek> daysOff,
-            SortedSet<LocalDate> datesOff,
-            SortedSet<Language> languages,
-            SortedSet<String> known,
-            LocalDate startedOn,
-            Instant at) {
-        this(
-                company,
-                level,
-                date,
-                minutesADay,
-                daysOff,
-                datesOff,
-                languages,
-                known,
-                startedOn,
-                at,
-                Optional.empty(),
-                Optional.empty());
-    }
-
     public StoredInterviewTarget {
         daysOff = copy(daysOff);
         datesOff = copy(datesOff);

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import onsite.app.text.ComplexityDescriber;
 import onsite.app.web.PlotArea;
 import onsite.coach.mock.BigO;
@@ -93,8 +95,8 @@ public record ComplexityChart(
                     quantity.name(),
                     List.of());
         }
-        var x = Scale.over(points.stream().mapToDouble(Point::size).toArray(), PlotArea.LEFT, PlotArea.RIGHT);
-        var y = Scale.over(points.stream().mapToDouble(Point::amount).toArray(), PlotArea.BOTTOM, PlotArea.TOP);
+        var x = Scale.over(points.stream().mapToLong(Point::size), PlotArea.LEFT, PlotArea.RIGHT);
+        var y = Scale.over(points.stream().mapToLong(Point::amount), PlotArea.BOTTOM, PlotArea.TOP);
         var line = new StringBuilder();
         var wanted = new StringBuilder();
         List<PlotArea.Dot> dots = new ArrayList<>();
@@ -120,11 +122,8 @@ public record ComplexityChart(
                 line.toString().strip(),
                 wanted.toString().strip(),
                 dots,
-                ticks(
-                        points.stream().mapToLong(Point::size).toArray(),
-                        x,
-                        size -> String.format(Locale.ROOT, "n = %,d", size)),
-                ticks(points.stream().mapToLong(Point::amount).toArray(), y, quantity.words()),
+                ticks(points, Point::size, x, size -> String.format(Locale.ROOT, "n = %,d", size)),
+                ticks(points, Point::amount, y, quantity.words()),
                 measuredLabel,
                 askedLabel,
                 quantity.name(),
@@ -145,10 +144,10 @@ public record ComplexityChart(
         };
     }
 
-    private static List<PlotArea.Tick> ticks(long[] values, Scale scale, LongFunction<String> words) {
-        long first = values[0];
-        long last = values[values.length - 1];
-        return LongStream.of(first, last)
+    private static List<PlotArea.Tick> ticks(
+            List<Point> points, ToLongFunction<Point> axis, Scale scale, LongFunction<String> words) {
+        return Stream.of(points.getFirst(), points.getLast())
+                .mapToLong(axis)
                 .distinct()
                 .mapToObj(value -> new PlotArea.Tick(PlotArea.fixed(scale.place((double) value)), words.apply(value)))
                 .toList();
@@ -156,14 +155,10 @@ public record ComplexityChart(
 
     /// A logarithmic scale from values to coordinates.
     private record Scale(double low, double high, double from, double to) {
-        static Scale over(double[] values, double from, double to) {
-            double low = Double.MAX_VALUE;
-            double high = 0;
-            for (double value : values) {
-                low = Math.min(low, value);
-                high = Math.max(high, value);
-            }
-            return new Scale(Math.log(low), Math.log(Math.max(high, low * 2)), from, to);
+        static Scale over(LongStream values, double from, double to) {
+            var range = values.summaryStatistics();
+            double low = (double) range.getMin();
+            return new Scale(Math.log(low), Math.log(Math.max((double) range.getMax(), low * 2)), from, to);
         }
 
         double place(double value) {

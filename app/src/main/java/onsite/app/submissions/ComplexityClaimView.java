@@ -9,6 +9,7 @@ import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 
 /// The view model of the check of a candidate's claimed time complexity: text, an icon and a color.
@@ -34,23 +35,18 @@ public record ComplexityClaimView(
     }
 
     private static ComplexityClaimView of(ComplexityClaim statement) {
-        String icon = switch (statement.outcome()) {
-            case CONFIRMED -> "check";
-            case REFUTED -> "x";
-            case NOT_CLEAR -> "circle-dashed";
-        };
-        String tone = switch (statement.outcome()) {
-            case CONFIRMED -> "v-ac";
-            case REFUTED -> "v-wa";
-            case NOT_CLEAR -> "v-wait";
+        VerdictBadge badge = switch (statement.outcome()) {
+            case CONFIRMED -> VerdictBadge.of(Verdict.ACCEPTED);
+            case REFUTED -> VerdictBadge.of(Verdict.WRONG_ANSWER);
+            case NOT_CLEAR -> VerdictBadge.WAITING;
         };
         return new ComplexityClaimView(
                 HumanFormat.growth(statement.stated()),
                 ComplexityDescriber.PRETTY.statement(statement),
                 ComplexityDescriber.PRETTY.reason(statement),
                 statement.outcome().words(),
-                icon,
-                tone);
+                badge.icon(),
+                badge.tone());
     }
 
     private static ComplexityClaimView uncompared(ComplexityClass stated) {

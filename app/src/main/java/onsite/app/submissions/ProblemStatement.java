@@ -1,7 +1,7 @@
 package onsite.app.submissions;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.web.Html;
@@ -11,9 +11,6 @@ import onsite.exercise.Example;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
-import org.commonmark.node.Document;
-import org.commonmark.node.FencedCodeBlock;
-import org.commonmark.node.Node;
 
 /// A problem's statement as a sequence of prose and examples. Ends with a description of its node types.
 public record ProblemStatement(List<Block> blocks) {
@@ -38,29 +35,15 @@ public record ProblemStatement(List<Block> blocks) {
 
     /// @param text the part of the statement to show, from its beginning
     public static ProblemStatement of(Problem problem, String text) {
-        List<Block> blocks = new ArrayList<>();
-        var prose = new Document();
-        int examples = 0;
-        Node node = Markdown.parse(text).getFirstChild();
-        while (node != null) {
-            Node next = node.getNext();
-            boolean example = node instanceof FencedCodeBlock block
-                    && block.getInfo() != null
-                    && block.getInfo().strip().equals("example");
-            if (example && examples < problem.examples().size()) {
-                prose = flush(blocks, prose);
-                blocks.add(sample(problem, examples++));
-            } else {
-                prose.appendChild(node);
-            }
-            node = next;
-        }
-        Node nodes = Markdown.parse(nodes(problem.signature())).getFirstChild();
-        if (nodes != null) {
-            prose.appendChild(nodes);
-        }
-        flush(blocks, prose);
-        return new ProblemStatement(blocks);
+        String whole = text + "\n\n" + nodes(problem.signature());
+        return new ProblemStatement(Markdown.split(whole, Block.Prose::new, (code, before) -> {
+            int index =
+                    (int) before.stream().filter(Block.Sample.class::isInstance).count();
+            boolean example = code.getInfo() != null && code.getInfo().strip().equals("example");
+            return example && index < problem.examples().size()
+                    ? Optional.of(sample(problem, index))
+                    : Optional.empty();
+        }));
     }
 
     private static String nodes(Signature signature) {
@@ -84,13 +67,6 @@ public record ProblemStatement(List<Block> blocks) {
             case GRAPH_NODE -> "A `GraphNode` has the fields `val` and `neighbors`, which is a list of nodes.";
             case RANDOM_NODE -> "A `RandomNode` has the fields `val`, `next`, and `random`.";
         };
-    }
-
-    private static Document flush(List<Block> blocks, Document prose) {
-        if (prose.getFirstChild() != null) {
-            blocks.add(new Block.Prose(Markdown.render(prose)));
-        }
-        return new Document();
     }
 
     private static Block.Sample sample(Problem problem, int index) {

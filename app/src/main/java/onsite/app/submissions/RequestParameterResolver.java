@@ -25,31 +25,17 @@ import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.Toolchain;
 
 /// Resolves a request's parameters to problems, exercises and submissions, or rejects the request.
-public final class RequestParameterResolver {
-    private final Catalog catalog;
-    private final ExerciseRegistry exercises;
-    private final Predicate<ExerciseId> judged;
-    private final Function<SubmissionId, Optional<StoredSubmission>> submissions;
-    private final EarlierWorkLock lock;
-    private final Function<Language, Toolchain> toolchains;
-
-    /// @param judged whether an exercise takes code submissions
-    /// @param submissions finds those that the user may see
-    /// @param toolchains whether a language can be judged here
-    public RequestParameterResolver(
-            Catalog catalog,
-            ExerciseRegistry exercises,
-            Predicate<ExerciseId> judged,
-            Function<SubmissionId, Optional<StoredSubmission>> submissions,
-            EarlierWorkLock lock,
-            Function<Language, Toolchain> toolchains) {
-        this.catalog = catalog;
-        this.exercises = exercises;
-        this.judged = judged;
-        this.submissions = submissions;
-        this.lock = lock;
-        this.toolchains = toolchains;
-    }
+///
+/// @param judged whether an exercise takes code submissions
+/// @param submissions finds those that the user may see
+/// @param toolchains whether a language can be judged here
+public record RequestParameterResolver(
+        Catalog catalog,
+        ExerciseRegistry exercises,
+        Predicate<ExerciseId> judged,
+        Function<SubmissionId, Optional<StoredSubmission>> submissions,
+        EarlierWorkLock lock,
+        Function<Language, Toolchain> toolchains) {
 
     public Problem problem(Context context) {
         return problem(context.pathParam("slug"));

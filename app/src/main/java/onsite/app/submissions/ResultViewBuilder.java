@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,38 +35,25 @@ import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 
 /// Builds the [SubmissionResultView] of a stored submission.
-public final class ResultViewBuilder {
+///
+/// @param awaited whether a submission without a verdict is going to get one
+/// @param next the recommendation after an exercise; empty in mock rounds
+/// @param variations looks up a solved problem's follow-ups
+public record ResultViewBuilder(
+        Clock clock,
+        ZoneId zone,
+        Predicate<SubmissionId> awaited,
+        Optional<Function<ExerciseId, Optional<Recommendation>>> next,
+        Function<Slug, List<Problem>> variations) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    private final Clock clock;
-    private final ZoneId zone;
-    private final Predicate<SubmissionId> awaited;
-    private final Optional<Function<ExerciseId, Optional<Recommendation>>> next;
-    private final Function<Slug, List<Problem>> variations;
-
-    /// @param awaited whether a submission without a verdict is going to get one
     public ResultViewBuilder(Clock clock, ZoneId zone, Predicate<SubmissionId> awaited) {
         this(clock, zone, awaited, Optional.empty(), _ -> List.of());
     }
 
-    private ResultViewBuilder(
-            Clock clock,
-            ZoneId zone,
-            Predicate<SubmissionId> awaited,
-            Optional<Function<ExerciseId, Optional<Recommendation>>> next,
-            Function<Slug, List<Problem>> variations) {
-        this.clock = clock;
-        this.zone = zone;
-        this.awaited = awaited;
-        this.next = next;
-        this.variations = variations;
-    }
-
     /// A copy for practice outside mock rounds, which adds hints and the next step.
-    ///
-    /// @param variations looks up a solved problem's follow-ups
     public ResultViewBuilder with(
             Function<ExerciseId, Optional<Recommendation>> next, Function<Slug, List<Problem>> variations) {
         return new ResultViewBuilder(clock, zone, awaited, Optional.of(next), variations);
@@ -140,10 +128,10 @@ public final class ResultViewBuilder {
     }
 
     public FormattedTime moment(StoredSubmission stored) {
-        return FormattedTime.of(stored.at(), clock.instant(), zone);
+        return moment(stored.at());
     }
 
-    public FormattedTime moment(java.time.Instant at) {
+    public FormattedTime moment(Instant at) {
         return FormattedTime.of(at, clock.instant(), zone);
     }
 

@@ -77,14 +77,8 @@ public final class SubmissionService implements AutoCloseable {
             JudgingMetrics metrics,
             Clock clock,
             RandomGenerator random) {
-        return new SubmissionService(
-                graders,
-                mayRun,
-                store.submissions(),
-                new DatabaseJudgingQueue(store, edition, metrics, clock),
-                metrics,
-                clock,
-                random);
+        var queue = new DatabaseJudgingQueue(store, edition, metrics, clock);
+        return new SubmissionService(graders, mayRun, store.submissions(), queue, metrics, clock, random);
     }
 
     private SubmissionService(

@@ -127,36 +127,19 @@ public record SystemDiagram(List<List<Part>> layers) {
             double x = to.x() + WIDTH / 2.0;
             double y = to.y() - 2;
             double start = from.y() + HEIGHT;
-            return "M%s %sV%sH%sV%sM%s %sL%s %sL%s %s"
-                    .formatted(
-                            from.x() + WIDTH / 2.0,
-                            start,
-                            start + BETWEEN / 2.0,
-                            x,
-                            y,
-                            x - TIP,
-                            y - TIP,
-                            x,
-                            y,
-                            x + TIP,
-                            y - TIP);
+            String line = "M%s %sV%sH%sV%s".formatted(from.x() + WIDTH / 2.0, start, start + BETWEEN / 2.0, x, y);
+            return line + tip(x, y, x + TIP, y - TIP);
         }
         double x = to.x() - 2;
         double y = to.y() + HEIGHT / 2.0;
         double start = from.x() + WIDTH;
-        return "M%s %sH%sV%sH%sM%s %sL%s %sL%s %s"
-                .formatted(
-                        start,
-                        from.y() + HEIGHT / 2.0,
-                        start + BETWEEN / 2.0,
-                        y,
-                        x,
-                        x - TIP,
-                        y - TIP,
-                        x,
-                        y,
-                        x - TIP,
-                        y + TIP);
+        String line = "M%s %sH%sV%sH%s".formatted(start, from.y() + HEIGHT / 2.0, start + BETWEEN / 2.0, y, x);
+        return line + tip(x, y, x - TIP, y + TIP);
+    }
+
+    /// An arrowhead at `x` and `y`. One of its sides always ends at the upper left.
+    private static String tip(double x, double y, double otherX, double otherY) {
+        return "M%s %sL%s %sL%s %s".formatted(x - TIP, y - TIP, x, y, otherX, otherY);
     }
 
     private String description() {

@@ -109,12 +109,9 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         if (!number.matches("\\d") || Integer.parseInt(number) >= faults.size()) {
             throw new HttpErrorException(404, "No such switch", "This system has no switch " + number + ".");
         }
-        try {
-            system.turn(faults.get(Integer.parseInt(number)), FormParams.integer(context, "on") == 1);
-        } catch (RunningSystem.StartFailed e) {
-            throw failed(e);
-        }
-        back(context);
+        change(
+                context,
+                () -> system.turn(faults.get(Integer.parseInt(number)), FormParams.integer(context, "on") == 1));
     }
 
     private void experiment(Context context) throws IOException {
@@ -126,17 +123,20 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
                 || all.get(Integer.parseInt(number)).setup().isEmpty()) {
             throw new HttpErrorException(404, "No such experiment", "The page can't run experiment " + number + ".");
         }
-        try {
-            system.tryExperiment(Integer.parseInt(number));
-        } catch (RunningSystem.StartFailed e) {
-            throw failed(e);
-        }
-        back(context);
+        change(context, () -> system.tryExperiment(Integer.parseInt(number)));
     }
 
     private void repair(Context context) throws IOException {
+        change(context, running(context)::repair);
+    }
+
+    private interface Change {
+        void apply() throws IOException, RunningSystem.StartFailed;
+    }
+
+    private static void change(Context context, Change change) throws IOException {
         try {
-            running(context).repair();
+            change.apply();
         } catch (RunningSystem.StartFailed e) {
             throw failed(e);
         }

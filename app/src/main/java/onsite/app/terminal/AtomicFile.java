@@ -2,6 +2,7 @@ package onsite.app.terminal;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,7 +18,11 @@ public final class AtomicFile {
         void write(OutputStream out) throws IOException;
     }
 
-    /// Replaces the file if it exists.
+    public static void write(Path file, String text) throws IOException {
+        write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// Replaces the file if it exists. Only its owner can read the new one.
     public static void write(Path named, Writer writer) throws IOException {
         Path file = named.toAbsolutePath();
         Path folder = Optional.ofNullable(file.getParent()).orElse(file);

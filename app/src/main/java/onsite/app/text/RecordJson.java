@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -95,23 +96,21 @@ public final class RecordJson {
     ///
     /// @throws IllegalArgumentException if it's invalid; the message says why
     public static <T> T read(JsonNode json, Class<T> type) {
-        return read(() -> MAPPER.readerFor(type)
-                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .readValue(json));
+        return read(() -> lenient(type).readValue(json));
     }
 
     /// Reads a string, ignoring unknown fields.
     static <T> T readKnown(String json, Class<T> type) {
-        return read(() -> MAPPER.readerFor(type)
-                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .readValue(json));
+        return read(() -> lenient(type).readValue(json));
     }
 
     /// Reads the value at the parser's current token, ignoring unknown fields.
     static <T> T readKnown(JsonParser json, Class<T> type) {
-        return read(() -> MAPPER.readerFor(type)
-                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .readValue(json));
+        return read(() -> lenient(type).readValue(json));
+    }
+
+    private static ObjectReader lenient(Class<?> type) {
+        return MAPPER.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
     private interface Reading<T> {

@@ -9,6 +9,11 @@ import java.nio.charset.StandardCharsets;
 public final class TextFileDecoder {
     private TextFileDecoder() {}
 
+    /// Decodes strictly, and leaves the buffer's position alone.
+    public static String utf8(ByteBuffer bytes) throws CharacterCodingException {
+        return StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
+    }
+
     /// UTF-16 if there's a BOM or one zero in the first two bytes, UTF-8 if that's valid, or else Windows-1252, as
     /// Excel writes. Strips the BOM.
     public static String decode(byte[] bytes) {
@@ -19,10 +24,7 @@ public final class TextFileDecoder {
             return new String(bytes, bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
         }
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            String text = utf8(ByteBuffer.wrap(bytes));
             return text.startsWith("\ufeff") ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             return new String(bytes, Charset.forName("windows-1252"));

@@ -3,13 +3,12 @@ package onsite.app.web;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 import onsite.app.store.DataFolder;
+import onsite.app.terminal.AtomicFile;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -46,10 +45,7 @@ public final class AccessToken {
         random.nextBytes(bytes);
         var token = new AccessToken(HexFormat.of().formatHex(bytes));
         try {
-            // Temporary files are readable only by their owner.
-            Path unfinished = Files.createTempFile(home.directory(), FILE, ".tmp");
-            Files.writeString(unfinished, token.text + "\n");
-            Files.move(unfinished, home.directory().resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.write(home.directory().resolve(FILE), token.text + "\n");
         } catch (IOException e) {
             LoggerFactory.getLogger(AccessToken.class).warn("the token can't be stored: {}", e.getMessage());
         }

@@ -2,8 +2,9 @@ package onsite.app.web;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import onsite.codebase.diff.SequenceDiff;
 
 /// A text with its differences from another one highlighted.
@@ -20,9 +21,7 @@ public record HighlightedDiff(List<Piece> pieces) {
     }
 
     public String text() {
-        var text = new StringBuilder();
-        pieces.forEach(piece -> text.append(piece.text()));
-        return text.toString();
+        return pieces.stream().map(Piece::text).collect(Collectors.joining());
     }
 
     /// The expected and the actual text, each with its own part of the difference marked.
@@ -39,12 +38,7 @@ public record HighlightedDiff(List<Piece> pieces) {
     }
 
     private static List<String> tokens(String text) {
-        List<String> tokens = new ArrayList<>();
-        Matcher matcher = TOKEN.matcher(text);
-        while (matcher.find()) {
-            tokens.add(matcher.group());
-        }
-        return tokens;
+        return TOKEN.matcher(text).results().map(MatchResult::group).toList();
     }
 
     private static HighlightedDiff side(List<SequenceDiff.Edit<String>> edits, SequenceDiff.Kind own, String whole) {

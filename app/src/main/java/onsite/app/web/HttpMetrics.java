@@ -6,13 +6,8 @@ import io.micrometer.core.instrument.Timer;
 import java.util.Optional;
 
 /// Times every response by route, method and status.
-final class HttpMetrics {
+record HttpMetrics(MeterRegistry registry) {
     private static final String SAMPLE = "onsite.timer";
-    private final MeterRegistry registry;
-
-    HttpMetrics(MeterRegistry registry) {
-        this.registry = registry;
-    }
 
     void before(Context context) {
         context.attribute(SAMPLE, Timer.start(registry));

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import onsite.app.text.TextFileDecoder;
 
 /// Reads request bodies, with a size limit.
 public final class RequestBody {
@@ -69,10 +69,7 @@ public final class RequestBody {
     private static String text(Context context, int bytesMax) {
         byte[] bytes = bytes(context, bytesMax);
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            return TextFileDecoder.utf8(ByteBuffer.wrap(bytes));
         } catch (CharacterCodingException e) {
             throw new HttpErrorException(400, "Not text", "The body is binary: send JSON in UTF-8.");
         }

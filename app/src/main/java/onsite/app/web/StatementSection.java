@@ -1,12 +1,9 @@
 package onsite.app.web;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.commonmark.node.Document;
-import org.commonmark.node.FencedCodeBlock;
-import org.commonmark.node.Node;
 
 /// A section of a problem statement. A code block tagged `story` becomes a table; everything else is prose.
 public sealed interface StatementSection {
@@ -41,27 +38,12 @@ public sealed interface StatementSection {
     }
 
     static List<StatementSection> of(String markdown) {
-        var passages = new ArrayList<StatementSection>();
-        var prose = new Document();
-        Node node = Markdown.parse(markdown).getFirstChild();
-        while (node != null) {
-            Node next = node.getNext();
-            if (node instanceof FencedCodeBlock code && "story".equals(code.getInfo())) {
-                add(prose, passages);
-                prose = new Document();
-                passages.add(new Story(code.getLiteral().lines().map(Step::of).toList()));
-            } else {
-                prose.appendChild(node);
-            }
-            node = next;
-        }
-        add(prose, passages);
-        return passages;
-    }
-
-    private static void add(Document prose, List<StatementSection> passages) {
-        if (prose.getFirstChild() != null) {
-            passages.add(new Prose(Markdown.render(prose)));
-        }
+        return Markdown.split(
+                markdown,
+                Prose::new,
+                (code, _) -> "story".equals(code.getInfo())
+                        ? Optional.of(new Story(
+                                code.getLiteral().lines().map(Step::of).toList()))
+                        : Optional.empty());
     }
 }

@@ -8,17 +8,20 @@ import io.javalin.router.InternalRouter;
 import io.javalin.util.JavalinBindException;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Servlet;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.store.DatabaseDownException;
 import onsite.app.store.DiskFullException;
 import onsite.app.store.StoreBusyException;
+import onsite.app.store.StoreException;
 import onsite.app.store.StoreUnusableException;
 import onsite.systems.blocks.http.HttpMethodRules;
 import org.eclipse.jetty.http.MimeTypes;
@@ -102,12 +105,10 @@ public final class WebServer implements AutoCloseable {
             config.jetty.modifyServer(server -> door.ifPresent(server::setHandler));
             configure(config, site, guard, registry);
             usePlatformThreads(config);
-            latest.ifPresent(sites -> follow(
-                    config,
-                    new HotReloadFilter(
-                            sites,
-                            now -> Javalin.create(fresh -> configure(fresh, now, guard, registry))
-                                    .javalinServlet())));
+            Function<RouteTable, Servlet> serving =
+                    now -> Javalin.create(fresh -> configure(fresh, now, guard, registry))
+                            .javalinServlet();
+            latest.ifPresent(sites -> follow(config, new HotReloadFilter(sites, serving)));
         });
         try {
             return new WebServer(javalin.start(listen, port), listen, door);
@@ -167,26 +168,24 @@ public final class WebServer implements AutoCloseable {
         config.routes.exception(HttpErrorException.class, (e, context) -> answer(context, e.problem(), errorPage));
         config.routes.exception(
                 HttpResponseException.class, (e, context) -> answer(context, problem(e, context, methods), errorPage));
-        config.routes.exception(DiskFullException.class, (e, context) -> {
-            log.warn("{}", e.getMessage());
-            answer(context, new ProblemDetail(507, "Disk full", String.valueOf(e.getMessage())), errorPage);
-        });
-        config.routes.exception(StoreBusyException.class, (e, context) -> {
-            log.warn("{}", e.getMessage());
-            answer(context, new ProblemDetail(503, "Database busy", String.valueOf(e.getMessage())), errorPage);
-        });
-        config.routes.exception(
-                DatabaseDownException.class,
-                (e, context) -> answer(
-                        context, new ProblemDetail(503, "Database down", String.valueOf(e.getMessage())), errorPage));
-        config.routes.exception(
-                StoreUnusableException.class,
-                (e, context) -> answer(
-                        context,
-                        new ProblemDetail(503, "Onsite can't use your data", String.valueOf(e.getMessage())),
-                        errorPage));
+        config.routes.exception(StoreException.class, (e, context) -> answerStoreFailure(context, e, errorPage));
         config.routes.exception(Exception.class, (e, context) -> answerFailure(context, e, errorPage));
         config.routes.after(metrics::after);
+    }
+
+    private static void answerStoreFailure(Context context, StoreException e, ErrorPage errorPage) {
+        String detail = String.valueOf(e.getMessage());
+        if (e instanceof DiskFullException || e instanceof StoreBusyException) {
+            log.warn("{}", detail);
+        }
+        switch (e) {
+            case DiskFullException _ -> answer(context, new ProblemDetail(507, "Disk full", detail), errorPage);
+            case StoreBusyException _ -> answer(context, new ProblemDetail(503, "Database busy", detail), errorPage);
+            case DatabaseDownException _ -> answer(context, new ProblemDetail(503, "Database down", detail), errorPage);
+            case StoreUnusableException _ ->
+                answer(context, new ProblemDetail(503, "Onsite can't use your data", detail), errorPage);
+            case StoreException _ -> answerFailure(context, e, errorPage);
+        }
     }
 
     private static void answerFailure(Context context, Exception e, ErrorPage errorPage) {

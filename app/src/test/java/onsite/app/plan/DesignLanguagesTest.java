@@ -67,7 +67,9 @@ class DesignLanguagesTest {
                 new TreeSet<>(languages),
                 new TreeSet<>(),
                 MONDAY,
-                Instant.EPOCH);
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.empty());
         return ((Plan) planning.plan(target))
                 .days().stream()
                         .flatMap(day -> day.sessions().stream())

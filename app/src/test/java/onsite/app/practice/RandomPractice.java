@@ -180,7 +180,9 @@ final class RandomPractice {
                 new TreeSet<>(),
                 new TreeSet<>(),
                 LocalDate.of(2026, 11, 1),
-                now);
+                now,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /// Types one of a few texts, so that drafts often return to an earlier one.

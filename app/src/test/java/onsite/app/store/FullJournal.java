@@ -57,7 +57,9 @@ public final class FullJournal {
                 new TreeSet<>(Set.of(Language.JAVA, Language.GO)),
                 new TreeSet<>(Set.of("arrays", "hashing")),
                 LocalDate.of(2026, 3, 2),
-                at);
+                at,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /// @return the submission that it has
