@@ -87,7 +87,7 @@ final class ScalarParser {
         }
         return switch (type.getSimpleName()) {
             case "int", "Integer" -> String.valueOf(range.least());
-            case "Span" -> "[2, 3]";
+            case "IntRange" -> "[2, 3]";
             case "Slug" -> "lower-case-words";
             default -> "…";
         };

@@ -94,6 +94,7 @@ class YamlBinderTest {
                 "minutes: 20      | minutes: 2     | 3: minutes must be a whole number from 5 to 120, not '2'",
                 "minutes: 20      | minutes: {a: b} | 3: minutes must be a whole number from 5 to 120, not a mapping",
                 "minutes: 20      | minutes:       | 3: minutes is empty: write a whole number from 5 to 120",
+                "players: [1, 2]  | timed: true    | 1: players is missing: write players: [2, 3]",
                 "players: [1, 2]  | players: [2, 1] | 4: write one number, or two such as [2, 3], the smaller one first",
                 "[easy, hard]     | [easy, heard]  | 5: element 2 of levels must be easy, medium or hard, not 'heard'; did you mean hard?",
                 "[easy, hard]     | [easy, easy]   | 5: 'easy' appears twice: remove one",
