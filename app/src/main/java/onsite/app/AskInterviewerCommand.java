@@ -71,11 +71,9 @@ final class AskInterviewerCommand implements Runnable {
                     () -> new BadInputException(where + " names no problem or design: " + name + ".")));
         }
         if (!questionMatcher.hasEmbeddings()) {
-            context.terminal()
-                    .err()
-                    .println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
+            context.err().println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
         }
-        printed.forEach(context.terminal().out()::println);
+        printed.forEach(context.out()::println);
     }
 
     private List<String> read() {

@@ -105,7 +105,7 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
 
     @Override
     public List<AssignedExercise> homework(Store store, PersonId person, ExerciseRegistry exercises) {
-        LocalDate today = LocalDate.ofInstant(context.clock().instant(), ZoneId.systemDefault());
+        LocalDate today = LocalDate.ofInstant(context.now(), ZoneId.systemDefault());
         return new DueAssignments(store, today).of(person, exercises);
     }
 

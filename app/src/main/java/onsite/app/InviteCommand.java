@@ -51,7 +51,7 @@ final class InviteCommand implements Runnable {
         try (Store store = Store.open(settings.database())) {
             var invitations = new InvitationService(store, context.clock());
             for (int i = 0; i < count; i++) {
-                context.terminal().out().println(server + invitations.fromCommandLine(chosen));
+                context.out().println(server + invitations.fromCommandLine(chosen));
             }
         }
     }

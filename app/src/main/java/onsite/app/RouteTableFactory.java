@@ -62,7 +62,6 @@ import onsite.app.setup.SetupPages;
 import onsite.app.speaking.AudioBuffers;
 import onsite.app.speaking.SpeakingPages;
 import onsite.app.store.DataFolder;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.SharedProgramRunner;
@@ -72,7 +71,7 @@ import onsite.app.system.LiveSystemRegistry;
 import onsite.app.system.SystemPages;
 import onsite.app.web.AssetPages;
 import onsite.app.web.Html;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RouteTable;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
@@ -145,8 +144,7 @@ record RouteTableFactory(
         var mocks = new MockContext(app, sessions, live, shared::canRun);
         return new RouteTable(
                 routes(app, mocks, readiness, plans, lists),
-                (request, problem) ->
-                        app.show(request, "web/error", problem.title(), PageLayout.Section.NONE, problem));
+                (request, problem) -> app.show(request, "web/error", problem.title(), Section.NONE, problem));
     }
 
     /// Every route of the server. Each feature adds those of its exercises.
@@ -205,7 +203,7 @@ record RouteTableFactory(
     private InterviewLoopReadiness readiness(
             PersonId person, LoadedContent content, PracticeHistory practice, RoundScorer scores) {
         return new InterviewLoopReadiness(
-                store.journal(person).entries(JournalEntryKind.TARGET),
+                store.journal(person).targets(),
                 practice,
                 practice.rounds(),
                 scores::vote,

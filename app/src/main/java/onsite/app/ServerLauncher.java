@@ -30,7 +30,7 @@ final class ServerLauncher {
                 ? Server.start(context, new GroupDeployment(context, group.get(), port), templates)
                 : Server.start(context, port, templates);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "shutdown"));
-        server.startupMessage().forEach(context.terminal().out()::println);
+        server.startupMessage().forEach(context.out()::println);
         if (group.isEmpty()) { // a group's heap can be so large that people would notice the pause
             IdleGarbageCollector.watch();
         }

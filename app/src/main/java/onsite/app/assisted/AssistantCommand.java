@@ -88,9 +88,8 @@ public final class AssistantCommand implements Callable<Integer> {
                         "There's no assisted round in %s. Name its folder with --dir, or create one: ./onsite start assisted:payouts"
                                 .formatted(directory.toAbsolutePath().normalize())));
         var random = new SecureRandom();
-        SubmissionId id =
-                folder.round().orElseGet(() -> SubmissionId.next(context.clock().instant(), random));
-        try (Store store = Store.open(context.home().database());
+        SubmissionId id = folder.round().orElseGet(() -> SubmissionId.next(context.now(), random));
+        try (Store store = context.openStore();
                 SharedProgramRunner shared =
                         context.runnerForOneSubmission(exercise.about().language())) {
             var sessions = new SessionStore<>(
@@ -167,14 +166,14 @@ public final class AssistantCommand implements Callable<Integer> {
 
     private void status(AssistedActions actions) throws InterruptedException {
         if (actions.round().phase() == Phase.WAITING) {
-            context.terminal().err().println("Replaying your changes against the hidden tests…");
+            context.err().println("Replaying your changes against the hidden tests…");
             actions.conclude();
             actions.reopen();
         }
         AssistedRound round = actions.round();
         switch (round.phase()) {
             case CODING -> {
-                String time = HumanFormat.clock(round.timeOf(context.clock().instant()));
+                String time = HumanFormat.clock(round.timeOf(context.now()));
                 print(List.of(
                         AssistedRoundFormatter.task(round.exercise(), round.stage()),
                         "Time: %s of %s minutes. After ./onsite assistant, you can write:"
@@ -190,8 +189,7 @@ public final class AssistantCommand implements Callable<Integer> {
     private int test(AssistedActions actions, AssistedWorkingDirectory folder) throws InterruptedException {
         AssistedRound round = actions.round();
         for (String file : folder.tampered(round)) {
-            context.terminal()
-                    .err()
+            context.err()
                     .println("note: Onsite runs its own copy of %s. Put your tests into %s."
                             .formatted(file, round.exercise().dialect().ownTests()));
         }
@@ -252,6 +250,6 @@ public final class AssistantCommand implements Callable<Integer> {
         String.join("\n", texts)
                 .lines()
                 .map(each -> DisplaySanitizer.of(each.replace("\t", "    ")))
-                .forEach(context.terminal().out()::println);
+                .forEach(context.out()::println);
     }
 }

@@ -18,6 +18,7 @@ import onsite.app.session.SessionStore;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
 import onsite.codebase.assisted.Proposal;
@@ -73,7 +74,7 @@ record AssistedActions(
     }
 
     private static HttpErrorException refusal(String sentence) {
-        return new HttpErrorException(409, "Not now", sentence);
+        return HttpErrors.conflict("Not now", sentence);
     }
 
     private AssistedRound coding() {
@@ -98,7 +99,7 @@ record AssistedActions(
         try {
             var _ = new Submission(exercise.id(), exercise.about().language(), own, Optional.empty());
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(422, "Not saved", "Onsite can't save this: " + e.getMessage() + ".");
+            throw HttpErrors.unprocessable("Not saved", "Onsite can't save this: " + e.getMessage() + ".");
         }
         add(new AssistedEvent.Edited(FileDeltas.between(editable().files(), own)));
     }
@@ -125,7 +126,7 @@ record AssistedActions(
             slot.moveToUntimedPool();
             return job.run(new AssistedTestRunner(exercise, slot));
         } catch (IOException e) {
-            throw new HttpErrorException(503, "Can't run", "Onsite couldn't run the program: " + e.getMessage());
+            throw HttpErrors.unavailable("Can't run", "Onsite couldn't run the program: " + e.getMessage());
         }
     }
 
@@ -141,8 +142,7 @@ record AssistedActions(
 
     private static String checked(String text) {
         if (text.isBlank() || text.length() > TEXT_MAX) {
-            throw new HttpErrorException(
-                    422,
+            throw HttpErrors.unprocessable(
                     "Can't ask that",
                     text.isBlank()
                             ? "Say what you'd like the assistant to do."

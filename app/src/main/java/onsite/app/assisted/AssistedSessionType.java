@@ -22,8 +22,8 @@ import onsite.app.session.SessionType;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.InitialEditorCode;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.round.AssistedEvent;
@@ -96,22 +96,17 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         AssistedRound round = session.state();
         String name = round.exercise().about().name();
         if (round.phase() == Phase.WAITING) {
-            app.show(
-                    request,
-                    "assisted/waiting",
-                    name,
-                    PageLayout.Section.PRACTICE,
-                    new Waiting(name, session.address()));
+            var page = new Waiting(name, session.address());
+            app.show(request, "assisted/waiting", name, Section.PRACTICE, page);
         } else if (round.phase() == Phase.CODING && round.isInFolder()) {
-            throw new HttpErrorException(
-                    409,
+            throw HttpErrors.conflict(
                     "This round is in your editor",
                     "Its code is in " + round.began().folder() + ". Continue with ./onsite assistant.");
         } else {
             app.understanding().prepare();
             var view = new AssistedRoomView(
                     session.address(), round, app.ownModel().get().map(LanguageModelClient::server), app.now());
-            app.show(request, "assisted/room", name, PageLayout.Section.PRACTICE, view);
+            app.show(request, "assisted/room", name, Section.PRACTICE, view);
         }
     }
 
@@ -120,7 +115,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             Context request, UserContext user, Session<AssistedEvent, AssistedRound> session, Optional<String> onward) {
         AssistedExercise exercise = session.state().exercise();
         var view = new Over(AssistedDebrief.of(session.state()), session.address(), onward, user.next(exercise.id()));
-        app.show(request, "assisted/debrief", "Debrief: " + exercise.about().name(), PageLayout.Section.PRACTICE, view);
+        app.show(request, "assisted/debrief", "Debrief: " + exercise.about().name(), Section.PRACTICE, view);
     }
 
     /// Handles an action from the editor. Each one includes the current `code`, which is saved first.
@@ -153,7 +148,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             case "answer" -> answer(actions, context);
             case "replay" -> conclude(actions);
             case "repair" -> actions.reopen();
-            default -> throw new HttpErrorException(404, "Not found", "A round has no such move.");
+            default -> throw HttpErrors.notFound("Not found", "A round has no such move.");
         }
         boolean repairing = actions.round().first(AssistedEvent.Reopened.class).isPresent();
         context.redirect(session.address() + (repairing ? "/repair" : ""), HttpStatus.SEE_OTHER);
@@ -168,8 +163,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
         Map<String, String> files = InitialEditorCode.files(code.replace("\r\n", "\n"));
         if (FormParams.integer(context, "version") != round.version()
                 && !actions.exercise().own(files).equals(round.files())) {
-            throw new HttpErrorException(
-                    409,
+            throw HttpErrors.conflict(
                     "Changed elsewhere",
                     "This round's code has changed in another tab. Copy what you want to keep, then reload.");
         }
@@ -179,7 +173,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     /// Rejects the request unless the open proposal is the one that the candidate saw.
     private static AssistedActions shown(AssistedActions actions, Context context) {
         if (actions.open().made().number() != FormParams.integer(context, "offer")) {
-            throw new HttpErrorException(409, "Too late", "Another proposal is open now. Reload the page.");
+            throw HttpErrors.conflict("Too late", "Another proposal is open now. Reload the page.");
         }
         return actions;
     }
@@ -187,14 +181,14 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     private LanguageModelClient model() {
         return app.ownModel()
                 .get()
-                .orElseThrow(() -> new HttpErrorException(409, "No model", "Your language model is off. See Setup."));
+                .orElseThrow(() -> HttpErrors.conflict("No model", "Your language model is off. See Setup."));
     }
 
     private void allow(AssistedActions actions, Context context) {
         LanguageModelClient model = model();
         if (!FormParams.field(context, "address")
                 .equals(model.server().address().toString())) {
-            throw new HttpErrorException(409, "Another model", "Your model has changed. Reload the page.");
+            throw HttpErrors.conflict("Another model", "Your model has changed. Reload the page.");
         }
         actions.allow(model);
     }

@@ -22,21 +22,13 @@ import onsite.exercise.Slug;
 
 /// A Markdown overview of the catalog, for authors: problem counts by category and difficulty, coverage of the guide's
 /// algorithms, and coverage of well-known lists.
-public final class CatalogOverviewTable {
+public record CatalogOverviewTable(Catalog catalog, List<CuratedProblemList> lists) {
     private static final String HEAD = """
             # The catalog
 
             Made from `content/problems`, `content/guide-coverage.yaml` and `content/lists.yaml`.
 
             """;
-
-    private final Catalog catalog;
-    private final List<CuratedProblemList> lists;
-
-    public CatalogOverviewTable(Catalog catalog, List<CuratedProblemList> lists) {
-        this.catalog = catalog;
-        this.lists = lists;
-    }
 
     /// Ends with a newline.
     public String markdown() {

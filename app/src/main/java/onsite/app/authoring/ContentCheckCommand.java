@@ -115,7 +115,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
                 .map(ContentCheckTarget::name)
                 .toList();
         names.forEach(this::println);
-        context.terminal().err().println((targets.size() - names.size()) + " proved, " + names.size() + " unproved");
+        context.err().println((targets.size() - names.size()) + " proved, " + names.size() + " unproved");
         return names.isEmpty() ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
     }
 
@@ -226,7 +226,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
     }
 
     private void println(String line) {
-        context.terminal().out().println(line);
+        context.out().println(line);
     }
 
     private static String entry(Mutant mutant) {

@@ -27,7 +27,7 @@ public final class ContentNewCommand implements Runnable {
     public void run() {
         try {
             Path folder = ProblemSkeleton.write(kind, new Slug(slug), context.content());
-            var out = context.terminal().out();
+            var out = context.out();
             out.println("Wrote " + folder + ".");
             out.println("Fill in its files, then run ./onsite content check " + slug + ".");
         } catch (IllegalArgumentException e) {

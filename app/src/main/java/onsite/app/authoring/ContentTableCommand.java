@@ -11,17 +11,11 @@ import picocli.CommandLine.Command;
             "Prints every problem, and the problems that cover each of the guide's",
             "algorithms, as Markdown."
         })
-public final class ContentTableCommand implements Runnable {
-    private final CommandContext context;
-
-    public ContentTableCommand(CommandContext context) {
-        this.context = context;
-    }
-
+public record ContentTableCommand(CommandContext context) implements Runnable {
     @Override
     public void run() {
         LoadedContent content = context.loadContent();
         var table = new CatalogOverviewTable(content.catalog(), CuratedProblemList.of(content));
-        context.terminal().out().print(table.markdown());
+        context.out().print(table.markdown());
     }
 }

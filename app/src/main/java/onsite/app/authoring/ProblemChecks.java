@@ -88,7 +88,7 @@ record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean
     private ContentCheckResult kattis(Path folder, PackageCheck.Listener listener) throws InterruptedException {
         try {
             KattisReport report = new KattisService(shared.runner()).check(KattisPackage.read(folder), listener::step);
-            report.notes().forEach(note -> context.terminal().err().println("note: " + note));
+            report.notes().forEach(note -> context.err().println("note: " + note));
             return ContentCheckResult.broken(report.faults());
         } catch (IOException e) {
             return ContentCheckResult.broken(List.of("the package can't be checked: " + e.getMessage()));

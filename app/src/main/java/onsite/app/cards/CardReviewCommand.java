@@ -59,7 +59,7 @@ public final class CardReviewCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         LoadedContent all = context.loadContent();
         Decks decks = context.requireCards(all.decks());
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             var history = context.practice(all, store.journal());
             new Round(store.journal().done(), CustomCardDeck.with(decks, store.journal()), history).run();
         }

@@ -17,9 +17,9 @@ import onsite.app.store.PracticeEntry;
 import onsite.app.text.DurationFormat;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.Markdown;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.Decks;
 import onsite.catalog.text.ErrorText;
@@ -39,22 +39,17 @@ public record CardReviewPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/review", this::show);
-        routes.post("/review", this::grade);
-        routes.post("/review/undo", this::undo);
+        routes.get("/review", app.withUser(this::show));
+        routes.post("/review", app.withUser(this::grade));
+        routes.post("/review/undo", app.withUser(this::undo));
     }
 
     /// Shows the next card, or the one in the `card` parameter. `show` or `typed` also reveals its answer.
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         Instant now = app.now();
         PracticeSnapshot remembered = user.practice().now();
         DueCardQueue queue = DueCardQueue.of(
-                remembered,
-                decks(user),
-                user.practice().exercises(),
-                now,
-                user.practice().zone());
+                remembered, decks(user), user.exercises(), now, user.practice().zone());
         String wanted = context.queryParam("card");
         Optional<Card> card = wanted == null ? queue.next() : Optional.of(card(user, wanted));
         var view = new CardReviewView(
@@ -66,7 +61,7 @@ public record CardReviewPages(AppContext app) implements Routes {
                 queue.left(),
                 card.isEmpty() ? user.next().now() : Optional.empty(),
                 queue.done() > 0);
-        app.show(context, "cards/review", "Cards", PageLayout.Section.PRACTICE, view);
+        app.show(context, "cards/review", "Cards", Section.PRACTICE, view);
     }
 
     private CardReviewView.Asked asked(
@@ -125,16 +120,14 @@ public record CardReviewPages(AppContext app) implements Routes {
 
     private Card card(UserContext user, String id) {
         Optional<Card> found = Slug.isSlug(id) ? decks(user).card(new Slug(id)) : Optional.empty();
-        return found.orElseThrow(() -> new HttpErrorException(
-                404,
+        return found.orElseThrow(() -> HttpErrors.notFound(
                 "No such card",
                 "There's no card called "
                         + ErrorText.quoted(id)
                         + ". It may have been removed from its deck. Your reviews are still there."));
     }
 
-    private void grade(Context context) {
-        UserContext user = app.user(context);
+    private void grade(UserContext user, Context context) {
         Card card = card(user, FormParams.text(context, "card", 100));
         Rating rating = FormParams.rating(context);
         Instant now = app.now();
@@ -154,8 +147,7 @@ public record CardReviewPages(AppContext app) implements Routes {
         context.redirect("/review", HttpStatus.SEE_OTHER);
     }
 
-    private void undo(Context context) {
-        UserContext user = app.user(context);
+    private void undo(UserContext user, Context context) {
         Optional<PracticeEntry> last = user.journal().done().lastCard(app.now());
         last.ifPresent(done -> user.journal().done().takeBack(done, app.now()));
         String place = last.map(done -> done.exercise().slug())

@@ -24,17 +24,11 @@ import picocli.CommandLine.Command;
             "The last line is 'N cards, M with code run, W wrong'; the exit code is 0 only if W is"
                     + " 0 and every deck can be read."
         })
-public final class CardsCheckCommand implements Callable<Integer> {
-    private final CommandContext context;
-
-    public CardsCheckCommand(CommandContext context) {
-        this.context = context;
-    }
-
+public record CardsCheckCommand(CommandContext context) implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Decks decks = context.decks();
-        var out = context.terminal().out();
+        var out = context.out();
         decks.diagnostics().forEach(out::println);
         List<Card> withCode =
                 decks.cards().stream().filter(card -> card.code().isPresent()).toList();

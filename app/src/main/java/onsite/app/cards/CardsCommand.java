@@ -57,8 +57,7 @@ public final class CardsCommand implements Callable<Integer> {
                         "No card has the topic '%s'. Use one of %s.".formatted(topic, String.join(", ", topics)));
             }
             if (!decks.diagnostics().isEmpty()) {
-                context.terminal()
-                        .err()
+                context.err()
                         .println("Some decks are missing because of mistakes in their files. To see the"
                                 + " mistakes, run ./onsite cards check.");
             }
@@ -77,7 +76,7 @@ public final class CardsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Deck> decks;
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             decks = choice.of(context, store.journal());
         }
         var terminal = context.terminal();

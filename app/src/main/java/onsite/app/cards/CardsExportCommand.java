@@ -50,7 +50,7 @@ public final class CardsExportCommand implements Callable<Integer> {
     public Integer call() {
         List<ExportedAnkiNote> notes;
         AnkiHistoryExport history;
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             notes = AnkiNoteConverter.of(choice.of(context, store.journal()));
             history = AnkiHistoryExport.of(
                     store.journal().done(), new ReviewScheduler(SchedulerSettings.DEFAULT), ZoneId.systemDefault());
@@ -60,12 +60,9 @@ public final class CardsExportCommand implements Callable<Integer> {
         if (csv != null) {
             write(csv, out -> out.write(AnkiCsvWriter.write(notes).getBytes(StandardCharsets.UTF_8)));
         } else if (apkg != null) {
-            write(
-                    apkg,
-                    out -> AnkiPackageWriter.write(
-                            out, notes, history, context.clock().instant()));
+            write(apkg, out -> AnkiPackageWriter.write(out, notes, history, context.now()));
         }
-        context.terminal().err().println("Wrote " + notes.size() + " cards to " + (csv == null ? apkg : csv) + ".");
+        context.err().println("Wrote " + notes.size() + " cards to " + (csv == null ? apkg : csv) + ".");
         return ExitCode.DONE;
     }
 

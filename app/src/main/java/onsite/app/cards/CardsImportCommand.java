@@ -29,10 +29,10 @@ public final class CardsImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var in = new BufferedInputStream(Files.newInputStream(file));
-                Store store = Store.open(context.home().database())) {
+                Store store = context.openStore()) {
             AnkiImport.read(in, file.toString(), Decks.read(context.content()))
-                    .addTo(store.journal(), context.clock().instant())
-                    .forEach(context.terminal().out()::println);
+                    .addTo(store.journal(), context.now())
+                    .forEach(context.out()::println);
             return ExitCode.DONE;
         } catch (AnkiImport.Refused e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);

@@ -18,7 +18,8 @@ import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 
 /// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
@@ -40,7 +41,7 @@ public record CustomCardPages(AppContext app) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, context -> show(context, app.newId().text(), new Form(Map.of())));
-        routes.get(PATH + ".apkg", this::export);
+        routes.get(PATH + ".apkg", app.withUser(this::export));
         routes.get(PATH + "/{id}", this::edit);
         routes.post(PATH + "/{id}", this::save);
         routes.post(PATH + "/{id}/remove", context -> {
@@ -63,7 +64,7 @@ public record CustomCardPages(AppContext app) implements Routes {
     }
 
     private static HttpErrorException missing() {
-        return new HttpErrorException(404, "No such card", "You haven't written a card with this address.");
+        return HttpErrors.notFound("No such card", "You haven't written a card with this address.");
     }
 
     private void show(Context context, String id, Form form) {
@@ -73,10 +74,8 @@ public record CustomCardPages(AppContext app) implements Routes {
                 form,
                 FormParams.seen(cards.find(id).map(JournalEntry::at)),
                 cards.current().reversed(),
-                Optional.ofNullable(context.queryParam("removed"))
-                        .flatMap(cards::find)
-                        .filter(JournalEntry::removed));
-        app.show(context, "cards/own", "Your cards", PageLayout.Section.PRACTICE, view);
+                FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed));
+        app.show(context, "cards/own", "Your cards", Section.PRACTICE, view);
     }
 
     private void edit(Context context) {
@@ -120,8 +119,7 @@ public record CustomCardPages(AppContext app) implements Routes {
         show(context, id, form);
     }
 
-    private void export(Context context) throws IOException {
-        UserContext user = app.user(context);
+    private void export(UserContext user, Context context) throws IOException {
         context.contentType("application/octet-stream")
                 .header("Content-Disposition", "attachment; filename=onsite.apkg");
         AnkiPackageWriter.write(

@@ -16,7 +16,8 @@ import onsite.app.store.DiskFullException;
 import onsite.app.store.StoreBusyException;
 import onsite.app.store.StoreException;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.exercise.KebabCaseEnum;
@@ -51,7 +52,7 @@ public record ApplicationImportPages(AppContext app) implements Routes {
     }
 
     private void show(Context context, View view) {
-        app.show(context, "career/table", "Import applications", PageLayout.Section.JOBS, view);
+        app.show(context, "career/table", "Import applications", Section.JOBS, view);
     }
 
     /// The page sends `preview`, or `add` with the fingerprint of its preview. A script sends
@@ -86,7 +87,7 @@ public record ApplicationImportPages(AppContext app) implements Routes {
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(400, "Nothing was added", "The form has a % that isn't encoded.");
+            throw HttpErrors.badRequest("Nothing was added", "The form has a % that isn't encoded.");
         } catch (HttpErrorException e) {
             throw e.problem().status() == 413
                     ? new HttpErrorException(413, "Nothing was added", ApplicationImport.SIZE.refusal("This text"))
@@ -118,7 +119,7 @@ public record ApplicationImportPages(AppContext app) implements Routes {
             return table.addTo(user.journal(), app.zone(), app.now(), app.random());
         } catch (StoreException e) {
             if (e.getCause() instanceof DiskFullException || e.getCause() instanceof StoreBusyException) {
-                throw new HttpErrorException(503, "Only some were added", String.valueOf(e.getMessage()));
+                throw HttpErrors.unavailable("Only some were added", String.valueOf(e.getMessage()));
             }
             throw e;
         }

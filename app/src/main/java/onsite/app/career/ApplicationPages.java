@@ -13,8 +13,8 @@ import onsite.app.context.UserContext;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
@@ -33,18 +33,18 @@ public record ApplicationPages(AppContext app) implements Routes {
     public void addTo(RoutesConfig routes) {
         // Legacy URLs:
         routes.get("/process", context -> context.redirect(PATH));
-        routes.post("/process", this::add);
-        routes.post("/process/{id}", this::step);
+        routes.post("/process", app.withUser(this::add));
+        routes.post("/process/{id}", app.withUser(this::step));
         routes.get(PATH, context -> showBoard(app.user(context), context, ApplicationForm.on(app.today())));
-        routes.post(PATH, this::add);
+        routes.post(PATH, app.withUser(this::add));
         new ApplicationImportPages(app).addTo(routes); // before the addresses with an id
-        routes.get(PATH + ".ics", this::calendar);
+        routes.get(PATH + ".ics", app.withUser(this::calendar));
         routes.get(ONE, context -> show(app.user(context), context, Optional.empty(), Optional.empty()));
-        routes.post(ONE, this::edit);
-        routes.post(ONE + "/move", this::move);
-        routes.post(ONE + "/since", this::correctDate);
-        routes.post(ONE + "/done", this::finish);
-        routes.post(ONE + "/undo", this::undo);
+        routes.post(ONE, app.withUser(this::edit));
+        routes.post(ONE + "/move", app.withUser(this::move));
+        routes.post(ONE + "/since", app.withUser(this::correctDate));
+        routes.post(ONE + "/done", app.withUser(this::finish));
+        routes.post(ONE + "/undo", app.withUser(this::undo));
     }
 
     static ApplicationBoard board(AppContext app, UserContext user) {
@@ -55,18 +55,15 @@ public record ApplicationPages(AppContext app) implements Routes {
         return board.all().stream()
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
-                .orElseThrow(
-                        () -> new HttpErrorException(404, "No such application", "This application doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such application", "This application doesn't exist."));
     }
 
     private void showBoard(UserContext user, Context context, ApplicationForm adding) {
-        var view = new BoardPresenter(board(app, user), app)
-                .view(Optional.ofNullable(context.queryParam("changed")), adding);
-        app.show(context, "career/applications", "Applications", PageLayout.Section.JOBS, view);
+        var view = new BoardPresenter(board(app, user), app).view(FormParams.query(context, "changed"), adding);
+        app.show(context, "career/applications", "Applications", Section.JOBS, view);
     }
 
-    private void add(Context context) {
-        UserContext user = app.user(context);
+    private void add(UserContext user, Context context) {
         ApplicationForm form = ApplicationForm.typed(context, "company", "role", "link", "on");
         Optional<Application> added = form.read(Application.to("", ""), app.today());
         LocalDate on = context.formParam("on") == null
@@ -86,8 +83,7 @@ public record ApplicationPages(AppContext app) implements Routes {
     }
 
     /// The candidate often enters a change days after it happened.
-    private void correctDate(Context context) {
-        UserContext user = app.user(context);
+    private void correctDate(UserContext user, Context context) {
         TrackedApplication application = application(context, board(app, user));
         ApplicationForm form = ApplicationForm.typed(context, "on");
         LocalDate on = form.pastDay(app.today()).orElse(application.since());
@@ -112,8 +108,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         context.redirect(PATH + "?changed=" + changed, HttpStatus.SEE_OTHER);
     }
 
-    private void calendar(Context context) {
-        UserContext user = app.user(context);
+    private void calendar(UserContext user, Context context) {
         context.contentType("text/calendar; charset=utf-8")
                 .header("Content-Disposition", "attachment; filename=applications.ics")
                 .result(ApplicationCalendar.of(
@@ -131,7 +126,7 @@ public record ApplicationPages(AppContext app) implements Routes {
                 planned,
                 typed.orElseGet(() -> ApplicationForm.of(application.now())),
                 since.orElseGet(() -> ApplicationForm.on(application.since())));
-        app.show(context, "career/application", application.company(), PageLayout.Section.JOBS, view);
+        app.show(context, "career/application", application.company(), Section.JOBS, view);
     }
 
     private void change(UserContext user, TrackedApplication application, Application after) {
@@ -144,8 +139,7 @@ public record ApplicationPages(AppContext app) implements Routes {
         context.redirect(PATH + "/" + context.pathParam("id"), HttpStatus.SEE_OTHER);
     }
 
-    private void edit(Context context) {
-        UserContext user = app.user(context);
+    private void edit(UserContext user, Context context) {
         TrackedApplication application = application(context, board(app, user));
         ApplicationForm form = ApplicationForm.details(context);
         Optional<Application> read = form.read(application.now(), app.today());
@@ -174,16 +168,15 @@ public record ApplicationPages(AppContext app) implements Routes {
     }
 
     /// Moves an application to another stage, or closes it.
-    private void move(Context context) {
-        UserContext user = app.user(context);
+    private void move(UserContext user, Context context) {
         TrackedApplication application = application(context, board(app, user));
         Application now = application.now();
         String to = FormParams.text(context, "to", 20);
         Application after = KebabCaseEnum.of(ApplicationStage.class, to)
                 .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, app.today()))
                 .or(() -> KebabCaseEnum.of(ApplicationOutcome.class, to).map(now::ended))
-                .orElseThrow(() -> new HttpErrorException(
-                        422, "No such stage", "Choose one of the stages on the page, not '" + to + "'."));
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "No such stage", "Choose one of the stages on the page, not '" + to + "'."));
         change(user, application, after);
         if (context.formParam("stay") != null) {
             toApplication(context);
@@ -193,14 +186,13 @@ public record ApplicationPages(AppContext app) implements Routes {
     }
 
     /// Handles the legacy form: the candidate passed or failed the stage. Idempotent.
-    private void step(Context context) {
-        UserContext user = app.user(context);
+    private void step(UserContext user, Context context) {
         TrackedApplication application = application(context, board(app, user));
         Application now = application.now();
         Application after = switch (FormParams.text(context, "outcome", 20)) {
             case "passed" -> now.stage().next().map(now::at).orElse(now);
             case "failed" -> now.ended(ApplicationOutcome.REJECTED);
-            default -> throw new HttpErrorException(422, "No such outcome", "Use 'passed' or 'failed'.");
+            default -> throw HttpErrors.unprocessable("No such outcome", "Use 'passed' or 'failed'.");
         };
         String stage = switch (FormParams.text(context, "stage", 60)) {
             case "application" -> ApplicationStage.APPLIED.id();
@@ -215,8 +207,7 @@ public record ApplicationPages(AppContext app) implements Routes {
     }
 
     /// Marks the planned task as done.
-    private void finish(Context context) {
-        UserContext user = app.user(context);
+    private void finish(UserContext user, Context context) {
         TrackedApplication application = application(context, board(app, user));
         List<Appointment> dates = new ArrayList<>(application.now().dates());
         application
@@ -230,8 +221,7 @@ public record ApplicationPages(AppContext app) implements Routes {
     }
 
     /// Undoes the last change, unless another one has happened since.
-    private void undo(Context context) {
-        UserContext user = app.user(context);
+    private void undo(UserContext user, Context context) {
         TrackedApplication application = application(context, board(app, user));
         Instant last = application.changes().getLast().at();
         if (FormParams.text(context, "at", 20).equals(String.valueOf(last.toEpochMilli()))) {

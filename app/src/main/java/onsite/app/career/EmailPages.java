@@ -12,8 +12,8 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Text;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.EmailType;
@@ -28,13 +28,13 @@ public record EmailPages(AppContext app) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, context -> write(app.user(context), context, new Form(Map.of())));
-        routes.post(PATH, this::sent);
-        routes.post(PATH + "/signature", this::sign);
+        routes.post(PATH, app.withUser(this::sent));
+        routes.post(PATH + "/signature", app.withUser(this::sign));
     }
 
     private static EmailType letter(Context context) {
         return KebabCaseEnum.of(EmailType.class, context.pathParam("letter"))
-                .orElseThrow(() -> new HttpErrorException(404, "No such email", "This email doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such email", "This email doesn't exist."));
     }
 
     private void write(UserContext user, Context context, Form name) {
@@ -50,11 +50,10 @@ public record EmailPages(AppContext app) implements Routes {
                 sender,
                 name,
                 EmailWriter.title(letter, application.now()));
-        app.show(context, "career/letter", view.title(), PageLayout.Section.JOBS, view);
+        app.show(context, "career/letter", view.title(), Section.JOBS, view);
     }
 
-    private void sent(Context context) {
-        UserContext user = app.user(context);
+    private void sent(UserContext user, Context context) {
         ApplicationBoard board = ApplicationPages.board(app, user);
         TrackedApplication application = ApplicationPages.application(context, board);
         EmailType letter = letter(context);
@@ -74,8 +73,7 @@ public record EmailPages(AppContext app) implements Routes {
         return user.journal().entries(JournalEntryKind.SIGNATURE);
     }
 
-    private void sign(Context context) {
-        UserContext user = app.user(context);
+    private void sign(UserContext user, Context context) {
         ApplicationForm form = ApplicationForm.typed(context, "name");
         form.require("name", "Enter your name.");
         if (form.hasComplaints()) {

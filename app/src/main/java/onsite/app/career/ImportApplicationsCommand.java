@@ -54,7 +54,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "a tracker's export, a spreadsheet or a Markdown table, of up to 5 MB and" + " 100,000 rows")
+            description = "a tracker's export, a spreadsheet or a Markdown table, of up to 5 MB and 100,000 rows")
     private Path file = Path.of("");
 
     @Option(names = "--dates", paramLabel = "ORDER", description = "how to read 03/12/2027: mdy or dmy")
@@ -76,7 +76,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     public ImportApplicationsCommand(CommandContext context, Optional<InputStream> keyboard) {
         this.context = context;
         this.keyboard = keyboard;
-        this.err = context.terminal().err();
+        this.err = context.err();
     }
 
     @Override
@@ -97,10 +97,10 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
         }
         ApplicationImport table = readable();
         if (!asks) {
-            show(table, dryRun ? context.terminal().out() : err);
+            show(table, dryRun ? context.out() : err);
         }
         if (dryRun) {
-            PrintStream out = context.terminal().out();
+            PrintStream out = context.out();
             table.remarks().forEach(out::println);
             out.println("Found " + table.count() + ".");
         } else if (!table.listed().isEmpty() || table.problems().isEmpty()) {
@@ -119,7 +119,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     }
 
     private ApplicationImport table() {
-        Instant now = context.clock().instant();
+        Instant now = context.now();
         return new ApplicationImport(text, overrides, LocalDate.ofInstant(now, ZoneId.systemDefault()));
     }
 
@@ -138,10 +138,10 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     }
 
     private void add(ApplicationImport table) {
-        try (Store store = Store.open(context.home().database())) {
-            Instant now = context.clock().instant();
+        try (Store store = context.openStore()) {
+            Instant now = context.now();
             table.addTo(store.journal(), ZoneId.systemDefault(), now, new SecureRandom())
-                    .forEach(context.terminal().out()::println);
+                    .forEach(context.out()::println);
         }
     }
 

@@ -13,8 +13,8 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Text;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.Appointment;
@@ -29,8 +29,8 @@ public record InterviewDayPages(AppContext app) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get("/day", context -> show(app.user(context), context, new Form(Map.of())));
-        routes.post("/day/wins", this::add);
-        routes.post("/day/wins/{id}/strike", this::strike);
+        routes.post("/day/wins", app.withUser(this::add));
+        routes.post("/day/wins/{id}/strike", app.withUser(this::strike));
     }
 
     private void show(UserContext user, Context context, Form form) {
@@ -44,7 +44,7 @@ public record InterviewDayPages(AppContext app) implements Routes {
                                 new InterviewDayView.Noted(win.id(), win.body().text(), app.formatted(win.addedAt())))
                         .toList(),
                 form);
-        app.show(context, "career/day", "Interview day", PageLayout.Section.JOBS, view);
+        app.show(context, "career/day", "Interview day", Section.JOBS, view);
     }
 
     private static Optional<FollowUp> nextInterview(ApplicationBoard board) {
@@ -53,8 +53,7 @@ public record InterviewDayPages(AppContext app) implements Routes {
                 .findFirst();
     }
 
-    private void add(Context context) {
-        UserContext user = app.user(context);
+    private void add(UserContext user, Context context) {
         var form = new Form(FormParams.typed(context, List.of("text"), Integer.MAX_VALUE));
         String text = form.value("text");
         form.require("text", "Write down something that went well.");
@@ -70,11 +69,10 @@ public record InterviewDayPages(AppContext app) implements Routes {
         context.redirect("/day#wins", HttpStatus.SEE_OTHER);
     }
 
-    private void strike(Context context) {
-        UserContext user = app.user(context);
+    private void strike(UserContext user, Context context) {
         String id = context.pathParam("id");
         if (wins(user).find(id).isEmpty()) {
-            throw new HttpErrorException(404, "No such win", "This note no longer exists.");
+            throw HttpErrors.notFound("No such win", "This note no longer exists.");
         }
         wins(user).remove(id, app.now());
         context.redirect("/day#wins", HttpStatus.SEE_OTHER);

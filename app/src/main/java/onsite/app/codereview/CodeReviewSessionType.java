@@ -26,8 +26,8 @@ import onsite.app.session.SessionType;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.threads.KataStatement;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ReviewEvent;
@@ -93,8 +93,8 @@ record CodeReviewSessionType(
                 .collect(Collectors.toSet());
         List<ProgramUnderReview> programs = draw(user, exercise, language, seen);
         if (programs.isEmpty()) {
-            throw new HttpErrorException(
-                    409, "Nothing to review", "There are no programs to review in " + language.label() + ".");
+            throw HttpErrors.conflict(
+                    "Nothing to review", "There are no programs to review in " + language.label() + ".");
         }
         return round -> Stream.<ReviewEvent>concat(
                         Stream.of(new ReviewEvent.Begin(exercise.id().slug().text(), round)),
@@ -118,10 +118,10 @@ record CodeReviewSessionType(
     @Override
     public void showDebrief(
             Context request, UserContext user, Session<ReviewEvent, ReviewRound> session, Optional<String> onward) {
-        ExerciseRegistry all = user.practice().exercises();
+        ExerciseRegistry all = user.exercises();
         Exercise exercise = all.find(session.store().format().exercise()).orElseThrow();
         var debrief = ReviewDebrief.of(session.state(), exercise, all, onward, user.next(exercise.id()));
-        app.show(request, "codereview/debrief", "Debrief: " + exercise.name(), PageLayout.Section.PRACTICE, debrief);
+        app.show(request, "codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
     }
 
     @Override
@@ -139,7 +139,7 @@ record CodeReviewSessionType(
                 session.address(),
                 session.state(),
                 review,
-                app.user(request).practice().exercises().name(solved),
+                app.user(request).exercises().name(solved),
                 app.catalog().problem(solved),
                 solved.is(ExerciseRegistry.KATA)
                         ? Optional.ofNullable(katas.get().get(solved.slug()))
@@ -150,6 +150,6 @@ record CodeReviewSessionType(
                 opened,
                 typed,
                 complaint);
-        app.show(request, "codereview/room", "Code review", PageLayout.Section.PRACTICE, view);
+        app.show(request, "codereview/room", "Code review", Section.PRACTICE, view);
     }
 }

@@ -74,6 +74,6 @@ public final class ListReviewsCommand implements Callable<Integer> {
             ReviewProgramFilter.evidence(judge, problem, each, Optional.ofNullable(known.get(each.key())))
                     .ifPresent(it -> rows.put(each.key(), it));
         }
-        context.terminal().out().printf("%s: %d of %d%n", problem.slug(), rows.size() - before, flawed.size());
+        context.out().printf("%s: %d of %d%n", problem.slug(), rows.size() - before, flawed.size());
     }
 }

@@ -9,6 +9,7 @@ import onsite.app.session.Session;
 import onsite.app.session.SessionRunner;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramReview.Claim;
 import onsite.codebase.review.ProgramUnderReview;
@@ -83,12 +84,12 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
         Claim claim = KebabCaseEnum.of(Claim.class, FormParams.field(turn.request(), "claim"))
                 .filter(it -> it != (turn.problem().isEmpty() ? Claim.SLOW : Claim.WRONG))
                 .map(it -> it == Claim.WRONG ? Claim.SUSPECT : it)
-                .orElseThrow(() -> new HttpErrorException(422, "No such answer", "Choose one of the answers."));
+                .orElseThrow(() -> HttpErrors.unprocessable("No such answer", "Choose one of the answers."));
         if (turn.review().outcome().isEmpty()) {
             String growth = claim != Claim.SLOW
                     ? ""
                     : ComplexityClass.of(FormParams.field(turn.request(), "growth"))
-                            .orElseThrow(() -> new HttpErrorException(422, "No complexity", "Say how its time grows."))
+                            .orElseThrow(() -> HttpErrors.unprocessable("No complexity", "Say how its time grows."))
                             .notation();
             answer(turn, claim, growth, "", verifier(turn).ofFlaw(turn.problem()));
         }
@@ -124,7 +125,7 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
         }
         String source = FormParams.text(turn.request(), "text", TEXT_MAX).replace("\r\n", "\n");
         if (isProof && source.strip().equals(turn.review().program().source().strip())) {
-            throw new HttpErrorException(422, "No fix", "You haven't changed the code yet.");
+            throw HttpErrors.unprocessable("No fix", "You haven't changed the code yet.");
         }
         ReviewEvent.Repair repair = verifier(turn).ofRepair(turn.problem(), source);
         if (isProof && !repair.run().fails()) {

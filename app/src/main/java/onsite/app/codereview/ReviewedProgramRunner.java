@@ -6,6 +6,7 @@ import java.util.Optional;
 import onsite.app.submissions.CustomInputValidator;
 import onsite.app.submissions.PauseRetryingGrader;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.catalog.InputNotation;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
@@ -94,16 +95,15 @@ record ReviewedProgramRunner(ProgramUnderReview program, Grader grader) {
             }
             return run;
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(422, "Not run", String.valueOf(e.getMessage()));
+            throw HttpErrors.unprocessable("Not run", String.valueOf(e.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new HttpErrorException(503, "Unavailable", "Onsite is shutting down.");
+            throw HttpErrors.unavailable("Unavailable", "Onsite is shutting down.");
         }
     }
 
     private static HttpErrorException unavailable(Judgement run) {
-        return new HttpErrorException(
-                503,
+        return HttpErrors.unavailable(
                 "Not run",
                 "Onsite couldn't run this program: "
                         + run.failure().map(Failure::message).orElse("there's no result."));

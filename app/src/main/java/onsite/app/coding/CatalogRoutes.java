@@ -16,17 +16,15 @@ public record CatalogRoutes(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/api/v1/problems", this::list);
-        routes.get("/api/v1/problems/{slug}", this::get);
+        routes.get("/api/v1/problems", app.withUser(this::list));
+        routes.get("/api/v1/problems/{slug}", app.withUser(this::get));
     }
 
-    private void list(Context context) {
-        UserContext user = app.user(context);
+    private void list(UserContext user, Context context) {
         String topic = context.queryParam("topic");
         String difficulty = context.queryParam("difficulty");
         String state = context.queryParam("state");
-        SubmissionProgress progress =
-                SubmissionProgress.of(user.journal().history().standings());
+        SubmissionProgress progress = user.progress();
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         for (Problem problem : app.catalog().problems().values()) {
             String reached = state(progress, problem);
@@ -39,10 +37,9 @@ public record CatalogRoutes(AppContext app) implements Routes {
         JsonResponses.send(context, list);
     }
 
-    private void get(Context context) {
-        UserContext user = app.user(context);
+    private void get(UserContext user, Context context) {
         Problem problem = user.lookup().problem(context);
-        String reached = state(SubmissionProgress.of(user.journal().history().standings()), problem);
+        String reached = state(user.progress(), problem);
         JsonResponses.send(context, ProblemJson.whole(problem).put("state", reached));
     }
 

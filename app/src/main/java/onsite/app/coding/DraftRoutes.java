@@ -9,7 +9,7 @@ import onsite.app.store.DraftKey;
 import onsite.app.submissions.DraftRequestHandler;
 import onsite.app.submissions.EarlierWorkLock;
 import onsite.app.submissions.RequestParameterResolver;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.catalog.text.ErrorText;
@@ -22,13 +22,12 @@ public record DraftRoutes(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.put(PATH, this::put);
-        routes.get(PATH, this::get);
-        routes.get(PATH + "/earlier", this::earlier);
+        routes.put(PATH, app.withUser(this::put));
+        routes.get(PATH, app.withUser(this::get));
+        routes.get(PATH + "/earlier", app.withUser(this::earlier));
     }
 
-    private void put(Context context) {
-        UserContext user = app.user(context);
+    private void put(UserContext user, Context context) {
         DraftKey editor = editor(user, context);
         ObjectNode body = DraftRequestHandler.body(context);
         ExerciseId exercise = exercise(user, context);
@@ -39,13 +38,11 @@ public record DraftRoutes(AppContext app) implements Routes {
         }
     }
 
-    private void get(Context context) {
-        UserContext user = app.user(context);
+    private void get(UserContext user, Context context) {
         user.drafts().get(context, editor(user, context), exercise(user, context));
     }
 
-    private void earlier(Context context) {
-        UserContext user = app.user(context);
+    private void earlier(UserContext user, Context context) {
         user.drafts().earlier(context, editor(user, context), exercise(user, context));
     }
 
@@ -64,7 +61,7 @@ public record DraftRoutes(AppContext app) implements Routes {
                 .filter(round -> round.id().text().equals(id))
                 .map(round -> EarlierWorkLock.draft(round, exercise, language))
                 .findFirst()
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such round", "There is no round " + ErrorText.quoted(id) + " with this exercise."));
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "No such round", "There is no round " + ErrorText.quoted(id) + " with this exercise."));
     }
 }

@@ -16,13 +16,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
 /// Resolves a slug, a LeetCode number or a file path to a problem.
-public final class ProblemFinder {
-    private final CommandContext context;
-
-    public ProblemFinder(CommandContext context) {
-        this.context = context;
-    }
-
+public record ProblemFinder(CommandContext context) {
     /// @throws BadInputException if there's no such problem; the message suggests the closest slug
     public Problem bySlug(String slug) {
         Optional<Problem> found = named(slug).or(() -> slug.matches("\\d+") ? numbered(slug) : Optional.empty());

@@ -92,15 +92,14 @@ public final class ProblemsCommand implements Runnable {
                     .forEach(this::print);
         }
         if (!catalog.packageDiagnostics().isEmpty()) {
-            context.terminal()
-                    .err()
+            context.err()
                     .println(
                             "Some problems are missing because of mistakes in their files. To see the mistakes, run ./onsite content check.");
         }
     }
 
     private List<Exercise> find(LoadedContent content) {
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             return ExerciseSearch.find(
                     Feature.exercises(context.features(), content, store.journal()), String.join(" ", words));
         }
@@ -109,14 +108,12 @@ public final class ProblemsCommand implements Runnable {
     /// Prints an exercise of another type, below the problems.
     private void print(Exercise exercise) {
         String id = TextLayout.padded(exercise.id().text(), SLUG_WIDTH) + " ";
-        context.terminal()
-                .out()
-                .println(id + TextLayout.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
+        context.out().println(id + TextLayout.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
     }
 
     private List<Problem> anyOf(List<Problem> problems) {
         SubmissionProgress progress;
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             progress = SubmissionProgress.of(store.journal().history().standings());
         }
         List<Problem> unsolved = problems.stream()

@@ -26,6 +26,7 @@ import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -73,10 +74,8 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
     }
 
     private static HttpErrorException refusal() {
-        return new HttpErrorException(
-                403,
-                "Not the command line",
-                "Only Onsite's own command line can use this route. Use /api/v1/judgements.");
+        return HttpErrors.forbidden(
+                "Not the command line", "Only Onsite's own command line can use this route. Use /api/v1/judgements.");
     }
 
     /// @return the exit code

@@ -120,10 +120,8 @@ public final class StartCommand implements Runnable {
                 exercise.name(),
                 spoken,
                 own.isEmpty() ? judging(file, which + (exercise.stages() > 1 ? "--stage 1 " : "")) : own);
-        context.terminal().out().println();
-        context.terminal()
-                .out()
-                .println("Read the task: " + (files.containsKey(task.toString()) ? folder.resolve(task) : task));
+        context.out().println();
+        context.out().println("Read the task: " + (files.containsKey(task.toString()) ? folder.resolve(task) : task));
     }
 
     private BadInputException withoutHandout() {
@@ -162,7 +160,7 @@ public final class StartCommand implements Runnable {
             throw new BadInputException(folder + " can't be updated: " + e.getMessage() + ".", e);
         }
         String which = isFoundFromFolder(name) ? "" : "--problem " + exercise.id() + " ";
-        var out = context.terminal().out();
+        var out = context.out();
         out.println("Updated the interviewer's files in %s for stage %d.".formatted(folder, stage));
         out.println();
         out.println("  ./onsite judge %s--stage %d %s    judges it"
@@ -194,7 +192,7 @@ public final class StartCommand implements Runnable {
     }
 
     private void tell(Path file, String name, Language spoken, List<String> commands) {
-        var out = context.terminal().out();
+        var out = context.out();
         out.println("Wrote %s: starter code for %s in %s.".formatted(file, name, spoken.label()));
         out.println();
         commands.forEach(command -> out.println("  " + command));

@@ -19,7 +19,7 @@ import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 
@@ -29,41 +29,36 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/submissions", this::all);
-        routes.get("/problems/{slug}/submissions", this::ofProblem);
-        routes.get("/submissions/{id}", this::one);
-        routes.get("/submissions/{id}/result", this::result);
-        routes.post("/submissions/{id}/judge", this::judge);
-        routes.post("/submissions/{id}/rating", this::correct);
+        routes.get("/submissions", app.withUser(this::all));
+        routes.get("/problems/{slug}/submissions", app.withUser(this::ofProblem));
+        routes.get("/submissions/{id}", app.withUser(this::one));
+        routes.get("/submissions/{id}/result", app.withUser(this::result));
+        routes.post("/submissions/{id}/judge", app.withUser(this::judge));
+        routes.post("/submissions/{id}/rating", app.withUser(this::correct));
     }
 
-    private void judge(Context context) {
-        UserContext user = app.user(context);
+    private void judge(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
         app.submissions().judge(stored);
         context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
     }
 
-    private void correct(Context context) {
-        UserContext user = app.user(context);
+    private void correct(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
         user.journal().done().correct(stored.id(), FormParams.rating(context), app.now());
         context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
     }
 
-    private void all(Context context) {
-        UserContext user = app.user(context);
-        list(user, context, Optional.ofNullable(context.queryParam("for")).map(user.lookup()::exercise));
+    private void all(UserContext user, Context context) {
+        list(user, context, FormParams.query(context, "for").map(user.lookup()::exercise));
     }
 
-    private void ofProblem(Context context) {
-        UserContext user = app.user(context);
+    private void ofProblem(UserContext user, Context context) {
         list(user, context, Optional.of(user.lookup().problem(context).id()));
     }
 
     private void list(UserContext user, Context context, Optional<ExerciseId> exercise) {
-        Optional<SubmissionId> before =
-                Optional.ofNullable(context.queryParam("before")).flatMap(SubmissionId::of);
+        Optional<SubmissionId> before = FormParams.query(context, "before").flatMap(SubmissionId::of);
         List<StoredSubmission> found = user.journal().history().newest(exercise, before, PAGE + 1);
         List<SubmissionHistoryView.Row> rows = found.stream()
                 .limit(PAGE)
@@ -85,11 +80,10 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
         var view = new SubmissionHistoryView(exercise.map(each -> named(user, each)), rows, older, next);
         String title =
                 view.exercise().map(each -> "Submissions for " + each.name()).orElse("Submissions");
-        app.show(context, "coding/submissions", title, PageLayout.Section.PROGRESS, view);
+        app.show(context, "coding/submissions", title, Section.PROGRESS, view);
     }
 
-    private void one(Context context) {
-        UserContext user = app.user(context);
+    private void one(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
         if (!redirected(user, context, stored)) {
             Map<String, Object> result = Map.of("result", view(user, stored), "everyTest", true);
@@ -100,8 +94,7 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
     }
 
     /// Renders only the result fragment, for pages that are already open.
-    private void result(Context context) {
-        UserContext user = app.user(context);
+    private void result(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
         if (!redirected(user, context, stored)) {
             app.templates().render(context, "submissions/result", Map.of("result", view(user, stored)));
@@ -116,7 +109,7 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
     /// Redirects to the exercise type's own submission page, if it has one.
     private static boolean redirected(UserContext user, Context context, StoredSubmission stored) {
         ExerciseId whole = ExerciseStage.whole(stored.submission().exercise());
-        ExerciseRegistry exercises = user.practice().exercises();
+        ExerciseRegistry exercises = user.exercises();
         boolean own = exercises
                         .shelf(whole.kind())
                         .filter(ExercisesOfType::showsSubmissions)
@@ -130,6 +123,6 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
 
     private static SubmissionHistoryView.Named named(UserContext user, ExerciseId id) {
         return new SubmissionHistoryView.Named(
-                ExerciseRegistry.address(id), user.practice().exercises().name(id));
+                ExerciseRegistry.address(id), user.exercises().name(id));
     }
 }

@@ -11,7 +11,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.SubmissionEventStream;
 import onsite.app.text.JudgementJson;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.RequestBody;
 import onsite.app.web.RouteAccess;
@@ -27,31 +27,29 @@ public record SubmissionRoutes(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post("/api/v1/submissions", this::submit);
-        routes.post("/api/v1/runs", this::run);
-        routes.post("/api/v1/judgements", this::judge, RouteAccess.OWN_COMPUTER);
-        routes.get("/api/v1/submissions/{id}", this::get);
-        routes.get("/api/v1/submissions/{id}/events", this::follow);
+        routes.post("/api/v1/submissions", app.withUser(this::submit));
+        routes.post("/api/v1/runs", app.withUser(this::run));
+        routes.post("/api/v1/judgements", app.withUser(this::judge), RouteAccess.OWN_COMPUTER);
+        routes.get("/api/v1/submissions/{id}", app.withUser(this::get));
+        routes.get("/api/v1/submissions/{id}/events", app.withUser(this::follow));
     }
 
-    private void submit(Context context) {
-        UserContext user = app.user(context);
+    private void submit(UserContext user, Context context) {
         Submission submission = user.lookup().submission(RequestBody.json(context));
         handIn(user, context, submission, new TestScope.All());
     }
 
     /// Streams the events and stores nothing. `version` is the problem's, because its files may
     /// have changed since this server read them. For other exercises, it's the content folder.
-    private void judge(Context context) throws InterruptedException {
-        UserContext user = app.user(context);
+    private void judge(UserContext user, Context context) throws InterruptedException {
         ObjectNode body = RequestBody.json(context);
         Submission submission = user.lookup().submission(body);
         String version = submission.exercise().is(ExerciseId.PROBLEM)
                 ? user.lookup().problem(submission.exercise().slug().text()).version()
                 : app.content().root().toString();
         if (!version.equals(RequestBody.text(body, "version"))) {
-            throw new HttpErrorException(
-                    409, "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
+            throw HttpErrors.conflict(
+                    "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
         }
         SubmissionId id = app.submissions().nextId();
         new SubmissionEventStream(context, id)
@@ -59,8 +57,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
     }
 
     /// Runs the samples, or the custom `inputs` if there are any.
-    private void run(Context context) {
-        UserContext user = app.user(context);
+    private void run(UserContext user, Context context) {
         ObjectNode body = RequestBody.json(context);
         Submission submission = user.lookup().submission(body);
         TestScope scope = body.hasNonNull("inputs")
@@ -86,8 +83,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
         }
         Judgement judgement = app.submissions()
                 .await(id)
-                .orElseThrow(() -> new HttpErrorException(
-                        503,
+                .orElseThrow(() -> HttpErrors.unavailable(
                         "Postponed",
                         "Submission "
                                 + id
@@ -96,14 +92,12 @@ public record SubmissionRoutes(AppContext app) implements Routes {
         JsonResponses.send(context, JudgementJson.of(id.text(), judgement));
     }
 
-    private void follow(Context context) throws InterruptedException {
-        UserContext user = app.user(context);
+    private void follow(UserContext user, Context context) throws InterruptedException {
         SubmissionId id = user.lookup().submission(context).id();
         new SubmissionEventStream(context, id).follow(app.submissions());
     }
 
-    private void get(Context context) {
-        UserContext user = app.user(context);
+    private void get(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
         Submission submission = stored.submission();
         ObjectNode json = stored.judged()

@@ -79,7 +79,7 @@ public final class WatchCommand implements Callable<Integer> {
                     StandardWatchEventKinds.ENTRY_MODIFY);
             Saved last = saved(watched);
             show(judge, watched, last);
-            context.terminal().err().println("Watching " + file + ". Press Ctrl+C to stop.");
+            context.err().println("Watching " + file + ". Press Ctrl+C to stop.");
             watched.problem().ifPresent(problem -> prepare(judge, problem));
             while (true) {
                 awaitQuiet(changes);
@@ -89,7 +89,7 @@ public final class WatchCommand implements Callable<Integer> {
                 Saved now = saved(watched);
                 if (!now.equals(last)) {
                     last = now;
-                    context.terminal().out().println();
+                    context.out().println();
                     show(judge, watched, now);
                 }
             }
@@ -169,7 +169,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     /// Judges the saved files, or prints why they can't be judged (an empty file, for example).
     private void show(InProcessJudge judge, Watched watched, Saved saved) throws InterruptedException {
-        var out = context.terminal().out();
+        var out = context.out();
         if (saved.submission().isPresent()) {
             ServerClient.Reply reply = context.server().run(words());
             if (reply.exit().isEmpty()) {

@@ -2,11 +2,13 @@ package onsite.app.command;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import onsite.app.report.Report;
 import onsite.app.rounds.MockRoundHistory;
 import onsite.app.store.DataFolder;
 import onsite.app.store.Journal;
+import onsite.app.store.Store;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.UnsandboxedRunConsent;
 import onsite.app.terminal.BadInputException;
@@ -59,6 +62,23 @@ public record CommandContext(
     /// @throws onsite.app.store.StoreException when the folder can't be used
     public DataFolder home() {
         return DataFolder.open(environment, userHome);
+    }
+
+    /// Opens the database in the data folder. The caller closes it.
+    public Store openStore() {
+        return Store.open(home().database());
+    }
+
+    public Instant now() {
+        return clock.instant();
+    }
+
+    public PrintStream out() {
+        return terminal.out();
+    }
+
+    public PrintStream err() {
+        return terminal.err();
     }
 
     /// Standard input, if it's an interactive terminal.

@@ -2,6 +2,7 @@ package onsite.app.context;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,7 +30,7 @@ import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.submissions.ResultViewBuilder;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.web.FormattedTime;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Templates;
 import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
@@ -94,6 +95,11 @@ public record AppContext(
                 () -> next.apply(person));
     }
 
+    /// A route's handler that builds the user context first.
+    public Handler withUser(UserHandler handler) {
+        return context -> handler.handle(user(context), context);
+    }
+
     /// Adds the self-rating routes.
     ///
     /// @param path of the exercise's page
@@ -150,7 +156,7 @@ public record AppContext(
     }
 
     /// Responds with a page, as [Templates#show] does.
-    public void show(Context context, String template, String title, PageLayout.Section section, Object view) {
+    public void show(Context context, String template, String title, Section section, Object view) {
         templates.show(
                 context,
                 template,

@@ -7,8 +7,8 @@ import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.SelfRatingService;
+import onsite.app.practice.SubmissionProgress;
 import onsite.app.store.Journal;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PersonId;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.submissions.DraftRequestHandler;
@@ -42,9 +42,18 @@ public record UserContext(
         return recommending.get();
     }
 
+    public ExerciseRegistry exercises() {
+        return practice.exercises();
+    }
+
+    /// The user's progress on each problem, read from their submissions.
+    public SubmissionProgress progress() {
+        return SubmissionProgress.of(journal.history().standings());
+    }
+
     /// The interview that the user is preparing for.
     public Optional<StoredInterviewTarget> target() {
-        return journal.entries(JournalEntryKind.TARGET).only();
+        return journal.targets().only();
     }
 
     /// The recommendation after finishing an exercise.

@@ -3,8 +3,8 @@
 /// exercise type with the rest of Onsite.
 ///
 /// A routes class is created once and serves all users. So it keeps the app context, gets the user context from it for
-/// each request, and passes that on. It never stores per-user state; anything expensive to build per request goes in a
-/// [PerPersonCache].
+/// each request ([AppContext#withUser]), and passes that on. It never stores per-user state; anything expensive to
+/// build per request goes in a [PerPersonCache].
 ///
 /// Most exercise types don't implement [Feature] themselves: see `onsite.app.lifecycle`.
 @NullMarked

@@ -14,7 +14,7 @@ import onsite.app.submissions.InitialEditorCode;
 import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.web.Html;
 import onsite.app.web.JsonResponses;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.exercise.Exercise;
 import onsite.exercise.Language;
 
@@ -53,7 +53,7 @@ public record EditorPage(
                 user.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
                         .map(stored -> SubmissionHistoryView.Row.of(stored, named, user.results()))
                         .toList());
-        app.show(context, "editor/editor", exercise.name(), PageLayout.Section.PRACTICE, page);
+        app.show(context, "editor/editor", exercise.name(), Section.PRACTICE, page);
     }
 
     /// Whether older submissions may follow those in [#history].

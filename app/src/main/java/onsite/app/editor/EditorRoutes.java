@@ -15,8 +15,10 @@ import onsite.app.practice.ExerciseStage;
 import onsite.app.store.HintLog;
 import onsite.app.store.HintLog.Help;
 import onsite.app.store.StoredSubmission;
+import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.Markdown;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
@@ -46,7 +48,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
 
     /// Adds the submission page under the exercise's URL, with the task's own report.
     public void addSubmissionPage(RoutesConfig routes) {
-        routes.get(path() + "/submissions/{id}", this::showSubmission);
+        routes.get(path() + "/submissions/{id}", app.withUser(this::showSubmission));
     }
 
     private String path() {
@@ -54,7 +56,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     }
 
     private Exercise listed(UserContext user, Context context) {
-        return user.practice().exercises().named(kind, context.pathParam("slug"));
+        return user.exercises().named(kind, context.pathParam("slug"));
     }
 
     private StagedAttempt attempt(UserContext user, ExerciseId id, int stages) {
@@ -84,7 +86,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     }
 
     private static Optional<Language> requestedLanguage(Context context) {
-        return Optional.ofNullable(context.queryParam("language")).flatMap(Language::of);
+        return FormParams.query(context, "language").flatMap(Language::of);
     }
 
     private void show(Context context) {
@@ -167,7 +169,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     private static int position(Context context, List<Integer> numbers, String noun) {
         int position = numbers.stream().map(String::valueOf).toList().indexOf(context.pathParam("index"));
         if (position < 0) {
-            throw new HttpErrorException(404, "Not found", "There's no " + noun + " with this number.");
+            throw HttpErrors.notFound("Not found", "There's no " + noun + " with this number.");
         }
         return position;
     }
@@ -214,8 +216,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         request.context().redirect(page + fragment, HttpStatus.SEE_OTHER);
     }
 
-    private void showSubmission(Context context) {
-        UserContext user = app.user(context);
+    private void showSubmission(UserContext user, Context context) {
         ExerciseId id = listed(user, context).id();
         E exercise = exercises.apply(id.slug());
         StoredSubmission stored = user.lookup().submission(context);
@@ -223,8 +224,8 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         StagedAttempt attempt = attempt(user, id, task.stages(exercise).size());
         int stage = ExerciseStage.number(submitted, attempt.stages())
                 .filter(_ -> ExerciseStage.whole(submitted).equals(id))
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such submission", "This exercise has no submission at this address."));
+                .orElseThrow(() ->
+                        HttpErrors.notFound("No such submission", "This exercise has no submission at this address."));
         Language language = stored.submission().language();
         var request = new EditorRequest<>(
                 app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());

@@ -12,7 +12,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.web.FormattedTime;
 import onsite.app.web.Html;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.codebase.diff.CodeDiff;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -56,8 +56,7 @@ public record SubmissionView(
                 : Optional.empty();
         var view = new SubmissionView(
                 stored.id().text(),
-                new SubmissionHistoryView.Named(
-                        editor, user.practice().exercises().name(id)),
+                new SubmissionHistoryView.Named(editor, user.exercises().name(id)),
                 Optional.of(id).filter(app.submissions()::judges).map(SubmissionHistoryView::address),
                 stored.counts(),
                 stored.submission().language(),
@@ -69,7 +68,7 @@ public record SubmissionView(
                 previous.map(before -> CodeDiff.between(source(before), source(stored))),
                 previous.map(before -> before.id().text()).orElse(""),
                 SubmissionRatingView.of(stored, user.practice()));
-        app.show(context, "editor/submission", view.title(), PageLayout.Section.PROGRESS, view);
+        app.show(context, "editor/submission", view.title(), Section.PROGRESS, view);
     }
 
     private static String source(StoredSubmission stored) {

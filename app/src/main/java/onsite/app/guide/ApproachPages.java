@@ -19,7 +19,8 @@ import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.ReferencePage;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.exercise.Category;
 import onsite.exercise.Problem;
@@ -43,8 +44,8 @@ public final class ApproachPages implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, this::index);
-        routes.get(PATH + "/category/{category}", this::category);
-        routes.get(PATH + "/topic/{topic}", this::topic);
+        routes.get(PATH + "/category/{category}", app.withUser(this::category));
+        routes.get(PATH + "/topic/{topic}", app.withUser(this::topic));
         routes.get(ReferencePage.PATH + "/{id}", this::handout);
     }
 
@@ -56,9 +57,9 @@ public final class ApproachPages implements Routes {
         ReferencePage handout = handouts().stream()
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such page", "The page 'When to use which' lists all handouts."));
-        app.show(context, "guide/handout", handout.title(), PageLayout.Section.PRACTICE, handout);
+                .orElseThrow(
+                        () -> HttpErrors.notFound("No such page", "The page 'When to use which' lists all handouts."));
+        app.show(context, "guide/handout", handout.title(), Section.PRACTICE, handout);
     }
 
     private void index(Context context) {
@@ -83,11 +84,10 @@ public final class ApproachPages implements Routes {
                 .map(topic -> new ApproachesView.Topic(topic, PATH + "/topic/" + topic))
                 .toList();
         var index = new ApproachesView.Index(rows, topics, handouts());
-        app.show(context, "guide/approaches", "When to use which", PageLayout.Section.PRACTICE, index);
+        app.show(context, "guide/approaches", "When to use which", Section.PRACTICE, index);
     }
 
-    private void category(Context context) {
-        UserContext user = app.user(context);
+    private void category(UserContext user, Context context) {
         Category category = Category.of(context.pathParam("category"))
                 .orElseThrow(
                         () -> missing("category", Stream.of(Category.values()).map(Category::id)));
@@ -99,8 +99,7 @@ public final class ApproachPages implements Routes {
                 p -> p.category() == category);
     }
 
-    private void topic(Context context) {
-        UserContext user = app.user(context);
+    private void topic(UserContext user, Context context) {
         String topic = context.pathParam("topic");
         if (with(p -> p.topics().contains(topic)).isEmpty()) {
             throw missing("topic", Stream.empty());
@@ -115,8 +114,7 @@ public final class ApproachPages implements Routes {
 
     private static HttpErrorException missing(String what, Stream<String> words) {
         String list = words.collect(Collectors.joining(", "));
-        return new HttpErrorException(
-                404,
+        return HttpErrors.notFound(
                 "No such " + what,
                 list.isEmpty()
                         ? "No problem has this topic. The page 'When to use which' lists all topics."
@@ -130,7 +128,7 @@ public final class ApproachPages implements Routes {
                 .flatMap(problem -> table(problem).stream().map(table -> entry(problem, table, opened)))
                 .toList();
         var view = new ApproachesView(about, listed, entries);
-        app.show(context, "guide/approaches-of", "When to use which: " + about, PageLayout.Section.PRACTICE, view);
+        app.show(context, "guide/approaches-of", "When to use which: " + about, Section.PRACTICE, view);
     }
 
     private static ApproachesView.Entry entry(Problem problem, ApproachComparisonTable table, Opened opened) {
@@ -157,9 +155,7 @@ public final class ApproachPages implements Routes {
     }
 
     private Opened opened(UserContext user) {
-        return new Opened(
-                SubmissionProgress.of(user.journal().history().standings()),
-                user.journal().hints().openedEditorials());
+        return new Opened(user.progress(), user.journal().hints().openedEditorials());
     }
 
     /// The problems that a table can't spoil: solved, or with the editorial already opened.

@@ -10,7 +10,7 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.store.SingleEntryCache;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.guide.GuideFiles;
 import onsite.catalog.guide.Roadmap;
@@ -29,13 +29,11 @@ public final class RoadmapPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/roadmap", this::show);
+        routes.get("/roadmap", app.withUser(this::show));
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
-        SubmissionProgress progress =
-                SubmissionProgress.of(user.journal().history().standings());
+    private void show(UserContext user, Context context) {
+        SubmissionProgress progress = user.progress();
         Optional<Roadmap> roadmap = app.catalog().guide().roadmap();
         List<RoadmapView.Topic> topics =
                 roadmap.map(map -> RoadmapView.topics(map, progress)).orElse(List.of());
@@ -49,7 +47,7 @@ public final class RoadmapPages implements Routes {
                 next.flatMap(Recommendation::exercise)
                         .flatMap(id -> roadmap.flatMap(map -> topic(map, id)))
                         .orElse(""));
-        app.show(context, "guide/roadmap", "Topics", PageLayout.Section.PROGRESS, view);
+        app.show(context, "guide/roadmap", "Topics", Section.PROGRESS, view);
     }
 
     private static Optional<String> topic(Roadmap roadmap, ExerciseId problem) {

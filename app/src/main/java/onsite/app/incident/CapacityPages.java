@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -31,9 +32,9 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, this::start);
-        routes.post(PATH, this::begin);
-        routes.get(ATTEMPT, this::show);
+        routes.get(PATH, app.withUser(this::start));
+        routes.post(PATH, app.withUser(this::begin));
+        routes.get(ATTEMPT, app.withUser(this::show));
         during(routes, "measure", (view, running, context) -> {
             CapacityExercise.Field knob = view.exercise()
                     .knob()
@@ -46,7 +47,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
         during(routes, "answer", this::answer);
         routes.post(ATTEMPT + "/end", context -> {
             UserContext user = app.user(context);
-            IncidentAttemptLog.Attempt attempt = attempt(user, context);
+            Attempt attempt = attempt(user, context);
             shops.of(user.person(), attempt).ifPresent(running -> running.end(ShiftEvent.Ending.STOPPED, ""));
             context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
         });
@@ -59,12 +60,12 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
     private void during(RoutesConfig routes, String name, Step step) {
         routes.post(ATTEMPT + "/" + name, context -> {
             UserContext user = app.user(context);
-            IncidentAttemptLog.Attempt attempt = attempt(user, context);
+            Attempt attempt = attempt(user, context);
             shops.of(user.person(), attempt).ifPresent(running -> {
                 synchronized (running) {
                     var view = new CapacityView(capacity(user, context), attempt.address(), running.events());
                     if (view.isBusy()) {
-                        throw new HttpErrorException(409, "One at a time", "Wait until this run is done.");
+                        throw HttpErrors.conflict("One at a time", "Wait until this run is done.");
                     }
                     step.take(view, running, context);
                 }
@@ -74,7 +75,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
     }
 
     private static CapacityExercise capacity(UserContext user, Context context) {
-        Exercise exercise = user.practice().exercises().named(CapacityFeature.KIND, context.pathParam("slug"));
+        Exercise exercise = user.exercises().named(CapacityFeature.KIND, context.pathParam("slug"));
         return KebabCaseEnum.of(CapacityExercise.class, exercise.id().slug().text())
                 .orElseThrow();
     }
@@ -83,24 +84,18 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
         return new IncidentAttemptLog(user.journal(), app.clock());
     }
 
-    private IncidentAttemptLog.Attempt attempt(UserContext user, Context context) {
+    private Attempt attempt(UserContext user, Context context) {
         ExerciseId id = CapacityFeature.exercise(capacity(user, context)).id();
         return shops.settled(user.person(), attempts(user), () -> attempts(user).find(id, context.pathParam("id")));
     }
 
-    private void start(Context context) {
-        UserContext user = app.user(context);
+    private void start(UserContext user, Context context) {
         Exercise exercise = CapacityFeature.exercise(capacity(user, context));
-        app.show(
-                context,
-                "incident/start",
-                exercise.name(),
-                PageLayout.Section.PRACTICE,
-                DrillPages.start(app, user, shops, exercise, _ -> "Your runs"));
+        var view = DrillPages.start(app, user, shops, exercise, _ -> "Your runs");
+        app.show(context, "incident/start", exercise.name(), Section.PRACTICE, view);
     }
 
-    private void begin(Context context) {
-        UserContext user = app.user(context);
+    private void begin(UserContext user, Context context) {
         CapacityExercise capacity = capacity(user, context);
         ExerciseId id = CapacityFeature.exercise(capacity).id();
         IncidentAttemptLog attempts = attempts(user);
@@ -115,29 +110,20 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
         context.redirect(running.attempt().address(), HttpStatus.SEE_OTHER);
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         CapacityExercise capacity = capacity(user, context);
         ExerciseId id = CapacityFeature.exercise(capacity).id();
-        IncidentAttemptLog.Attempt attempt = attempt(user, context);
+        Attempt attempt = attempt(user, context);
         shops.of(user.person(), attempt).ifPresent(running -> running.keepAlive(RunningShopSession.PAGE_IDLE_TIMEOUT));
         var view = new CapacityView(capacity, attempt.address(), attempt.events());
         if (!attempt.has(ShiftEvent.End.class)) {
-            app.show(context, "incident/capacity", capacity.title(), PageLayout.Section.PRACTICE, view);
+            app.show(context, "incident/capacity", capacity.title(), Section.PRACTICE, view);
         } else if (attempt.has(ShiftEvent.Ready.class)) {
-            app.show(
-                    context,
-                    "incident/measured",
-                    capacity.title(),
-                    PageLayout.Section.PRACTICE,
-                    new CapacityView.Result(view, ExerciseRegistry.address(id), user.next(id)));
+            var result = new CapacityView.Result(view, ExerciseRegistry.address(id), user.next(id));
+            app.show(context, "incident/measured", capacity.title(), Section.PRACTICE, result);
         } else {
-            app.show(
-                    context,
-                    "incident/failed",
-                    capacity.title(),
-                    PageLayout.Section.PRACTICE,
-                    ShopFailedView.of(capacity.title(), id, attempt));
+            var failure = ShopFailedView.of(capacity.title(), id, attempt);
+            app.show(context, "incident/failed", capacity.title(), Section.PRACTICE, failure);
         }
     }
 
@@ -165,7 +151,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
         String guess = answer.stream().map(String::valueOf).collect(Collectors.joining(" "));
         running.add(second -> new ShiftEvent.Guess(second, guess));
         measure(running, capacity.checks(answer), () -> {
-            IncidentAttemptLog.Attempt attempt = running.attempt();
+            Attempt attempt = running.attempt();
             CapacityAssessment assessment =
                     new CapacityView(capacity, attempt.address(), attempt.events()).assessment();
             assessment

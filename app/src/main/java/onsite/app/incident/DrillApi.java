@@ -13,8 +13,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.session.SessionRunner;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
 import onsite.catalog.text.ErrorText;
@@ -52,13 +54,13 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         try {
             return JSON.readTree(context.bodyAsBytes());
         } catch (IOException _) {
-            throw new HttpErrorException(400, "Not JSON", "Send a JSON object.");
+            throw HttpErrors.badRequest("Not JSON", "Send a JSON object.");
         }
     }
 
     private static HttpErrorException none() {
-        return new HttpErrorException(
-                409, "No drill is running", "No drill is running. Start one with ./onsite drill start NAME.");
+        return HttpErrors.conflict(
+                "No drill is running", "No drill is running. Start one with ./onsite drill start NAME.");
     }
 
     private OnCallActions onCall(Context context) {
@@ -72,11 +74,8 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         JsonNode body = body(context);
         Drill drill = drills.drill(body.path("drill").asText());
         if (body.path("talk").asBoolean()) {
-            Exercise exercise = drills.user()
-                    .practice()
-                    .exercises()
-                    .find(DrillType.id(drill))
-                    .orElseThrow();
+            Exercise exercise =
+                    drills.user().exercises().find(DrillType.id(drill)).orElseThrow();
             JsonResponses.send(
                     context,
                     JsonResponses.object()
@@ -93,8 +92,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
                     .last(ShiftEvent.End.class)
                     .flatMap(ShiftEvent.End::text)
                     .orElse("");
-            throw new HttpErrorException(
-                    503,
+            throw HttpErrors.unavailable(
                     "The shop didn't start",
                     (why + " You can talk it through instead: ./onsite drill start " + drill.slug() + " --talk")
                             .strip());
@@ -198,13 +196,13 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
     private void stop(Context context) {
         DrillService drills = services.apply(context);
         JsonNode body = body(context);
-        IncidentAttemptLog.Attempt latest = drills.attempts().latest().stream()
+        Attempt latest = drills.attempts().latest().stream()
                 .filter(it -> !it.isConversation() && drills.drill(it).isPresent())
                 .findFirst()
                 .orElseThrow(DrillApi::none);
         Drill drill = drills.drill(latest).orElseThrow();
         drills.onCall().ifPresent(onCall -> onCall.running().end(ShiftEvent.Ending.STOPPED, ""));
-        IncidentAttemptLog.Attempt attempt = drills.attempt(drill, latest.id().text());
+        Attempt attempt = drills.attempt(drill, latest.id().text());
         List<GradedDiagnosis.Question> questions = GradedDiagnosis.questions(drill);
         if (questions.stream().anyMatch(question -> body.hasNonNull(question.field()))) {
             attempt = drills.conclude(drill, attempt, field -> body.path(field).asText("unknown"));

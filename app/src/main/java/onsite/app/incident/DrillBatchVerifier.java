@@ -36,9 +36,9 @@ final class DrillBatchVerifier implements ExerciseType.Verifier<Drill> {
         select(drill);
         reports.forEach(report -> chosen.remove(report.drill()));
         if (!chosen.isEmpty()) {
-            ProgramRunner programRunner = shared.runner();
-            var shops = new ShopLauncher(programRunner, Clock.systemUTC());
-            var proof = new DrillVerifier(shops, programRunner.cache().resolve("builds"));
+            ProgramRunner runner = shared.runner();
+            var shops = new ShopLauncher(runner, Clock.systemUTC());
+            var proof = new DrillVerifier(shops, runner.cache().resolve("builds"));
             reports.addAll(proof.of(List.copyOf(chosen), depth));
         }
         DrillVerifier.Report report = reports.stream()

@@ -60,7 +60,7 @@ public final class DrillCommands {
                     ? List.of(answer.toString())
                     : lines(answer, client.url(answer.path("address").asText()));
             // Strips control characters: the text comes from a drill's author, who mustn't control the terminal.
-            lines.forEach(line -> context.terminal().out().println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
+            lines.forEach(line -> context.out().println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
         }
     }
 

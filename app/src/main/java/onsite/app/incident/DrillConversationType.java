@@ -20,7 +20,7 @@ import onsite.app.session.SessionStore;
 import onsite.app.session.SessionType;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.web.FormParams;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
@@ -166,7 +166,7 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
     public void showRoom(Context request, UserContext user, Session<ShiftEvent, DrillConversation> session) {
         app.understanding().prepare();
         var view = new DrillConversationView(session.state(), session.address(), OperatorActionMenu.usual());
-        app.show(request, "incident/talk", session.state().drill().name(), PageLayout.Section.PRACTICE, view);
+        app.show(request, "incident/talk", session.state().drill().name(), Section.PRACTICE, view);
     }
 
     @Override
@@ -178,6 +178,6 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
         Drill drill = session.state().drill();
         ExerciseId id = DrillType.id(drill);
         var view = new DrillConversationDebrief(session.state(), ExerciseRegistry.address(id), onward, user.next(id));
-        app.show(request, "incident/talked", "Debrief: " + drill.name(), PageLayout.Section.MOCK, view);
+        app.show(request, "incident/talked", "Debrief: " + drill.name(), Section.MOCK, view);
     }
 }

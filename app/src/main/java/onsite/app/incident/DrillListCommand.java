@@ -30,7 +30,7 @@ final class DrillListCommand implements Runnable {
         ObjectNode all = JsonResponses.object();
         ArrayNode drills = all.putArray("drills");
         LoadedContent content = context.loadContent();
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             var practice = context.practice(content, store.journal(PersonId.LOCAL));
             practice.exercises()
                     .all(ExerciseRegistry.DRILL)
@@ -41,7 +41,7 @@ final class DrillListCommand implements Runnable {
                             .put("minutes", drill.minutes())
                             .put("done", practice.now().isDone(drill.id())));
         }
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         if (json) {
             out.println(all);
             return;

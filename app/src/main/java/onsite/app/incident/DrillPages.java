@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
 import onsite.app.session.SessionRunner;
 import onsite.app.web.FormParams;
 import onsite.app.web.FormattedTime;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
 import onsite.exercise.KebabCaseEnum;
@@ -81,14 +82,9 @@ public final class DrillPages implements Routes {
     private void start(Context context) {
         DrillService drills = drills(context);
         Drill drill = drills.drill(context.pathParam("slug"));
-        Exercise exercise =
-                drills.user().practice().exercises().find(DrillType.id(drill)).orElseThrow();
-        app.show(
-                context,
-                "incident/start",
-                drill.name(),
-                PageLayout.Section.PRACTICE,
-                start(app, drills.user(), shops, exercise, attempt -> name(drill, attempt)));
+        Exercise exercise = drills.user().exercises().find(DrillType.id(drill)).orElseThrow();
+        var view = start(app, drills.user(), shops, exercise, attempt -> name(drill, attempt));
+        app.show(context, "incident/start", drill.name(), Section.PRACTICE, view);
     }
 
     /// @param name labels an attempt in the list
@@ -97,8 +93,8 @@ public final class DrillPages implements Routes {
             UserContext user,
             RunningShopRegistry shops,
             Exercise exercise,
-            Function<IncidentAttemptLog.Attempt, String> name) {
-        Optional<IncidentAttemptLog.Attempt> running = shops.of(user.person()).map(RunningShopSession::attempt);
+            Function<Attempt, String> name) {
+        Optional<Attempt> running = shops.of(user.person()).map(RunningShopSession::attempt);
         List<Past> past = new IncidentAttemptLog(user.journal(), app.clock())
                 .latest().stream()
                         .filter(attempt ->
@@ -110,12 +106,12 @@ public final class DrillPages implements Routes {
                         .toList();
         return new DrillStartView(
                 exercise,
-                running.map(IncidentAttemptLog.Attempt::address),
+                running.map(Attempt::address),
                 running.filter(it -> it.exercise().equals(exercise.id().text())).isPresent(),
                 past);
     }
 
-    private static String name(Drill drill, IncidentAttemptLog.Attempt attempt) {
+    private static String name(Drill drill, Attempt attempt) {
         if (attempt.isConversation()) {
             return attempt.has(ShiftEvent.End.class) ? "A conversation" : "Continue the conversation";
         }
@@ -146,7 +142,7 @@ public final class DrillPages implements Routes {
             shifts.console(context, drills, onCall.get());
             return;
         }
-        IncidentAttemptLog.Attempt attempt = drills.attempt(drill, context.pathParam("id"));
+        Attempt attempt = drills.attempt(drill, context.pathParam("id"));
         if (attempt.isConversation()) {
             conversations.show(context);
         } else {

@@ -8,9 +8,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -31,20 +33,17 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
 
     /// @throws HttpErrorException if there's no such drill
     Drill drill(String slug) {
-        return Objects.requireNonNull(bySlug.get(user.practice()
-                .exercises()
-                .named(ExerciseRegistry.DRILL, slug)
-                .id()
-                .slug()));
+        return Objects.requireNonNull(bySlug.get(
+                user.exercises().named(ExerciseRegistry.DRILL, slug).id().slug()));
     }
 
-    Optional<Drill> drill(IncidentAttemptLog.Attempt attempt) {
+    Optional<Drill> drill(Attempt attempt) {
         return bySlug.values().stream()
                 .filter(drill -> DrillType.id(drill).text().equals(attempt.exercise()))
                 .findFirst();
     }
 
-    IncidentAttemptLog.Attempt attempt(Drill drill, String id) {
+    Attempt attempt(Drill drill, String id) {
         return shops.settled(user.person(), attempts(), () -> attempts().find(DrillType.id(drill), id));
     }
 
@@ -82,10 +81,9 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
     }
 
     /// Stores the candidate's diagnosis for a finished shift, and its rating. Only the first answer counts.
-    IncidentAttemptLog.Attempt conclude(
-            Drill drill, IncidentAttemptLog.Attempt attempt, Function<String, String> chosen) {
+    Attempt conclude(Drill drill, Attempt attempt, Function<String, String> chosen) {
         if (!attempt.has(ShiftEvent.End.class)) {
-            throw new HttpErrorException(409, "Not yet", "End the drill first.");
+            throw HttpErrors.conflict("Not yet", "End the drill first.");
         }
         if (!attempt.has(ShiftEvent.Cause.class)) {
             ShiftEvent.Cause event = cause(drill, attempt.lastSecond(), chosen);

@@ -14,6 +14,7 @@ import onsite.app.store.PracticeEntry;
 import onsite.app.store.SessionEventLog;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.incident.shift.DrillRating;
@@ -88,7 +89,7 @@ final class IncidentAttemptLog {
                 .flatMap(log::find)
                 .map(IncidentAttemptLog::attempt)
                 .filter(attempt -> attempt.exercise().equals(exercise.text()))
-                .orElseThrow(() -> new HttpErrorException(404, "No such attempt", "This attempt doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such attempt", "This attempt doesn't exist."));
     }
 
     /// The recent attempts, newest first.

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.catalog.text.ErrorText;
 import onsite.incident.drill.AlertRule;
 import onsite.incident.drill.Drill;
@@ -57,7 +58,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
     }
 
     static HttpErrorException refusal(String sentence) {
-        return new HttpErrorException(422, "That won't work", sentence);
+        return HttpErrors.unprocessable("That won't work", sentence);
     }
 
     static OperatorAction parse(String words) {
@@ -81,8 +82,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
         synchronized (running) {
             Optional<ShiftEvent.Action> underway = shift().underway();
             if (underway.isPresent()) {
-                throw new HttpErrorException(
-                        409,
+                throw HttpErrors.conflict(
                         "One at a time",
                         "That wasn't started. Wait until “" + underway.get().command() + "” is done.");
             }

@@ -13,9 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.store.PersonId;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopLauncher;
 import onsite.incident.shift.ShiftEvent;
@@ -62,7 +64,7 @@ public final class RunningShopRegistry implements AutoCloseable {
         return Optional.ofNullable(latest.get(person)).filter(shop -> !shop.hasEnded());
     }
 
-    Optional<RunningShopSession> of(PersonId person, IncidentAttemptLog.Attempt attempt) {
+    Optional<RunningShopSession> of(PersonId person, Attempt attempt) {
         return of(person).filter(shop -> shop.attempt().id().equals(attempt.id()));
     }
 
@@ -73,7 +75,7 @@ public final class RunningShopRegistry implements AutoCloseable {
     RunningShopSession start(
             PersonId person,
             IncidentAttemptLog attempts,
-            Supplier<IncidentAttemptLog.Attempt> begin,
+            Supplier<Attempt> begin,
             Opening opening,
             Consumer<RunningShopSession> everySecond) {
         if (!shared.mayRun()) {
@@ -81,8 +83,7 @@ public final class RunningShopRegistry implements AutoCloseable {
         }
         synchronized (latest) {
             if (of(person).isPresent()) {
-                throw new HttpErrorException(
-                        409,
+                throw HttpErrors.conflict(
                         "A shop is already running",
                         "You can only run one shop at a time. End "
                                 + of(person)
@@ -93,13 +94,12 @@ public final class RunningShopRegistry implements AutoCloseable {
             long running =
                     latest.values().stream().filter(shop -> !shop.hasEnded()).count();
             if (sharing.filter(it -> running >= it.shopsMax()).isPresent()) {
-                throw new HttpErrorException(
-                        409,
+                throw HttpErrors.conflict(
                         "No room for another shop",
-                        "Others are using all the shops that this server can run. Try again in a" + " few minutes.");
+                        "Others are using all the shops that this server can run. Try again in a few minutes.");
             }
             discardOldLogs();
-            IncidentAttemptLog.Attempt attempt = begin.get();
+            Attempt attempt = begin.get();
             var shop = new RunningShopSession(attempts, attempt);
             latest.put(person, shop);
             shop.run(() -> opening.open(shops(), folder.resolve(attempt.id().text())), everySecond);
@@ -129,18 +129,16 @@ public final class RunningShopRegistry implements AutoCloseable {
 
     /// Loads an attempt, and ends it if it has neither a shop nor an `End` event, which means that Onsite was
     /// killed.
-    IncidentAttemptLog.Attempt settled(
-            PersonId person, IncidentAttemptLog attempts, Supplier<IncidentAttemptLog.Attempt> read) {
+    Attempt settled(PersonId person, IncidentAttemptLog attempts, Supplier<Attempt> read) {
         synchronized (latest) {
-            IncidentAttemptLog.Attempt attempt = read.get();
+            Attempt attempt = read.get();
             if (attempt.isConversation()
                     || attempt.has(ShiftEvent.End.class)
                     || of(person, attempt).isPresent()) {
                 return attempt;
             }
             if (sharing.filter(it -> mayRunElsewhere(attempt, it.clock())).isPresent()) {
-                throw new HttpErrorException(
-                        409,
+                throw HttpErrors.conflict(
                         "This shop is on another server",
                         "Another server of your group started it. Reload the page, or start again"
                                 + " if that server is gone.");
@@ -152,7 +150,7 @@ public final class RunningShopRegistry implements AutoCloseable {
     }
 
     /// A shop that ran on this server would have left a log folder.
-    private boolean mayRunElsewhere(IncidentAttemptLog.Attempt attempt, Clock clock) {
+    private boolean mayRunElsewhere(Attempt attempt, Clock clock) {
         Instant last = attempt.at().plusSeconds(attempt.lastSecond());
         return !Files.exists(folder.resolve(attempt.id().text()))
                 && clock.instant().isBefore(last.plus(SILENCE_MAX));

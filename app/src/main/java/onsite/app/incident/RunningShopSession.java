@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.live.LiveShop;
@@ -35,14 +37,14 @@ final class RunningShopSession {
 
     private final IncidentAttemptLog attempts;
     private final Map<String, Evidence> shown = new ConcurrentHashMap<>();
-    private IncidentAttemptLog.Attempt attempt;
+    private Attempt attempt;
     private @Nullable LiveShop shop;
     private @Nullable Thread starting;
     private int stored;
     private boolean ended;
     private long deadline = System.nanoTime() + PAGE_IDLE_TIMEOUT.toNanos();
 
-    RunningShopSession(IncidentAttemptLog attempts, IncidentAttemptLog.Attempt attempt) {
+    RunningShopSession(IncidentAttemptLog attempts, Attempt attempt) {
         this.attempts = attempts;
         this.attempt = attempt;
     }
@@ -126,7 +128,7 @@ final class RunningShopSession {
         }
     }
 
-    synchronized IncidentAttemptLog.Attempt attempt() {
+    synchronized Attempt attempt() {
         return attempt;
     }
 
@@ -141,7 +143,7 @@ final class RunningShopSession {
     /// @throws HttpErrorException while the shop is starting
     synchronized LiveShop shop() {
         if (shop == null) {
-            throw new HttpErrorException(409, "Not yet", "The shop is still starting.");
+            throw HttpErrors.conflict("Not yet", "The shop is still starting.");
         }
         return shop;
     }

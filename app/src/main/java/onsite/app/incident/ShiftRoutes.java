@@ -11,9 +11,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import onsite.app.context.AppContext;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.Drill;
@@ -72,7 +73,7 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
             DrillService drills = services.apply(context);
             Optional<OnCallActions> onCall = onCall(drills, context);
             onCall.ifPresent(it -> action.accept(it, context));
-            IncidentAttemptLog.Attempt attempt = onCall.map(it -> it.running().attempt())
+            Attempt attempt = onCall.map(it -> it.running().attempt())
                     .orElseGet(() -> drills.attempt(drills.drill(context.pathParam("slug")), context.pathParam("id")));
             context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
         });
@@ -109,62 +110,48 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
     private void look(Context context, Function<SignalDetailBuilder, List<SignalDetail>> look) {
         DrillService drills = services.apply(context);
         OnCallActions onCall = onCall(drills, context)
-                .orElseThrow(
-                        () -> new HttpErrorException(409, "The shop has stopped", "This shop isn't running anymore."));
+                .orElseThrow(() -> HttpErrors.conflict("The shop has stopped", "This shop isn't running anymore."));
         List<SignalDetail> parts = OnCallActions.asked(() -> look.apply(new SignalDetailBuilder(onCall)));
         parts.forEach(part ->
                 part.evidence().ifPresent(evidence -> onCall.running().shown().put(evidence.key(), evidence)));
-        drills.app()
-                .show(
-                        context,
-                        "incident/opened",
-                        onCall.drill().name(),
-                        PageLayout.Section.PRACTICE,
-                        new SignalDetail.View(
-                                onCall.running().attempt().address(),
-                                onCall.running().shop().folder().toString(),
-                                parts));
+        var view = new SignalDetail.View(
+                onCall.running().attempt().address(),
+                onCall.running().shop().folder().toString(),
+                parts);
+        drills.app().show(context, "incident/opened", onCall.drill().name(), Section.PRACTICE, view);
     }
 
     void console(Context context, DrillService drills, OnCallActions onCall) {
         onCall.running().keepAlive(RunningShopSession.PAGE_IDLE_TIMEOUT);
         ConsoleView view = ConsoleView.of(onCall);
         String title = (view.isRinging() ? "Pager! " : "") + onCall.drill().name();
-        drills.app().show(context, "incident/console", title, PageLayout.Section.PRACTICE, view);
+        drills.app().show(context, "incident/console", title, Section.PRACTICE, view);
     }
 
     static boolean awaitsCause(OnCallShift shift) {
         return shift.paged().isPresent() && shift.last(ShiftEvent.Cause.class).isEmpty();
     }
 
-    void afterward(Context context, DrillService drills, Drill drill, IncidentAttemptLog.Attempt attempt) {
+    void afterward(Context context, DrillService drills, Drill drill, Attempt attempt) {
         var shift = new OnCallShift(drill, attempt.events());
         AppContext app = drills.app();
         if (!shift.isReady()) {
-            app.show(
-                    context,
-                    "incident/failed",
-                    drill.name(),
-                    PageLayout.Section.PRACTICE,
-                    ShopFailedView.of(drill.name(), DrillType.id(drill), attempt));
+            var view = ShopFailedView.of(drill.name(), DrillType.id(drill), attempt);
+            app.show(context, "incident/failed", drill.name(), Section.PRACTICE, view);
         } else if (awaitsCause(shift)) {
-            app.show(
-                    context,
-                    "incident/cause",
-                    drill.name(),
-                    PageLayout.Section.PRACTICE,
-                    new RootCauseView(shift, attempt.address(), ShiftDebrief.ending(shift)));
+            var view = new RootCauseView(shift, attempt.address(), ShiftDebrief.ending(shift));
+            app.show(context, "incident/cause", drill.name(), Section.PRACTICE, view);
         } else {
             var view = new ShiftDebrief(
                     new ShiftEvaluation(shift), attempt.address(), drills.user().next(DrillType.id(drill)));
-            app.show(context, "incident/debrief", "Debrief: " + drill.name(), PageLayout.Section.PRACTICE, view);
+            app.show(context, "incident/debrief", "Debrief: " + drill.name(), Section.PRACTICE, view);
         }
     }
 
     private void cause(Context context) {
         DrillService drills = services.apply(context);
         Drill drill = drills.drill(context.pathParam("slug"));
-        IncidentAttemptLog.Attempt attempt = drills.attempt(drill, context.pathParam("id"));
+        Attempt attempt = drills.attempt(drill, context.pathParam("id"));
         if (!attempt.isConversation()) {
             drills.conclude(drill, attempt, field -> FormParams.field(context, field));
         }
@@ -173,10 +160,9 @@ record ShiftRoutes(Function<Context, DrillService> services) implements Routes {
 
     private void postmortem(Context context) {
         DrillService drills = services.apply(context);
-        IncidentAttemptLog.Attempt attempt =
-                drills.attempt(drills.drill(context.pathParam("slug")), context.pathParam("id"));
+        Attempt attempt = drills.attempt(drills.drill(context.pathParam("slug")), context.pathParam("id"));
         if (attempt.isConversation() || !attempt.has(ShiftEvent.Cause.class)) {
-            throw new HttpErrorException(409, "Not yet", "Name the cause before you write the postmortem.");
+            throw HttpErrors.conflict("Not yet", "Name the cause before you write the postmortem.");
         }
         Map<String, String> fields =
                 FormParams.typed(context, List.of("cause", "response", "changes"), POSTMORTEM_CHARACTERS_MAX);

@@ -1,6 +1,7 @@
 package onsite.app.incident;
 
 import java.util.Optional;
+import onsite.app.incident.IncidentAttemptLog.Attempt;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.exercise.ExerciseId;
 import onsite.incident.shift.ShiftEvent;
@@ -10,7 +11,7 @@ import onsite.incident.shift.ShiftEvent;
 /// @param talk whether to offer the conversation variant instead
 public record ShopFailedView(String name, String start, boolean busy, String reason, boolean talk) {
 
-    static ShopFailedView of(String name, ExerciseId exercise, IncidentAttemptLog.Attempt attempt) {
+    static ShopFailedView of(String name, ExerciseId exercise, Attempt attempt) {
         ShiftEvent.End end =
                 ShiftEvent.last(attempt.events(), ShiftEvent.End.class).orElseThrow();
         return new ShopFailedView(

@@ -31,7 +31,7 @@ public final class LabListCommand implements Runnable {
                     + context.content()
                     + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains labs/.");
         }
-        var out = context.terminal().out();
+        var out = context.out();
         if (json) {
             out.println(json(labs));
             return;

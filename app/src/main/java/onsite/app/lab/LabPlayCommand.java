@@ -81,7 +81,7 @@ public final class LabPlayCommand implements Callable<Integer> {
         if (broker == Broker.real && !BackingService.RABBITMQ.isUp()) {
             throw new BadInputException("RabbitMQ isn't running. Start it: ./onsite system engines start");
         }
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         try {
             List<Scene> scenes = played(lab.source(written, text));
             scenes.forEach(scene -> print(scene, out, context.terminal().paint()));

@@ -34,7 +34,7 @@ public final class LabRecordCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Lab lab = lab(name.replaceFirst("^lab:", ""));
         Path folder = LabType.folder(context.content(), lab.slug());
-        var out = context.terminal().out();
+        var out = context.out();
         try (SharedProgramRunner shared = context.programRunner();
                 ExecutionSlot slot = shared.runner().acquire(JudgingListener.NONE)) {
             new LabCheck(slot, lab).record(folder).forEach(out::println);

@@ -120,7 +120,7 @@ public final class LabReplayCommand implements Callable<Integer> {
     }
 
     private Earlier stored() {
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             StoredSubmission stored = SubmissionId.of(id)
                     .flatMap(store.journal().history()::find)
                     .orElseThrow(() -> new BadInputException("There's no submission or file "

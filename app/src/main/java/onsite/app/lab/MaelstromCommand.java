@@ -75,7 +75,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         RunReport report = run(command(words.subList(words.size() - passed, words.size())), settings);
         var printed = new MaelstromReport(settings, report);
         if (json) {
-            context.terminal().out().println(printed.json());
+            context.out().println(printed.json());
         } else {
             printed.print(context.terminal());
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.world.Replay;
 
 /// Accumulates the lines of a story, and the spans that cover several lines.
@@ -105,6 +105,6 @@ final class NarrativeBuilder {
 
     /// Such as `n1, n2 and n4`, in the order of the lanes.
     String names(Collection<String> servers) {
-        return ErrorText.all(lanes.stream().filter(servers::contains).toList());
+        return HumanFormat.list(lanes.stream().filter(servers::contains).toList());
     }
 }

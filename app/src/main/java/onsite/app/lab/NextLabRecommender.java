@@ -17,16 +17,13 @@ final class NextLabRecommender {
 
     /// The next unfinished lab. Once all are done, falls back to the general recommendation.
     static Optional<Recommendation> after(ExerciseId done, UserContext user) {
-        List<ExerciseId> all = user.practice()
-                .exercises()
-                .all(ExerciseRegistry.LAB)
-                .map(Exercise::id)
-                .toList();
+        List<ExerciseId> all =
+                user.exercises().all(ExerciseRegistry.LAB).map(Exercise::id).toList();
         PracticeSnapshot remembered = user.practice().now();
         return following(done, all)
                 .filter(id -> !remembered.isDone(id))
                 .findFirst()
-                .flatMap(user.practice().exercises()::find)
+                .flatMap(user.exercises()::find)
                 .map(next -> new Recommendation(
                         Optional.of(next.id()),
                         next.name(),

@@ -10,7 +10,7 @@ import onsite.app.lab.NarrativeBuilder.Span;
 import onsite.app.lab.NarrativeLine.Change;
 import onsite.app.lab.NarrativeLine.Mark;
 import onsite.app.text.DisplaySanitizer;
-import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 
@@ -150,7 +150,7 @@ record ReplayNarrative(
                         "{} {} steps{}.",
                         steps,
                         routine ? "routine" : "more",
-                        parts.isEmpty() ? "" : ": " + ErrorText.all(parts)),
+                        parts.isEmpty() ? "" : ": " + HumanFormat.list(parts)),
                 changes.size() > CHANGES_MAX
                         ? List.of()
                         : changes.stream().flatMap(it -> it.note().stream()).toList(),
@@ -216,7 +216,7 @@ record ReplayNarrative(
         }
         counts.values().removeIf(count -> count == 0);
         counts.forEach((kind, count) -> parts.add(faults(kind, count)));
-        return parts.isEmpty() ? "" : "Reproduced with " + ErrorText.all(parts) + ".";
+        return parts.isEmpty() ? "" : "Reproduced with " + HumanFormat.list(parts) + ".";
     }
 
     private static String faults(Fault.Kind kind, int count) {

@@ -9,7 +9,7 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
@@ -21,36 +21,34 @@ import onsite.exercise.TestScope;
 record ReplayRoutes(AppContext app) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post(ExerciseRegistry.path(ExerciseRegistry.LAB) + "/{slug}/submissions/{id}/replay", this::replay);
-        routes.post("/api/v1/submissions/{id}/replays", this::tryFix);
+        routes.post(
+                ExerciseRegistry.path(ExerciseRegistry.LAB) + "/{slug}/submissions/{id}/replay",
+                app.withUser(this::replay));
+        routes.post("/api/v1/submissions/{id}/replays", app.withUser(this::tryFix));
     }
 
-    private void replay(Context context) {
-        UserContext user = app.user(context);
+    private void replay(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
-        ExerciseId lab = user.practice()
-                .exercises()
+        ExerciseId lab = user.exercises()
                 .named(ExerciseRegistry.LAB, context.pathParam("slug"))
                 .id();
         if (!ExerciseStage.whole(stored.submission().exercise()).equals(lab)) {
-            throw new HttpErrorException(404, "No such submission", "This lab has no submission at this address.");
+            throw HttpErrors.notFound("No such submission", "This lab has no submission at this address.");
         }
         SubmissionId id = app.submissions().submit(user.person(), stored.submission(), story(stored));
         context.redirect(ExerciseRegistry.address(lab) + "/submissions/" + id, HttpStatus.SEE_OTHER);
     }
 
-    private void tryFix(Context context) {
-        UserContext user = app.user(context);
+    private void tryFix(UserContext user, Context context) {
         StoredSubmission stored = user.lookup().submission(context);
         Submission fix = user.lookup().submission(RequestBody.json(context));
         ExerciseId exercise = stored.submission().exercise();
         TestScope story = story(stored);
         if (!fix.exercise().equals(exercise)) {
-            throw new HttpErrorException(
-                    422,
+            throw HttpErrors.unprocessable(
                     "Another exercise",
                     "That story is from another exercise or stage: "
-                            + user.practice().exercises().name(exercise)
+                            + user.exercises().name(exercise)
                             + ".");
         }
         SubmissionId id = app.submissions().submit(user.person(), fix, story);
@@ -63,7 +61,7 @@ record ReplayRoutes(AppContext app) implements Routes {
     private static TestScope story(StoredSubmission stored) {
         return stored.judgement()
                 .flatMap(LabReport::story)
-                .orElseThrow(() -> new HttpErrorException(
-                        409, "No story", "Submission " + stored.id() + " has no story to replay."));
+                .orElseThrow(() ->
+                        HttpErrors.conflict("No story", "Submission " + stored.id() + " has no story to replay."));
     }
 }

@@ -19,8 +19,9 @@ import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.RandomProblemPicker;
 import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.RunnableSystemListing;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public final class ListPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PracticeArea.HOME, this::home);
+        routes.get(PracticeArea.HOME, app.withUser(this::home));
         routes.get(PracticeArea.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
         routes.get(PracticeMenuPlacement.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
         routes.get(PracticeMenuPlacement.SYSTEMS.address(), context -> list(context, RunnableSystemListing.KIND));
@@ -52,8 +53,7 @@ public final class ListPages implements Routes {
         routes.get(ProblemQuery.RANDOM, this::random);
     }
 
-    private void home(Context context) {
-        UserContext user = app.user(context);
+    private void home(UserContext user, Context context) {
         RankedRecommendations steps = user.next();
         Optional<Integer> chosen = minutes(context.queryParam("minutes"));
         chosen.ifPresent(minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
@@ -62,14 +62,14 @@ public final class ListPages implements Routes {
         DueCardQueue cards = DueCardQueue.of(
                 standings.remembered(),
                 CustomCardDeck.with(app.decks(), user.journal()),
-                user.practice().exercises(),
+                user.exercises(),
                 app.now(),
                 user.practice().zone());
-        List<PracticeHomeView.Tile> tiles = PracticeArea.shown(user.practice().exercises()).stream()
+        List<PracticeHomeView.Tile> tiles = PracticeArea.shown(user.exercises()).stream()
                 .map(area -> PracticeHomeView.Tile.of(area, standings, cards))
                 .toList();
         var view = new PracticeHomeView(minutes, steps.within(minutes), tiles);
-        app.show(context, "lists/practice", "Practice", PageLayout.Section.PRACTICE, view);
+        app.show(context, "lists/practice", "Practice", Section.PRACTICE, view);
     }
 
     private static Optional<Integer> minutes(@Nullable String text) {
@@ -80,11 +80,11 @@ public final class ListPages implements Routes {
 
     private void list(Context context, String kind) {
         UserContext user = app.user(context);
-        PracticeArea area = PracticeArea.all(user.practice().exercises()).stream()
+        PracticeArea area = PracticeArea.all(user.exercises()).stream()
                 .filter(each -> each.kinds().contains(kind))
                 .findFirst()
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "Nothing to practice here", "The Practice page lists every kind of exercise."));
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "Nothing to practice here", "The Practice page lists every kind of exercise."));
         if (!area.address().equals(context.path().replaceFirst("/$", ""))) {
             context.redirect(area.address(), HttpStatus.SEE_OTHER);
             return;
@@ -100,11 +100,11 @@ public final class ListPages implements Routes {
                 user.next().among(area.kinds()),
                 query.map(asked -> problems(user, asked)),
                 query.isPresent() ? app.catalog().packageDiagnostics().size() : 0);
-        app.show(context, "lists/list", view.title(), PageLayout.Section.PRACTICE, view);
+        app.show(context, "lists/list", view.title(), Section.PRACTICE, view);
     }
 
     private static ProblemQuery query(Context context) {
-        return ProblemQuery.parse(name -> Optional.ofNullable(context.queryParam(name)));
+        return ProblemQuery.parse(name -> FormParams.query(context, name));
     }
 
     private FilteredProblemList problems(UserContext user, ProblemQuery query) {
@@ -113,7 +113,7 @@ public final class ListPages implements Routes {
                 app.catalog(),
                 app.interview().companies().values(),
                 lists,
-                user.practice().exercises(),
+                user.exercises(),
                 app.search(),
                 user.journal().history().standings());
     }

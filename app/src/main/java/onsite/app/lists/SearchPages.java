@@ -27,7 +27,7 @@ import onsite.app.practice.ReferencePage;
 import onsite.app.practice.SearchExcerpt;
 import onsite.app.store.SingleEntryCache;
 import onsite.app.web.FormParams;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
@@ -71,15 +71,14 @@ public final class SearchPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, this::search);
+        routes.get(PATH, app.withUser(this::search));
     }
 
-    private void search(Context context) {
-        UserContext user = app.user(context);
+    private void search(UserContext user, Context context) {
         String typed = Objects.requireNonNullElse(context.queryParam("q"), "").strip();
         List<Exercise> all = new ArrayList<>(pages.of(app.content()));
         Map<String, String> areas = new LinkedHashMap<>();
-        for (PracticeArea area : PracticeArea.shown(user.practice().exercises())) {
+        for (PracticeArea area : PracticeArea.shown(user.exercises())) {
             all.add(page(area.name(), area.listing().aliases(), "Lists", area.address(), "The whole list", ""));
             area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
             all.addAll(area.exercises());
@@ -102,7 +101,7 @@ public final class SearchPages implements Routes {
                 .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
         List<ExerciseListItem> shown = Stream.concat(items.stream(), more).toList();
         var view = new SearchView(typed, meant, shown, similar.partial());
-        app.show(context, "lists/search", view.title(), PageLayout.Section.PRACTICE, view);
+        app.show(context, "lists/search", view.title(), Section.PRACTICE, view);
     }
 
     private static List<Exercise> exercises(List<Exercise> all) {

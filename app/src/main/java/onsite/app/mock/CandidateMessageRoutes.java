@@ -15,7 +15,7 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundExerciseState.Costs;
 import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.app.rounds.RoundState;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.Routes;
 import onsite.coach.mock.ApproachKeywordAnalysis;
 import onsite.exercise.ComplexityClass;
@@ -40,11 +40,10 @@ final class CandidateMessageRoutes implements Routes {
         routes.post(RoundActionRoutes.PATH + "ask", RoundExerciseRequest.form(mocks, this::ask));
         routes.post(RoundActionRoutes.PATH + "hint", RoundExerciseRequest.form(mocks, CandidateMessageRoutes::hint));
         routes.post(RoundActionRoutes.PATH + "approach", RoundExerciseRequest.form(mocks, this::approach));
-        routes.post(RoundActionRoutes.PATH + "remark", this::remark);
+        routes.post(RoundActionRoutes.PATH + "remark", mocks.withUser(this::remark));
     }
 
-    private void remark(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void remark(MockUserContext mock, Context context) {
         RoundState round = mock.round(context);
         round.current().ifPresent(item -> new LlmInterviewer(mock, round, item).reply());
         context.redirect(round.address(), HttpStatus.SEE_OTHER);
@@ -53,8 +52,7 @@ final class CandidateMessageRoutes implements Routes {
     private void ask(RoundExerciseRequest request) {
         Map<Integer, Question> questions = ClarifyingQuestions.of(request.problem());
         if (request.item().asked().size() >= QUESTIONS_MAX) {
-            throw new HttpErrorException(
-                    409, "Too many questions", "You can ask up to " + QUESTIONS_MAX + " questions.");
+            throw HttpErrors.conflict("Too many questions", "You can ask up to " + QUESTIONS_MAX + " questions.");
         }
         if (request.context().formParam("question") == null) {
             say(request, MockFormFields.required(request.context(), "text", "a question"), questions);
@@ -62,7 +60,7 @@ final class CandidateMessageRoutes implements Routes {
         }
         int number = MockFormFields.number(request.context(), "question");
         if (!questions.containsKey(number)) {
-            throw new HttpErrorException(404, "Not found", "There is no question " + number + ".");
+            throw HttpErrors.notFound("Not found", "There is no question " + number + ".");
         }
         request.add(MockEvent.Asked.question(request.index(), "", number));
     }
@@ -107,8 +105,7 @@ final class CandidateMessageRoutes implements Routes {
         int next = IntStream.range(0, hints)
                 .filter(hint -> !request.item().hasHint(hint))
                 .findFirst()
-                .orElseThrow(
-                        () -> new HttpErrorException(409, "No more hints", "You've seen all " + hints + " hints."));
+                .orElseThrow(() -> HttpErrors.conflict("No more hints", "You've seen all " + hints + " hints."));
         request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
     }
 

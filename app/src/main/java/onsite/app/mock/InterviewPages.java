@@ -10,7 +10,7 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.RoundInviteLinkStore;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -40,13 +40,12 @@ public record InterviewPages(MockContext mocks) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/interview/{slug}", this::start);
-        routes.post("/interview/{slug}", this::begin);
-        routes.get("/interview/session/{id}", this::session);
+        routes.get("/interview/{slug}", mocks.withUser(this::start));
+        routes.post("/interview/{slug}", mocks.withUser(this::begin));
+        routes.get("/interview/session/{id}", mocks.withUser(this::session));
     }
 
-    private void start(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void start(MockUserContext mock, Context context) {
         Problem problem = mock.user().lookup().problem(context);
         Optional<RoundOutline> frame = mocks.outline(RoundType.CODING);
         var view = new StartView(
@@ -63,7 +62,7 @@ public record InterviewPages(MockContext mocks) implements Routes {
     }
 
     private void show(Context context, String template, String title, Object view) {
-        mocks.app().show(context, "mock/" + template, title, PageLayout.Section.MOCK, view);
+        mocks.app().show(context, "mock/" + template, title, Section.MOCK, view);
     }
 
     private static boolean isAbout(RoundState round, Problem problem) {
@@ -71,8 +70,7 @@ public record InterviewPages(MockContext mocks) implements Routes {
                 .anyMatch(item -> item.exercise().equals(ExerciseId.problem(problem.slug())));
     }
 
-    private void begin(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void begin(MockUserContext mock, Context context) {
         Problem problem = mock.user().lookup().problem(context);
         int minutes = mocks.outline(RoundType.CODING)
                 .map(frame -> frame.minutes().most())
@@ -82,8 +80,7 @@ public record InterviewPages(MockContext mocks) implements Routes {
                 HttpStatus.SEE_OTHER);
     }
 
-    private void session(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void session(MockUserContext mock, Context context) {
         RoundState round = mock.round(context);
         Optional<String> room = round.plan().shared()
                 ? new RoundInviteLinkStore(mocks.app().store())

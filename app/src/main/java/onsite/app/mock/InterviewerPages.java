@@ -15,8 +15,8 @@ import onsite.app.rounds.InterviewLoopState;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
@@ -70,7 +70,7 @@ public final class InterviewerPages implements Routes {
                         .map(r -> tab(loop, r, shown, newest.filter(r::equals).isPresent()))
                         .toList(),
                 shown.map(round -> round(mock, loop, round)));
-        mocks.app().show(context, "mock/interviewer", "Interviewer: " + loop.company(), PageLayout.Section.NONE, view);
+        mocks.app().show(context, "mock/interviewer", "Interviewer: " + loop.company(), Section.NONE, view);
     }
 
     private static InterviewerView.Tab tab(
@@ -139,8 +139,8 @@ public final class InterviewerPages implements Routes {
             int number = MockFormFields.number(context, "round");
             RoundState round = mock.sessions()
                     .round(loop, number)
-                    .orElseThrow(() ->
-                            new HttpErrorException(404, "No such round", "Round " + number + " hasn't started yet."));
+                    .orElseThrow(
+                            () -> HttpErrors.notFound("No such round", "Round " + number + " hasn't started yet."));
             mock.sessions().add(round, action.event(context, mock, round));
             context.redirect(
                     "/interviewer/" + loop.link() + "?round=" + round.plan().number(), HttpStatus.SEE_OTHER);
@@ -152,7 +152,7 @@ public final class InterviewerPages implements Routes {
         int hint = MockFormFields.number(context, "hint");
         int hints = mock.notes(request.item()).hints().size();
         if (hint >= hints) {
-            throw new HttpErrorException(404, "Not found", "This exercise has " + hints + " hints.");
+            throw HttpErrors.notFound("Not found", "This exercise has " + hints + " hints.");
         }
         return new MockEvent.Hint(request.index(), OptionalInt.of(hint), true);
     }

@@ -11,8 +11,8 @@ import onsite.app.store.Member;
 import onsite.app.store.RoundInviteLink;
 import onsite.app.store.SessionId;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 import onsite.exercise.Language;
@@ -42,7 +42,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                 problem.map(it -> it.slug().text()).orElse(""),
                 problem.map(Problem::name).orElse(""),
                 links.stream().map(link -> past(rounds.read(link, true))).toList());
-        rounds.app().show(context, "mock/shared-new", "Practice with a friend", PageLayout.Section.MOCK, view);
+        rounds.app().show(context, "mock/shared-new", "Practice with a friend", Section.MOCK, view);
     }
 
     private MockHomeView.Past past(RoundWithFriend shared) {
@@ -68,8 +68,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         return Optional.of(Optional.of(slug)
                 .filter(Slug::isSlug)
                 .flatMap(it -> rounds.app().catalog().problem(new Slug(it)))
-                .orElseThrow(
-                        () -> new HttpErrorException(404, "No such problem", "Onsite has no problem with this name.")));
+                .orElseThrow(() -> HttpErrors.notFound("No such problem", "Onsite has no problem with this name.")));
     }
 
     /// The default value of the `name` field. Empty outside a group, and if the member's name is too long.
@@ -87,7 +86,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                 .replaceAll("[\\p{C}\\s]+", " ")
                 .strip();
         if (name.isEmpty()) {
-            throw new HttpErrorException(422, "No name", "Enter your name.");
+            throw HttpErrors.unprocessable("No name", "Enter your name.");
         }
         return name;
     }
@@ -124,7 +123,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
     private static boolean choice(Context context, String field, String usual, String other) {
         String value = FormParams.field(context, field);
         if (!List.of("", usual, other).contains(value)) {
-            throw new HttpErrorException(422, "Unknown " + field, "Choose " + usual + " or " + other + ".");
+            throw HttpErrors.unprocessable("Unknown " + field, "Choose " + usual + " or " + other + ".");
         }
         return value.equals(other);
     }

@@ -15,7 +15,7 @@ import onsite.app.mock.RoomPresenceRegistry.Side;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.DraftKey;
 import onsite.app.store.SessionId;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.Routes;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -66,8 +66,7 @@ public record LiveSocketRoutes(MockContext mocks) implements Routes {
     private static void admit(Context context, Function<SessionId, Optional<Seat>> find) {
         Seat seat = SessionId.of(context.pathParam("id"))
                 .flatMap(find)
-                .orElseThrow(
-                        () -> new HttpErrorException(404, "No such session", "There's no interview at this address."));
+                .orElseThrow(() -> HttpErrors.notFound("No such session", "There's no interview at this address."));
         context.attribute(SEAT, seat);
     }
 

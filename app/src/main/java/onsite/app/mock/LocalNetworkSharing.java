@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import onsite.app.store.SessionId;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.RouteTable;
 import onsite.app.web.WebServer;
@@ -73,10 +73,8 @@ public final class LocalNetworkSharing implements AutoCloseable {
     /// @param due whether it's time to close
     synchronized void open(SessionId round, String address, int port, RouteTable site, BooleanSupplier due) {
         if (choices().stream().noneMatch(choice -> choice.address().equals(address))) {
-            throw new HttpErrorException(
-                    422,
-                    "No such network",
-                    "This computer doesn't have that address in a local network. Reload the page.");
+            throw HttpErrors.unprocessable(
+                    "No such network", "This computer doesn't have that address in a local network. Reload the page.");
         }
         if (address(round).isEmpty()) {
             var listener = new Listener(listen(address, port, site), due);
@@ -94,8 +92,8 @@ public final class LocalNetworkSharing implements AutoCloseable {
                 log.debug("trying the next port", e);
             }
         }
-        throw new HttpErrorException(
-                503, "Can't open the round", "Onsite found no free port at " + address + " from " + first + " up.");
+        throw HttpErrors.unavailable(
+                "Can't open the round", "Onsite found no free port at " + address + " from " + first + " up.");
     }
 
     private void watch(SessionId round, Listener listener) {

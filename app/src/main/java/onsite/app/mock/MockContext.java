@@ -1,8 +1,10 @@
 package onsite.app.mock;
 
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
@@ -28,6 +30,11 @@ public record MockContext(
 
     MockUserContext user(Context context) {
         return user(app.user(context));
+    }
+
+    /// A route's handler that builds the user context first.
+    Handler withUser(BiConsumer<MockUserContext, Context> handler) {
+        return context -> handler.accept(user(context), context);
     }
 
     /// For an interviewer's request: the context of the candidate who owns the link.

@@ -8,7 +8,7 @@ import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -29,8 +29,8 @@ final class MockFormFields {
     static String text(Context context, String name) {
         String text = FormParams.field(context, name);
         if (text.length() > TEXT_MAX) {
-            throw new HttpErrorException(
-                    422, "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
+            throw HttpErrors.unprocessable(
+                    "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
         }
         return text;
     }
@@ -39,7 +39,7 @@ final class MockFormFields {
     static String required(Context context, String name, String what) {
         String text = text(context, name);
         if (text.isEmpty()) {
-            throw new HttpErrorException(422, "Something is missing", "Write " + what + " first.");
+            throw HttpErrors.unprocessable("Something is missing", "Write " + what + " first.");
         }
         return text;
     }
@@ -52,16 +52,15 @@ final class MockFormFields {
         return Optional.ofNullable(field)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
-                .orElseThrow(() -> new HttpErrorException(
-                        422, "Not a number", "The field '" + name + "' must be a whole number."));
+                .orElseThrow(() ->
+                        HttpErrors.unprocessable("Not a number", "The field '" + name + "' must be a whole number."));
     }
 
     /// A complexity, in submission notation.
     static String growth(Context context, String name) {
         return ComplexityClass.of(text(context, name))
                 .map(ComplexityClass::notation)
-                .orElseThrow(() -> new HttpErrorException(
-                        422,
+                .orElseThrow(() -> HttpErrors.unprocessable(
                         "Unknown complexity",
                         "Choose a " + name + " complexity: " + ComplexityClass.notations() + "."));
     }
@@ -70,15 +69,15 @@ final class MockFormFields {
         try {
             return Submission.of(item.exercise().slug(), language, source);
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(
-                    422, "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
+            throw HttpErrors.unprocessable(
+                    "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
         }
     }
 
     /// The grades and comment of a loop's interviewer, or of a friend.
     static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
         if (!round.ended()) {
-            throw new HttpErrorException(409, "Not now", "You can grade a round when it's over.");
+            throw HttpErrors.conflict("Not now", "You can grade a round when it's over.");
         }
         return new MockEvent.Graded(
                 grades(context, mocks, round), MockEvent.Graded.INTERVIEWER, Optional.of(text(context, "remark")));
@@ -88,8 +87,7 @@ final class MockFormFields {
     static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
         String type = round.plan().type().id();
         Rubric rubric = mocks.rubric(round)
-                .orElseThrow(() -> new HttpErrorException(
-                        409,
+                .orElseThrow(() -> HttpErrors.conflict(
                         "No rubric",
                         "The content folder has no grading criteria for this type of round: " + type + "."));
         Map<String, Grade> grades = new LinkedHashMap<>();
@@ -97,8 +95,8 @@ final class MockFormFields {
             grades.put(
                     criterion.id(),
                     Grade.of(text(context, GRADE + criterion.id()))
-                            .orElseThrow(() -> new HttpErrorException(
-                                    422, "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
+                            .orElseThrow(() -> HttpErrors.unprocessable(
+                                    "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
         }
         return grades;
     }

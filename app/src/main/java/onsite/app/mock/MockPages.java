@@ -15,8 +15,8 @@ import onsite.app.rounds.InterviewLoopState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
@@ -34,15 +34,14 @@ public record MockPages(MockContext mocks) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/mocks", this::list);
-        routes.post("/mocks", this::start);
-        routes.post("/mocks/single", this::single);
-        routes.get("/mocks/{id}", this::loop);
-        routes.post("/mocks/{id}/rounds/{number}", this::begin);
+        routes.get("/mocks", mocks.withUser(this::list));
+        routes.post("/mocks", mocks.withUser(this::start));
+        routes.post("/mocks/single", mocks.withUser(this::single));
+        routes.get("/mocks/{id}", mocks.withUser(this::loop));
+        routes.post("/mocks/{id}/rounds/{number}", mocks.withUser(this::begin));
     }
 
-    private void list(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void list(MockUserContext mock, Context context) {
         List<MockHomeView.Past> past = new ArrayList<>();
         Optional<MockHomeView.Past> open = Optional.empty();
         for (InterviewLoopState loop : mock.sessions().loops(LOOPS)) {
@@ -71,7 +70,7 @@ public record MockPages(MockContext mocks) implements Routes {
                 List.of(Level.values()),
                 String.valueOf(mocks.app().random().nextInt(RoundExercisePicker.SEEDS)),
                 past);
-        mocks.app().show(context, "mock/mocks", "Mock interviews", PageLayout.Section.MOCK, view);
+        mocks.app().show(context, "mock/mocks", "Mock interviews", Section.MOCK, view);
     }
 
     static MockHomeView.Past past(MockUserContext mock, RoundState round) {
@@ -86,8 +85,7 @@ public record MockPages(MockContext mocks) implements Routes {
     }
 
     /// Starts a timed round with one exercise.
-    private void single(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void single(MockUserContext mock, Context context) {
         RoundPlan plan = mock.draws().single(MockFormFields.text(context, "type"));
         enter(mock, context, mock.sessions().begin(plan));
     }
@@ -128,25 +126,22 @@ public record MockPages(MockContext mocks) implements Routes {
                 round, about.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", ")));
     }
 
-    private void start(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void start(MockUserContext mock, Context context) {
         InterviewContent content = mocks.app().interview();
         String name = MockFormFields.text(context, "company");
         Company company = (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
-                .orElseThrow(() -> new HttpErrorException(
-                        422,
-                        "Unknown company",
-                        "Onsite doesn't know this company. The Mock page lists all companies."));
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "Unknown company", "Onsite doesn't know this company. The Mock page lists all companies."));
         Level level = Level.of(MockFormFields.text(context, "level"))
-                .orElseThrow(() -> new HttpErrorException(422, "Unknown level", "Choose junior, senior or staff."));
+                .orElseThrow(() -> HttpErrors.unprocessable("Unknown level", "Choose junior, senior or staff."));
         var request = new LoopRequest(company, level, context.formParam("optional") != null, seed(context));
         List<RoundType> unrated = request.rounds().stream()
                 .map(Round::type)
                 .filter(type -> !content.rubrics().containsKey(type))
                 .toList();
         if (!unrated.isEmpty()) {
-            throw new HttpErrorException(
-                    409, "No rubric", "The content folder has no grading criteria for these rounds: " + unrated + ".");
+            throw HttpErrors.conflict(
+                    "No rubric", "The content folder has no grading criteria for these rounds: " + unrated + ".");
         }
         var id = mock.sessions().begin(mock.draws().loop(request), company.name());
         context.redirect("/mocks/" + id, HttpStatus.SEE_OTHER);
@@ -157,28 +152,25 @@ public record MockPages(MockContext mocks) implements Routes {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new HttpErrorException(
-                    422,
+            throw HttpErrors.unprocessable(
                     "Not a seed",
                     "The seed must be a whole number. The same seed always gives you the same questions.");
         }
     }
 
-    private void loop(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void loop(MockUserContext mock, Context context) {
         InterviewLoopState loop = mock.loop(context);
         LoopView view = LoopView.of(context, mock, loop);
-        mocks.app().show(context, "mock/mock", "Mock loop: " + loop.company(), PageLayout.Section.MOCK, view);
+        mocks.app().show(context, "mock/mock", "Mock loop: " + loop.company(), Section.MOCK, view);
     }
 
-    private void begin(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void begin(MockUserContext mock, Context context) {
         InterviewLoopState loop = mock.loop(context);
         int rounds = loop.loop().rounds().size();
         String text = context.pathParam("number");
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
         if (number < 1 || number > rounds) {
-            throw new HttpErrorException(404, "No such round", "This interview has rounds 1 to " + rounds + ".");
+            throw HttpErrors.notFound("No such round", "This interview has rounds 1 to " + rounds + ".");
         }
         boolean earlierOpen = !loop.rounds().containsKey(number)
                 && IntStream.range(1, number)
@@ -187,7 +179,7 @@ public record MockPages(MockContext mocks) implements Routes {
                                 .filter(RoundState::ended)
                                 .isEmpty());
         if (earlierOpen) {
-            throw new HttpErrorException(409, "Not yet", "Finish or end the previous round first.");
+            throw HttpErrors.conflict("Not yet", "Finish or end the previous round first.");
         }
         enter(
                 mock,

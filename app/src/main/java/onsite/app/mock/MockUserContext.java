@@ -12,7 +12,7 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SessionId;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
@@ -50,8 +50,8 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     private static <T> T find(Context context, Function<SessionId, Optional<T>> session) {
         return SessionId.of(context.pathParam("id"))
                 .flatMap(session)
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such session", "There's no interview at this address. The Mock page lists yours."));
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "No such session", "There's no interview at this address. The Mock page lists yours."));
     }
 
     /// Whether a person is connected as the interviewer of the round's loop.
@@ -79,7 +79,7 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     Optional<Exercise> exercise(RoundExerciseState item) {
-        return user.practice().exercises().find(item.exercise());
+        return user.exercises().find(item.exercise());
     }
 
     String name(RoundExerciseState item) {

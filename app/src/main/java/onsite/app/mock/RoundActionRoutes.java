@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.RoundState;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.Routes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
@@ -62,7 +62,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
     private MockEvent stage(RoundExerciseRequest request) {
         int next = request.item().stage() + 1;
         if (next >= mocks.stages(request.item()).size()) {
-            throw new HttpErrorException(409, "Last stage", "There is no stage after this one.");
+            throw HttpErrors.conflict("Last stage", "There is no stage after this one.");
         }
         return new MockEvent.Stage(request.index(), next);
     }
@@ -79,7 +79,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
     private MockEvent test(RoundExerciseRequest request) {
         Problem problem = request.problem();
         if (request.item().tests().size() >= TESTS_MAX) {
-            throw new HttpErrorException(409, "Too many tests", "You can add up to " + TESTS_MAX + " tests.");
+            throw HttpErrors.conflict("Too many tests", "You can add up to " + TESTS_MAX + " tests.");
         }
         String text = MockFormFields.required(request.context(), "input", "an input");
         String expected = MockFormFields.required(request.context(), "expected", "the answer you expect");
@@ -90,7 +90,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
     /// The page sends one `guess`. Scripts may send a grade for each criterion instead.
     private Optional<MockEvent> predict(Context context, RoundState round) {
         if (!round.ended() || round.guess().isPresent()) {
-            throw new HttpErrorException(409, "Not now", "You can guess only once, after the round.");
+            throw HttpErrors.conflict("Not now", "You can guess only once, after the round.");
         }
         Optional<Grade> guess = Grade.of(MockFormFields.text(context, "guess"));
         Map<String, Grade> grades = guess.isPresent() ? Map.of() : MockFormFields.grades(context, mocks, round);
@@ -99,7 +99,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
 
     private Optional<MockEvent> grade(Context context, RoundState round) {
         if (round.guess().isEmpty()) {
-            throw new HttpErrorException(409, "Not now", "Guess how it went first.");
+            throw HttpErrors.conflict("Not now", "Guess how it went first.");
         }
         return Optional.of(
                 new MockEvent.Graded(MockFormFields.grades(context, mocks, round), "self", Optional.empty()));

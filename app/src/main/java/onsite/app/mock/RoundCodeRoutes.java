@@ -15,7 +15,7 @@ import onsite.app.store.DraftKey;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.DraftRequestHandler;
 import onsite.app.text.RecordJson;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.coach.mock.TargetComplexity;
@@ -31,8 +31,8 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.put(RoundActionRoutes.PATH + "code", this::keep);
-        routes.get(RoundActionRoutes.PATH + "code", this::code);
-        routes.get(RoundActionRoutes.PATH + "code/earlier", this::earlier);
+        routes.get(RoundActionRoutes.PATH + "code", mocks.withUser(this::code));
+        routes.get(RoundActionRoutes.PATH + "code/earlier", mocks.withUser(this::earlier));
         routes.post(RoundActionRoutes.PATH + "run", context -> run(context, true));
         routes.post(RoundActionRoutes.PATH + "submit", context -> run(context, false));
     }
@@ -50,7 +50,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
     private static Language language(@Nullable String id) {
         return Optional.ofNullable(id)
                 .flatMap(Language::of)
-                .orElseThrow(() -> new HttpErrorException(422, "Unknown language", "Use java, python or go."));
+                .orElseThrow(() -> HttpErrors.unprocessable("Unknown language", "Use java, python or go."));
     }
 
     private void keep(Context context) {
@@ -82,15 +82,13 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
                 language(context.queryParam("language")));
     }
 
-    private void code(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void code(MockUserContext mock, Context context) {
         DraftKey.OfRound editor = editor(mock, context);
         RoundExerciseState item = RoundExerciseRequest.item(mock.round(context), editor.item());
         mock.user().drafts().get(context, editor, item.exercise());
     }
 
-    private void earlier(Context context) {
-        MockUserContext mock = mocks.user(context);
+    private void earlier(MockUserContext mock, Context context) {
         DraftKey.OfRound editor = editor(mock, context);
         var request = RoundExerciseRequest.of(context, mock, mock.round(context), editor.item());
         mock.user().drafts().earlier(context, editor, request.item().exercise());
@@ -103,15 +101,15 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         String source = RequestBody.text(body, "source");
         RoundExerciseState item = request.item();
         if (request.round().paused()) {
-            throw new HttpErrorException(409, "Paused", "Resume the round before you run your code.");
+            throw HttpErrors.conflict("Paused", "Resume the round before you run your code.");
         }
         if (item.approach().isEmpty()) {
-            throw new HttpErrorException(
-                    409, "No approach yet", "Before you run your code, tell the interviewer how it works.");
+            throw HttpErrors.conflict(
+                    "No approach yet", "Before you run your code, tell the interviewer how it works.");
         }
         if (!item.mayRun()) {
-            throw new HttpErrorException(
-                    409, "No test yet", "Before you run your code, add a test with the answer you expect.");
+            throw HttpErrors.conflict(
+                    "No test yet", "Before you run your code, add a test with the answer you expect.");
         }
         List<String> inputs = item.tests().stream()
                 .map(RoundExerciseState.OwnTest::input)

@@ -15,7 +15,7 @@ import onsite.app.practice.PracticeSnapshot;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.StoredInterviewTarget;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
@@ -84,7 +84,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     /// The exercises eligible for a round. Design rounds use interviews that Onsite can score, rather than plain
     /// questions, if there are any.
     private Stream<Exercise> askable() {
-        ExerciseRegistry all = user.practice().exercises();
+        ExerciseRegistry all = user.exercises();
         ExerciseRegistry suitable = all.in(languages(), _ -> false);
         boolean debuggable = suitable.ours().anyMatch(RoundExercisePicker::isForDebugging);
         boolean measurable = all.all(ExerciseRegistry.SYSTEM_DESIGN).findAny().isPresent();
@@ -141,7 +141,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     ///
     /// @param type a round type's id, or the name of a more specific round
     RoundPlan single(String type) {
-        ExerciseRegistry all = user.practice().exercises();
+        ExerciseRegistry all = user.exercises();
         return switch (type) {
             case "threads" ->
                 RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.KATA)), THREADS_MINUTES);
@@ -165,7 +165,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     private RoundPlan fullLength(RoundType type, Stream<Exercise> exercises) {
         ExerciseId id = fresh(exercises);
         return RoundPlan.single(
-                type, id, user.practice().exercises().find(id).orElseThrow().minutes());
+                type, id, user.exercises().find(id).orElseThrow().minutes());
     }
 
     /// Draws the exercise as for a whole loop.
@@ -177,8 +177,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
                 .filter(drawn -> drawn.type() == type)
                 .map(MockLoop.RoundExercise::exercise)
                 .findFirst()
-                .orElseGet(() -> fresh(user.practice()
-                        .exercises()
+                .orElseGet(() -> fresh(user.exercises()
                         .in(languages(), _ -> false)
                         .ours()
                         .filter(each -> !each.isBrief())
@@ -193,8 +192,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
         String kind = design ? ExerciseRegistry.SYSTEM_DESIGN : ExerciseId.PROBLEM;
         return drawn.items().getFirst().exercise().is(kind)
                 ? drawn
-                : RoundPlan.single(
-                        drawn.type(), fresh(user.practice().exercises().all(kind)), drawn.minutes());
+                : RoundPlan.single(drawn.type(), fresh(user.exercises().all(kind)), drawn.minutes());
     }
 
     /// Picks one at random, preferably one that isn't done.
@@ -204,7 +202,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
         PracticeSnapshot remembered = user.practice().now();
         return all.stream()
                 .min(Comparator.comparing(remembered::isDone))
-                .orElseThrow(() -> new HttpErrorException(
-                        409, "Nothing to ask", "The content folder has nothing for this kind of round."));
+                .orElseThrow(() -> HttpErrors.conflict(
+                        "Nothing to ask", "The content folder has nothing for this kind of round."));
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.Problem;
 
 /// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
@@ -15,7 +15,7 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
     /// Rejects the request if the round is over, or has no such exercise.
     static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
         if (round.ended()) {
-            throw new HttpErrorException(409, "The round is over", "You can't change a round after it's over.");
+            throw HttpErrors.conflict("The round is over", "You can't change a round after it's over.");
         }
         return new RoundExerciseRequest(context, mock, round, item(round, index));
     }
@@ -23,8 +23,8 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
     /// Rejects the request if the round has no such exercise.
     static RoundExerciseState item(RoundState round, int index) {
         if (index < 0 || index >= round.items().size()) {
-            throw new HttpErrorException(
-                    404, "No such exercise", "This round has " + round.items().size() + " exercises.");
+            throw HttpErrors.notFound(
+                    "No such exercise", "This round has " + round.items().size() + " exercises.");
         }
         return round.items().get(index);
     }
@@ -49,7 +49,6 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
 
     Problem problem() {
         return mock.problem(item)
-                .orElseThrow(() ->
-                        new HttpErrorException(409, "No code", "This exercise has no code, or no longer exists."));
+                .orElseThrow(() -> HttpErrors.conflict("No code", "This exercise has no code, or no longer exists."));
     }
 }

@@ -12,6 +12,7 @@ import onsite.app.drawing.DesignCanvas;
 import onsite.app.store.TextChangeSet;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.Templates;
 import onsite.design.DiagramEditor;
 import onsite.design.DiagramShapeExtractor;
@@ -44,7 +45,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
         var _ = seat.apply(context);
         String text = Objects.requireNonNullElse(context.formParam("text"), "");
         if (text.length() > TextChangeSet.LENGTH_MAX) {
-            throw new HttpErrorException(422, "Too long", "This drawing is too long. Delete some of it.");
+            throw HttpErrors.unprocessable("Too long", "This drawing is too long. Delete some of it.");
         }
         return text;
     }
@@ -74,7 +75,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
                                             text, part(context, text, "from"), part(context, text, "to"))
                                     : added(context, text));
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(422, "Can't draw that", String.valueOf(e.getMessage()));
+            throw HttpErrors.unprocessable("Can't draw that", String.valueOf(e.getMessage()));
         }
     }
 
@@ -93,6 +94,6 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
     }
 
     private static HttpErrorException noSuchPart() {
-        return new HttpErrorException(422, "No such part", "Choose a part from the list.");
+        return HttpErrors.unprocessable("No such part", "Choose a part from the list.");
     }
 }

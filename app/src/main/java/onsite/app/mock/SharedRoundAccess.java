@@ -19,6 +19,7 @@ import onsite.app.store.RoundInviteLink;
 import onsite.app.store.RoundInviteLinkStore;
 import onsite.app.store.SessionId;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
 /// can handle any request.
@@ -57,7 +58,7 @@ record SharedRoundAccess(MockContext mocks) {
         if (!link.seats(secret(context))) {
             throw link.isTaken()
                     ? taken(link)
-                    : new HttpErrorException(403, "You haven't joined yet", "Open the link, and press Start first.");
+                    : HttpErrors.forbidden("You haven't joined yet", "Open the link, and press Start first.");
         }
         return read(link, false);
     }
@@ -122,8 +123,7 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     static HttpErrorException taken(RoundInviteLink link) {
-        return new HttpErrorException(
-                403,
+        return HttpErrors.forbidden(
                 "This seat is taken",
                 "Somebody has already used this link. If that was you, open it in the same browser. " + askAgain(link));
     }
@@ -137,6 +137,6 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     static HttpErrorException unknown() {
-        return new HttpErrorException(404, "No such round", "There's no interview at this address. Check the link.");
+        return HttpErrors.notFound("No such round", "There's no interview at this address. Check the link.");
     }
 }

@@ -19,7 +19,7 @@ import onsite.app.store.Draft;
 import onsite.app.store.DraftKey;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.SandboxStatus;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Language;
@@ -67,7 +67,7 @@ record SharedRoundActions(
     private static BiConsumer<Context, RoundWithFriend> interviewer(BiConsumer<Context, RoundWithFriend> action) {
         return (context, shared) -> {
             if (!shared.interviews()) {
-                throw new HttpErrorException(403, "Interviewer only", "Only the interviewer can do that.");
+                throw HttpErrors.forbidden("Interviewer only", "Only the interviewer can do that.");
             }
             action.accept(context, shared);
         };
@@ -77,10 +77,8 @@ record SharedRoundActions(
         return (context, shared) -> {
             Instant now = rounds.app().now();
             if (shared.phase(now) != Phase.RUNNING) {
-                throw new HttpErrorException(
-                        409,
-                        "Not now",
-                        shared.round().ended() ? "The round is over." : "The round hasn't started yet.");
+                throw HttpErrors.conflict(
+                        "Not now", shared.round().ended() ? "The round is over." : "The round hasn't started yet.");
             }
             requireRecent(shared, now);
             requireRoom(shared);
@@ -90,13 +88,13 @@ record SharedRoundActions(
 
     static void requireRecent(RoundWithFriend shared, Instant now) {
         if (now.isAfter(shared.link().worksUntil())) {
-            throw new HttpErrorException(409, "Too late", "This link is over two days old. Make a new one to go on.");
+            throw HttpErrors.conflict("Too late", "This link is over two days old. Make a new one to go on.");
         }
     }
 
     private static void requireRoom(RoundWithFriend shared) {
         if (shared.events() >= EVENTS_MAX) {
-            throw new HttpErrorException(409, "Too much", "This round is full. End it, and start another.");
+            throw HttpErrors.conflict("Too much", "This round is full. End it, and start another.");
         }
     }
 
@@ -113,7 +111,7 @@ record SharedRoundActions(
                 return;
             }
             if (shared.phase(rounds.app().now()) != Phase.READY) {
-                throw new HttpErrorException(409, "Not now", "There's nobody to interview.");
+                throw HttpErrors.conflict("Not now", "There's nobody to interview.");
             }
             if (problem.isEmpty()) {
                 rounds.text(shared.id(), RoundWithFriend.DRAWING).startWith(SharedDiagramRoutes.FIRST);
@@ -130,7 +128,7 @@ record SharedRoundActions(
         int stage = MockFormFields.number(context, "stage");
         int stages = rounds.mocks().stages(shared.item()).size();
         if (stage >= stages) {
-            throw new HttpErrorException(404, "No such stage", "This round has " + stages + " stages.");
+            throw HttpErrors.notFound("No such stage", "This round has " + stages + " stages.");
         }
         add(shared, new MockEvent.Stage(ITEM, stage));
     }
@@ -154,7 +152,7 @@ record SharedRoundActions(
             default -> List.of();
         };
         if (index >= texts.size()) {
-            throw new HttpErrorException(404, "Not found", "There's no such hint, answer or follow-up.");
+            throw HttpErrors.notFound("Not found", "There's no such hint, answer or follow-up.");
         }
         if (what.equals("hint")) {
             add(shared, new MockEvent.Hint(ITEM, OptionalInt.of(index), true));
@@ -180,21 +178,21 @@ record SharedRoundActions(
         return Language.of(FormParams.field(context, "language"))
                 .filter(_ -> shared.isCoding())
                 .orElseThrow(() ->
-                        new HttpErrorException(422, "Unknown language", "Use java, python or go, in a coding round."));
+                        HttpErrors.unprocessable("Unknown language", "Use java, python or go, in a coding round."));
     }
 
     /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.
     private void run(Context context, RoundWithFriend shared) {
         Language language = language(context, shared);
         if (!shared.host() && rounds.app().templates().protection() == SandboxStatus.WAIVED) {
-            throw new HttpErrorException(
-                    403, "No sandbox", "This computer has no sandbox, so only " + shared.other() + " can run code.");
+            throw HttpErrors.forbidden(
+                    "No sandbox", "This computer has no sandbox, so only " + shared.other() + " can run code.");
         }
         if (shared.run()
                 .filter(run ->
                         run.judged().isEmpty() && rounds.app().submissions().awaited(run.id()))
                 .isPresent()) {
-            throw new HttpErrorException(409, "Still running", "Wait for the result of the last run.");
+            throw HttpErrors.conflict("Still running", "Wait for the result of the last run.");
         }
         Problem problem = briefs.of(shared).problem().orElseThrow();
         String input = MockFormFields.text(context, "input");

@@ -20,7 +20,7 @@ import onsite.app.store.SessionId;
 import onsite.app.web.AssetPages;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.ProblemDetail;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
@@ -98,7 +98,7 @@ public final class SharedRoundPages implements Routes {
     }
 
     private void page(Context context, String template, String title, Object view) {
-        app.templates().show(context, "mock/shared-" + template, title, PageLayout.Section.MOCK, view);
+        app.templates().show(context, "mock/shared-" + template, title, Section.MOCK, view);
     }
 
     /// Has no side effects, because chat apps fetch links to preview them.

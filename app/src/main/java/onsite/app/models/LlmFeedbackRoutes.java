@@ -4,8 +4,8 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
 
@@ -22,8 +22,8 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
     }
 
     private void comment(Context context) {
-        LanguageModelClient model = own.get()
-                .orElseThrow(() -> new HttpErrorException(409, "No language model", "Choose one in Setup first."));
+        LanguageModelClient model =
+                own.get().orElseThrow(() -> HttpErrors.conflict("No language model", "Choose one in Setup first."));
         var prompt = new InterviewerPrompt(
                 InterviewerPrompt.Task.COMMENT,
                 "The answer may be a transcript of speech, so ignore its spelling.",
@@ -34,9 +34,9 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
             String text =
                     LlmReplyFilter.filter(model.reply(prompt.messages(), LlmInterviewerRemarks.TOKENS_MAX), prompt);
             var comment = new Comment(model.server().model(), text);
-            templates.show(context, "models/comments", "Comments", PageLayout.Section.NONE, comment);
+            templates.show(context, "models/comments", "Comments", Section.NONE, comment);
         } catch (LanguageModelClient.Unavailable e) {
-            throw new HttpErrorException(503, "No comments", e.sentence());
+            throw HttpErrors.unavailable("No comments", e.sentence());
         }
     }
 }

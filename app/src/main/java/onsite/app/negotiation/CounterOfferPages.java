@@ -7,7 +7,7 @@ import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.text.ThreeWayMerge;
 import onsite.app.web.FormParams;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.negotiation.CounterOffer;
 
@@ -35,7 +35,7 @@ public record CounterOfferPages(AppContext app) implements Routes {
                 draft,
                 merged.isEmpty(),
                 offer.map(CounterOffer::warnings).orElse(List.of()));
-        app.show(context, "negotiation/letter", "Counteroffer", PageLayout.Section.JOBS, view);
+        app.show(context, "negotiation/letter", "Counteroffer", Section.JOBS, view);
     }
 
     private static String text(Context context, String field) {

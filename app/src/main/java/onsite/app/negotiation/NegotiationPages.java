@@ -18,8 +18,8 @@ import onsite.app.store.SessionEventLog.StoredEvent;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationDebrief;
@@ -60,13 +60,13 @@ public record NegotiationPages(AppContext app) implements Routes {
         routes.get(
                 "/negotiation",
                 context -> start(app.user(context), context, NegotiationOfferForm.sent(context, List.of())));
-        routes.post("/negotiation", this::begin);
-        routes.post("/negotiation/example", this::beginExample);
-        routes.get("/negotiation/{id}", this::show);
-        routes.post("/negotiation/{id}", this::say);
+        routes.post("/negotiation", app.withUser(this::begin));
+        routes.post("/negotiation/example", app.withUser(this::beginExample));
+        routes.get("/negotiation/{id}", app.withUser(this::show));
+        routes.post("/negotiation/{id}", app.withUser(this::say));
         routes.get("/negotiation/{id}/guess", this::askForGuess);
-        routes.post("/negotiation/{id}/guess", this::guess);
-        routes.post("/negotiation/{id}/replay", this::replay);
+        routes.post("/negotiation/{id}/guess", app.withUser(this::guess));
+        routes.post("/negotiation/{id}/replay", app.withUser(this::replay));
     }
 
     private void start(UserContext user, Context context, NegotiationOfferForm own) {
@@ -99,7 +99,7 @@ public record NegotiationPages(AppContext app) implements Routes {
                 past.stream().map(this::past).toList(),
                 StrategyResult.ALL,
                 StrategyResult.ASSUMPTIONS);
-        app.show(context, "negotiation/start", "Negotiation", PageLayout.Section.MOCK, view);
+        app.show(context, "negotiation/start", "Negotiation", Section.MOCK, view);
     }
 
     private NegotiationStartView.Past past(Stored stored) {
@@ -112,8 +112,7 @@ public record NegotiationPages(AppContext app) implements Routes {
                 NegotiationResultView.result(practice));
     }
 
-    private void begin(Context context) {
-        UserContext user = app.user(context);
+    private void begin(UserContext user, Context context) {
         NegotiationOfferForm typed = NegotiationOfferForm.sent(context, List.of());
         if (typed.setup(0).isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
@@ -123,11 +122,9 @@ public record NegotiationPages(AppContext app) implements Routes {
         begin(user, context, typed);
     }
 
-    private void beginExample(Context context) {
-        UserContext user = app.user(context);
+    private void beginExample(UserContext user, Context context) {
         PracticeOffer example = KebabCaseEnum.of(PracticeOffer.class, FormParams.text(context, "example", 20))
-                .orElseThrow(
-                        () -> new HttpErrorException(422, "No such offer", "The Negotiation page lists all offers."));
+                .orElseThrow(() -> HttpErrors.unprocessable("No such offer", "The Negotiation page lists all offers."));
         begin(user, context, NegotiationOfferForm.of(example.setup(0)));
     }
 
@@ -146,36 +143,25 @@ public record NegotiationPages(AppContext app) implements Routes {
         context.redirect("/negotiation/" + id.text() + "#latest", HttpStatus.SEE_OTHER);
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         Stored stored = find(user, context);
         if (stored.practice().state().isOpen()) {
             call(context, stored, "", new Form(Map.of()));
         } else {
             String company = stored.practice().setup().company();
-            app.show(
-                    context,
-                    "negotiation/debrief",
-                    "Debrief: " + company + " offer",
-                    PageLayout.Section.MOCK,
-                    new NegotiationResultView(
-                            stored.id(), stored.practice(), NegotiationDebrief.of(stored.practice()), stored.guess()));
+            var view = new NegotiationResultView(
+                    stored.id(), stored.practice(), NegotiationDebrief.of(stored.practice()), stored.guess());
+            app.show(context, "negotiation/debrief", "Debrief: " + company + " offer", Section.MOCK, view);
         }
     }
 
     /// @param kind the submitted move, if it was invalid
     private void call(Context context, Stored stored, String kind, Form sent) {
         var view = new RecruiterCallView(stored.id(), stored.row().events().size(), stored.practice(), kind, sent);
-        app.show(
-                context,
-                "negotiation/call",
-                stored.practice().setup().company() + " offer",
-                PageLayout.Section.MOCK,
-                view);
+        app.show(context, "negotiation/call", stored.practice().setup().company() + " offer", Section.MOCK, view);
     }
 
-    private void say(Context context) {
-        UserContext user = app.user(context);
+    private void say(UserContext user, Context context) {
         Stored stored = find(user, context);
         int seq = FormParams.integer(context, "seq");
         String id = stored.id();
@@ -200,15 +186,14 @@ public record NegotiationPages(AppContext app) implements Routes {
         Stored stored = find(app.user(context), context);
         if (stored.needsGuess()) {
             VoteGuessView view = NegotiatedRaiseGuess.view(stored.id(), stored.practice());
-            app.show(context, "rounds/guess", "Your guess", PageLayout.Section.MOCK, view);
+            app.show(context, "rounds/guess", "Your guess", Section.MOCK, view);
         } else {
             context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
         }
     }
 
     /// Only the first guess counts.
-    private void guess(Context context) {
-        UserContext user = app.user(context);
+    private void guess(UserContext user, Context context) {
         Stored stored = find(user, context);
         KebabCaseEnum.of(NegotiatedRaiseGuess.class, FormParams.field(context, "guess"))
                 .filter(_ -> stored.needsGuess())
@@ -218,12 +203,11 @@ public record NegotiationPages(AppContext app) implements Routes {
         context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
     }
 
-    private void replay(Context context) {
-        UserContext user = app.user(context);
+    private void replay(UserContext user, Context context) {
         List<StoredEvent> events = find(user, context).row().events();
         int moves = FormParams.integer(context, "move");
         if (moves < 0 || moves >= events.size()) {
-            throw new HttpErrorException(422, "No such move", "This practice doesn't have that many moves.");
+            throw HttpErrors.unprocessable("No such move", "This practice doesn't have that many moves.");
         }
         open(
                 user,
@@ -237,7 +221,7 @@ public record NegotiationPages(AppContext app) implements Routes {
         return SubmissionId.of(context.pathParam("id"))
                 .flatMap(log(user)::find)
                 .flatMap(NegotiationPages::restored)
-                .orElseThrow(() -> new HttpErrorException(404, "No such practice", "This practice doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such practice", "This practice doesn't exist."));
     }
 
     /// Empty if the row is damaged.

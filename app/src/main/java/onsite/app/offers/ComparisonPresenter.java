@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.offers.OffersView.Column;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntryKind;
+import onsite.app.web.FormParams;
 import onsite.career.offer.Compensation;
 import onsite.career.offer.ExchangeRates;
 import onsite.career.offer.Offer;
@@ -84,7 +85,7 @@ final class ComparisonPresenter {
                 new NegotiationAdvicePanel(comparison, summary)
                         .panel(
                                 own.stream().map(Own::id).toList(),
-                                Optional.ofNullable(context.queryParam("ask")).orElse("")),
+                                FormParams.query(context, "ask").orElse("")),
                 rateForm,
                 exits,
                 new OfferFitScore(wishes),

@@ -15,8 +15,8 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Fields;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 
 /// Routes to compare, add, edit and delete the candidate's offers.
@@ -24,22 +24,21 @@ public record OfferPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/offers", this::compare);
+        routes.get("/offers", app.withUser(this::compare));
         routes.post("/offers", context -> save(app.user(context), context, id()));
-        routes.get("/offers/new", this::add);
-        routes.post("/offers/examples", this::addExamples);
-        routes.post("/offers/weights", this::weigh);
-        routes.post("/offers/rates", this::saveRates);
-        routes.get("/offers/{id}", this::edit);
-        routes.post("/offers/{id}", this::saveAgain);
-        routes.get("/offers/{id}/file", this::download);
-        routes.post("/offers/{id}/copy", this::copy);
-        routes.post("/offers/{id}/remove", this::remove);
-        routes.post("/offers/{id}/restore", this::restore);
+        routes.get("/offers/new", app.withUser(this::add));
+        routes.post("/offers/examples", app.withUser(this::addExamples));
+        routes.post("/offers/weights", app.withUser(this::weigh));
+        routes.post("/offers/rates", app.withUser(this::saveRates));
+        routes.get("/offers/{id}", app.withUser(this::edit));
+        routes.post("/offers/{id}", app.withUser(this::saveAgain));
+        routes.get("/offers/{id}/file", app.withUser(this::download));
+        routes.post("/offers/{id}/copy", app.withUser(this::copy));
+        routes.post("/offers/{id}/remove", app.withUser(this::remove));
+        routes.post("/offers/{id}/restore", app.withUser(this::restore));
     }
 
-    private void compare(Context context) {
-        UserContext user = app.user(context);
+    private void compare(UserContext user, Context context) {
         var page = new ComparisonPresenter(user.journal());
         compare(user, context, page, page.rateForm());
     }
@@ -47,11 +46,10 @@ public record OfferPages(AppContext app) implements Routes {
     private void compare(
             UserContext user, Context context, ComparisonPresenter page, Optional<ExchangeRateForm> rates) {
         OffersView view = page.view(context, rates, removed(user, context));
-        app.show(context, "offers/offers", "Offers", PageLayout.Section.JOBS, view);
+        app.show(context, "offers/offers", "Offers", Section.JOBS, view);
     }
 
-    private void saveRates(Context context) {
-        UserContext user = app.user(context);
+    private void saveRates(UserContext user, Context context) {
         var page = new ComparisonPresenter(user.journal());
         Optional<ExchangeRateForm> rates = page.rateForm().map(form -> form.sent(context));
         LocalDate today = app.today();
@@ -66,7 +64,7 @@ public record OfferPages(AppContext app) implements Routes {
     }
 
     private Optional<OffersView.Removed> removed(UserContext user, Context context) {
-        return Optional.ofNullable(context.queryParam("removed"))
+        return FormParams.query(context, "removed")
                 .flatMap(offers(user)::find)
                 .filter(JournalEntry::removed)
                 .map(entry -> new OffersView.Removed(
@@ -74,15 +72,13 @@ public record OfferPages(AppContext app) implements Routes {
     }
 
     /// Other pages may prefill the company.
-    private void add(Context context) {
-        UserContext user = app.user(context);
+    private void add(UserContext user, Context context) {
         String company = context.queryParam("company");
         Map<String, String> fields = company == null ? Map.of() : Map.of("company", company);
         form(user, context, "", new OfferForm(fields), false, false);
     }
 
-    private void edit(Context context) {
-        UserContext user = app.user(context);
+    private void edit(UserContext user, Context context) {
         JournalEntry<Fields> entry = entry(user, context);
         form(user, context, entry.id(), new OfferForm(entry.body().fields()), true, false);
     }
@@ -93,26 +89,21 @@ public record OfferPages(AppContext app) implements Routes {
             UserContext user, Context context, String id, OfferForm form, boolean complains, boolean outdated) {
         String company = form.value("company");
         String title = id.isEmpty() ? "Add an offer" : company.isEmpty() ? "Edit offer" : company;
-        app.show(
-                context,
-                "offers/offer",
+        var view = new OfferView(
+                id,
                 title,
-                PageLayout.Section.JOBS,
-                new OfferView(
-                        id,
-                        title,
-                        complains ? form : new Form(form.values()),
-                        form.hasOptions(),
-                        offers(user)
-                                .find(id)
-                                .flatMap(entry -> new OfferForm(entry.body().fields()).saved())
-                                .map(offer -> OfferChartBuilder.alone(id, offer)),
-                        FormParams.seen(offers(user).find(id).map(JournalEntry::at)),
-                        outdated));
+                complains ? form : new Form(form.values()),
+                form.hasOptions(),
+                offers(user)
+                        .find(id)
+                        .flatMap(entry -> new OfferForm(entry.body().fields()).saved())
+                        .map(offer -> OfferChartBuilder.alone(id, offer)),
+                FormParams.seen(offers(user).find(id).map(JournalEntry::at)),
+                outdated);
+        app.show(context, "offers/offer", title, Section.JOBS, view);
     }
 
-    private void saveAgain(Context context) {
-        UserContext user = app.user(context);
+    private void saveAgain(UserContext user, Context context) {
         save(user, context, entry(user, context).id());
     }
 
@@ -135,42 +126,36 @@ public record OfferPages(AppContext app) implements Routes {
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
-    private void download(Context context) {
-        UserContext user = app.user(context);
+    private void download(UserContext user, Context context) {
         JournalEntry<Fields> entry = entry(user, context);
         context.header("Content-Disposition", "attachment; filename=\"offer.yaml\"")
                 .contentType("application/yaml; charset=utf-8")
                 .result(new OfferForm(entry.body().fields()).yaml());
     }
 
-    private void copy(Context context) {
-        UserContext user = app.user(context);
+    private void copy(UserContext user, Context context) {
         String id = id();
         add(user, id, entry(user, context).body().fields());
         context.redirect("/offers/" + id, HttpStatus.SEE_OTHER);
     }
 
-    private void remove(Context context) {
-        UserContext user = app.user(context);
+    private void remove(UserContext user, Context context) {
         String id = entry(user, context).id();
         offers(user).remove(id, app.now());
         context.redirect("/offers?removed=" + id, HttpStatus.SEE_OTHER);
     }
 
-    private void restore(Context context) {
-        UserContext user = app.user(context);
+    private void restore(UserContext user, Context context) {
         offers(user).restore(entry(user, context).id(), app.now());
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
-    private void addExamples(Context context) {
-        UserContext user = app.user(context);
+    private void addExamples(UserContext user, Context context) {
         ExampleOffers.ALL.forEach(fields -> add(user, id(), fields));
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
-    private void weigh(Context context) {
-        UserContext user = app.user(context);
+    private void weigh(UserContext user, Context context) {
         Map<String, String> wishes = new HashMap<>(OfferPreferences.of(user.journal()));
         for (String name : context.formParamMap().keySet()) {
             String value = FormParams.field(context, name);
@@ -196,7 +181,7 @@ public record OfferPages(AppContext app) implements Routes {
     private JournalEntry<Fields> entry(UserContext user, Context context) {
         return offers(user)
                 .find(context.pathParam("id"))
-                .orElseThrow(() -> new HttpErrorException(404, "No such offer", "This offer doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such offer", "This offer doesn't exist."));
     }
 
     private static JournalEntries<Fields> offers(UserContext user) {

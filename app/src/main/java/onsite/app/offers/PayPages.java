@@ -18,8 +18,8 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.JournalEntryKind.Fields;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
@@ -33,14 +33,13 @@ public record PayPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/pay", this::show);
-        routes.post("/pay", this::addPoint);
-        routes.post("/pay/private", this::keep);
-        routes.post("/pay/{id}/remove", this::removePoint);
+        routes.get("/pay", app.withUser(this::show));
+        routes.post("/pay", app.withUser(this::addPoint));
+        routes.post("/pay/private", app.withUser(this::keep));
+        routes.post("/pay/{id}/remove", app.withUser(this::removePoint));
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         show(user, context, new Form(wishes(user)));
     }
 
@@ -66,7 +65,7 @@ public record PayPages(AppContext app) implements Routes {
                 points(user).current().stream().map(PayPages::point).toList(),
                 form,
                 OfferPreferences.of(user.journal()));
-        app.show(context, "offers/pay", "What companies pay", PageLayout.Section.JOBS, view);
+        app.show(context, "offers/pay", "What companies pay", Section.JOBS, view);
     }
 
     private static PayView.Point point(JournalEntry<Fields> entry) {
@@ -83,8 +82,7 @@ public record PayPages(AppContext app) implements Routes {
                         .collect(Collectors.joining(", ")));
     }
 
-    private void addPoint(Context context) {
-        UserContext user = app.user(context);
+    private void addPoint(UserContext user, Context context) {
         Map<String, String> fields = FormParams.typed(context, POINT, OfferForm.CHARACTERS_MAX);
         Map<String, String> shown = wishes(user);
         shown.putAll(fields);
@@ -99,8 +97,7 @@ public record PayPages(AppContext app) implements Routes {
         }
     }
 
-    private void keep(Context context) {
-        UserContext user = app.user(context);
+    private void keep(UserContext user, Context context) {
         Form form = OfferPreferences.changed(OfferPreferences.of(user.journal()), context, PRIVATE);
         Currency currency = form.read("currency", InputParser::currency)
                 .orElseGet(() -> OfferPreferences.currency(wishes(user), List.of()));
@@ -142,11 +139,10 @@ public record PayPages(AppContext app) implements Routes {
         return !form.hasComplaints();
     }
 
-    private void removePoint(Context context) {
-        UserContext user = app.user(context);
+    private void removePoint(UserContext user, Context context) {
         String id = context.pathParam("id");
         if (points(user).find(id).isEmpty()) {
-            throw new HttpErrorException(404, "No such number", "This data point doesn't exist.");
+            throw HttpErrors.notFound("No such number", "This data point doesn't exist.");
         }
         points(user).remove(id, app.now());
         context.redirect("/pay#own", HttpStatus.SEE_OTHER);

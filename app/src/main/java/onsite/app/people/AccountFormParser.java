@@ -10,6 +10,7 @@ import onsite.app.store.AuthTokenStore;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// Parses and sanitizes the fields of account forms.
 final class AccountFormParser {
@@ -66,8 +67,7 @@ final class AccountFormParser {
     /// @throws HttpErrorException if it's malformed
     static String whole(String secret) {
         if (!AuthTokenStore.isWellFormed(secret)) {
-            throw new HttpErrorException(
-                    404,
+            throw HttpErrors.notFound(
                     "This link is broken",
                     "Part of it is missing, or something was added. Copy it again from the message that you got.");
         }

@@ -11,8 +11,8 @@ import onsite.app.store.AuthToken;
 import onsite.app.store.Member;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 
@@ -61,7 +61,7 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
                 AuthTokenListItem.of(tokens(context), app),
                 token,
                 context.queryParam("changed") != null);
-        app.show(context, "people/account", "Your account", PageLayout.Section.SETUP, view);
+        app.show(context, "people/account", "Your account", Section.SETUP, view);
         context.header("Cache-Control", "no-store");
     }
 
@@ -115,8 +115,7 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
         String note = AccountFormParser.line(
                 FormParams.text(context, "note", AccountFormParser.NAME_MAX), AccountFormParser.NAME_MAX);
         if (tokens(context).size() >= TOKENS_MAX) {
-            throw new HttpErrorException(
-                    409, "Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
+            throw HttpErrors.conflict("Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
         }
         String token = app.store()
                 .authTokens()

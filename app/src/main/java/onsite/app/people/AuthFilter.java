@@ -18,7 +18,7 @@ import onsite.app.store.MemberStore;
 import onsite.app.store.Role;
 import onsite.app.web.FormParams;
 import onsite.app.web.GroupInfo;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -126,17 +126,17 @@ record AuthFilter(GroupInfo group, MemberStore members, Clock clock) implements 
         }
         Role role = RequestIdentity.of(context).signedIn().role();
         if (token(context).isPresent() && context.path().matches(ACCOUNTS)) {
-            throw new HttpErrorException(403, "Tokens can't do this", "To manage accounts, sign in with a browser.");
+            throw HttpErrors.forbidden("Tokens can't do this", "To manage accounts, sign in with a browser.");
         }
         if (access.contains(RouteAccess.OWN_COMPUTER)) {
-            throw new HttpErrorException(
-                    403, "Not on a group's server", "This only works when you run Onsite on your own computer.");
+            throw HttpErrors.forbidden(
+                    "Not on a group's server", "This only works when you run Onsite on your own computer.");
         }
         if (access.contains(RouteAccess.ADMINISTRATOR) && !role.includes(Role.ADMINISTRATOR)) {
-            throw new HttpErrorException(403, "For administrators", "Only an administrator can do this.");
+            throw HttpErrors.forbidden("For administrators", "Only an administrator can do this.");
         }
         if (access.contains(RouteAccess.TEACHER) && !role.includes(Role.TEACHER)) {
-            throw new HttpErrorException(403, "For teachers", "Only a teacher can do this.");
+            throw HttpErrors.forbidden("For teachers", "Only a teacher can do this.");
         }
     }
 }

@@ -9,6 +9,7 @@ import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.web.Form;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.
 ///
@@ -49,8 +50,7 @@ final class AuthService {
         boolean right = passwords.matches(password, hash);
         return store.callInTransaction(() -> {
             if (!store.loginRateLimiter().allow(email, clock.instant())) {
-                throw new HttpErrorException(
-                        429,
+                throw HttpErrors.tooMany(
                         "Too many attempts",
                         "Somebody has tried too many passwords for this email. Wait %d minutes, or ask an administrator for a link to reset it."
                                 .formatted(LoginRateLimiter.WINDOW.toMinutes()));
@@ -76,8 +76,7 @@ final class AuthService {
 
     private Member join(OidcProvider.Identity identity, Optional<String> invitation) {
         if (invitation.isEmpty()) {
-            throw new HttpErrorException(
-                    403,
+            throw HttpErrors.forbidden(
                     "You aren't a member yet",
                     "Ask your teacher or administrator for an invitation, and open its link.");
         }
@@ -147,8 +146,7 @@ final class AuthService {
     private Member holder(AuthToken.Kind kind, String secret) {
         return store.members()
                 .holding(kind, secret, clock.instant())
-                .orElseThrow(() -> new HttpErrorException(
-                        404,
+                .orElseThrow(() -> HttpErrors.notFound(
                         "This link no longer works",
                         "It was used or replaced by a newer one, or it's more than %d days old. Ask an administrator for a new one."
                                 .formatted(AuthToken.Kind.RESET.life().toDays())));
@@ -156,10 +154,9 @@ final class AuthService {
 
     private static String email(Member member) {
         return member.email()
-                .orElseThrow(() -> new HttpErrorException(
-                        409,
+                .orElseThrow(() -> HttpErrors.conflict(
                         "No password",
-                        "This account signs in through your group's provider, so it has no" + " password here."));
+                        "This account signs in through your group's provider, so it has no password here."));
     }
 
     private String admit(PersonId person) {

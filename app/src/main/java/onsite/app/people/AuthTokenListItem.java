@@ -4,7 +4,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import onsite.app.context.AppContext;
 import onsite.app.store.AuthToken;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// A row in a list of revocable tokens or invitations.
 public record AuthTokenListItem(long n, String note, String role, String until) {
@@ -23,7 +23,6 @@ public record AuthTokenListItem(long n, String note, String role, String until) 
         return among.stream()
                 .filter(ticket -> String.valueOf(ticket.n()).equals(context.pathParam("n")))
                 .findFirst()
-                .orElseThrow(
-                        () -> new HttpErrorException(404, "Already gone", "It was used or withdrawn, or has expired."));
+                .orElseThrow(() -> HttpErrors.notFound("Already gone", "It was used or withdrawn, or has expired."));
     }
 }

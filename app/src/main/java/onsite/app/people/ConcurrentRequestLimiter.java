@@ -6,7 +6,7 @@ import io.javalin.http.HandlerType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 
@@ -52,10 +52,8 @@ final class ConcurrentRequestLimiter implements Routes {
         var key = new Key(who, form ? Sort.FORM : Sort.OTHER);
         context.attribute(ATTRIBUTE, key);
         if (open.merge(key, 1, Integer::sum) > key.sort().most) {
-            throw new HttpErrorException(
-                    429,
-                    "Too many requests",
-                    "Onsite is still working on your earlier requests. Try again in a moment.");
+            throw HttpErrors.tooMany(
+                    "Too many requests", "Onsite is still working on your earlier requests. Try again in a moment.");
         }
     }
 

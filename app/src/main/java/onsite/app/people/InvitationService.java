@@ -8,6 +8,7 @@ import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
 public record InvitationService(Store store, Clock clock) {
@@ -47,8 +48,7 @@ public record InvitationService(Store store, Clock clock) {
     /// @throws HttpErrorException if it's malformed, used, revoked or expired
     AuthToken open(String secret) {
         return find(AccountFormParser.whole(secret))
-                .orElseThrow(() -> new HttpErrorException(
-                        404,
+                .orElseThrow(() -> HttpErrors.notFound(
                         "This invitation no longer works",
                         "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
                                 .formatted(AuthToken.Kind.INVITATION.life().toDays())));

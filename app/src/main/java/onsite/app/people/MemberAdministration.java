@@ -6,7 +6,7 @@ import onsite.app.store.AuthToken;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// Changes roles and removes members, ensuring that at least one administrator remains.
 record MemberAdministration(Store store) {
@@ -27,8 +27,8 @@ record MemberAdministration(Store store) {
         Collator letters = Collator.getInstance(Locale.US);
         letters.setStrength(Collator.PRIMARY); // not every keyboard has an í
         if (confirmation.isBlank() || !letters.equals(confirmation, member.name())) {
-            throw new HttpErrorException(
-                    422, "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
+            throw HttpErrors.unprocessable(
+                    "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
         }
         store.inTransaction(() -> {
             store.members().remove(member.person());
@@ -48,7 +48,7 @@ record MemberAdministration(Store store) {
     private void requireAdministrator(Member changed) {
         if (changed.role() == Role.ADMINISTRATOR
                 && store.members().all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
-            throw new HttpErrorException(409, "The last administrator", "Make somebody else an administrator first.");
+            throw HttpErrors.conflict("The last administrator", "Make somebody else an administrator first.");
         }
     }
 }

@@ -12,8 +12,8 @@ import onsite.app.store.PersonId;
 import onsite.app.store.Role;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -59,7 +59,7 @@ public final class MemberPages implements Routes {
                 AuthTokenListItem.of(
                         invitations.managedBy(RequestIdentity.of(context).signedIn()), app),
                 links);
-        app.show(context, "people/people", "People", PageLayout.Section.SETUP, view);
+        app.show(context, "people/people", "People", Section.SETUP, view);
         context.header("Cache-Control", "no-store");
     }
 
@@ -67,8 +67,8 @@ public final class MemberPages implements Routes {
         Member sender = RequestIdentity.of(context).signedIn();
         Role role = FormParams.field(context, "role").isEmpty() ? Role.MEMBER : role(context);
         if (role != Role.MEMBER && sender.role() != Role.ADMINISTRATOR) {
-            throw new HttpErrorException(
-                    403, "For administrators", "Only an administrator can invite teachers and administrators.");
+            throw HttpErrors.forbidden(
+                    "For administrators", "Only an administrator can invite teachers and administrators.");
         }
         List<String> names = FormParams.field(context, "names")
                 .lines()
@@ -76,8 +76,8 @@ public final class MemberPages implements Routes {
                 .filter(name -> !name.isEmpty())
                 .toList();
         if (names.isEmpty() || names.size() > InvitationService.AT_ONCE_MAX) {
-            throw new HttpErrorException(
-                    422, "Nobody was invited", "Enter 1 to " + InvitationService.AT_ONCE_MAX + " names, one per line.");
+            throw HttpErrors.unprocessable(
+                    "Nobody was invited", "Enter 1 to " + InvitationService.AT_ONCE_MAX + " names, one per line.");
         }
         list(
                 context,
@@ -98,14 +98,14 @@ public final class MemberPages implements Routes {
     private static Role role(Context context) {
         return Role.of(FormParams.field(context, "role"))
                 .orElseThrow(
-                        () -> new HttpErrorException(422, "No such role", "Choose member, teacher or administrator."));
+                        () -> HttpErrors.unprocessable("No such role", "Choose member, teacher or administrator."));
     }
 
     private Member member(Context context) {
         return Optional.of(context.pathParam("n"))
                 .filter(n -> n.matches("\\d{1,18}"))
                 .flatMap(n -> app.store().members().find(new PersonId(Long.parseLong(n))))
-                .orElseThrow(() -> new HttpErrorException(404, "No such member", "Nobody here has this number."));
+                .orElseThrow(() -> HttpErrors.notFound("No such member", "Nobody here has this number."));
     }
 
     private void show(Context context, String link) {
@@ -114,7 +114,7 @@ public final class MemberPages implements Routes {
 
     private void show(Context context, Form form, String link) {
         Member member = member(context);
-        app.show(context, "people/member", member.name(), PageLayout.Section.SETUP, new One(member, form, link));
+        app.show(context, "people/member", member.name(), Section.SETUP, new One(member, form, link));
         context.header("Cache-Control", "no-store");
     }
 

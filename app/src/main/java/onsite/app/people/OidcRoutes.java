@@ -6,7 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -25,7 +25,7 @@ record OidcRoutes(Optional<OidcProvider> configured, AuthService credentials) im
 
     private OidcProvider provider() {
         return configured.orElseThrow(
-                () -> new HttpErrorException(404, "No single sign-on", "This group signs in with passwords."));
+                () -> HttpErrors.notFound("No single sign-on", "This group signs in with passwords."));
     }
 
     private void leave(Context context) {
@@ -43,13 +43,13 @@ record OidcRoutes(Optional<OidcProvider> configured, AuthService credentials) im
                 .read(context)
                 .flatMap(OidcProvider.Attempt::of)
                 .filter(it -> it.state().getValue().equals(query(context, "state")))
-                .orElseThrow(() -> new HttpErrorException(
-                        400, "Please start over", "This sign-in took too long, or didn't begin in this" + " browser."));
+                .orElseThrow(() -> HttpErrors.badRequest(
+                        "Please start over", "This sign-in took too long, or didn't begin in this browser."));
         AuthCookie.PROVIDER.clear(context);
         String code = query(context, "code");
         if (code.isBlank()) {
-            throw new HttpErrorException(
-                    403, "You aren't signed in", "Signing in with " + provider.name() + " was canceled or refused.");
+            throw HttpErrors.forbidden(
+                    "You aren't signed in", "Signing in with " + provider.name() + " was canceled or refused.");
         }
         String cookie = credentials.signIn(
                 provider.identify(attempt, code, callback(context)),

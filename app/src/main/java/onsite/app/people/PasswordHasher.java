@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 
 /// Hashes and checks passwords with Argon2id. Thread-safe.
 final class PasswordHasher {
@@ -76,6 +76,6 @@ final class PasswordHasher {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new HttpErrorException(503, "Server busy", "Too many people are signing in. Try again in a moment.");
+        throw HttpErrors.unavailable("Server busy", "Too many people are signing in. Try again in a moment.");
     }
 }

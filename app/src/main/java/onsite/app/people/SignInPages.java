@@ -12,8 +12,8 @@ import onsite.app.store.AuthTokenStore;
 import onsite.app.store.Member;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -99,8 +99,7 @@ public final class SignInPages implements Routes {
         if (member.isPresent()
                 && AuthTokenStore.isWellFormed(secret)
                 && invitations.find(secret).isEmpty()) {
-            throw new HttpErrorException(
-                    404,
+            throw HttpErrors.notFound(
                     "You've already joined",
                     "You're signed in as %s. This invitation no longer works, and you don't need it."
                             .formatted(member.get().name()));
@@ -170,6 +169,6 @@ public final class SignInPages implements Routes {
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
         }
-        app.show(context, "people/" + template, title, PageLayout.Section.NONE, view);
+        app.show(context, "people/" + template, title, Section.NONE, view);
     }
 }

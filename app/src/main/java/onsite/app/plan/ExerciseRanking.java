@@ -11,7 +11,6 @@ import onsite.app.plan.UpcomingInterviews.Interview;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.Journal;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.coach.loop.InterviewLoop;
 import onsite.coach.loop.InterviewSkillArea;
@@ -32,9 +31,7 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
     }
 
     private Optional<StoredInterviewTarget> target() {
-        return journal.entries(JournalEntryKind.TARGET)
-                .only()
-                .filter(target -> !target.date().isBefore(planning.today()));
+        return journal.targets().only().filter(target -> !target.date().isBefore(planning.today()));
     }
 
     /// An interview that comes before the one that the plan is for.

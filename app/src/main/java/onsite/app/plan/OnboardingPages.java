@@ -20,12 +20,11 @@ import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
 import onsite.app.plan.OnboardingQuestionView.Answer;
 import onsite.app.practice.PracticeSnapshot;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Role;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 import onsite.exercise.Language;
@@ -56,7 +55,7 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
     public void addTo(RoutesConfig routes) {
         routes.get("/", context -> context.redirect(home(context)));
         routes.get(PATH, this::ask);
-        routes.post(PATH, this::finish);
+        routes.post(PATH, app.withUser(this::finish));
     }
 
     private String home(Context context) {
@@ -90,7 +89,7 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
     }
 
     private void show(Context context, OnboardingQuestionView view) {
-        app.show(context, "plan/welcome", "Welcome", PageLayout.Section.NONE, view);
+        app.show(context, "plan/welcome", "Welcome", Section.NONE, view);
     }
 
     private OnboardingQuestionView question(UserContext user, Map<String, String> given) {
@@ -177,11 +176,10 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
         }
     }
 
-    private void finish(Context context) {
-        UserContext user = app.user(context);
+    private void finish(UserContext user, Context context) {
         try {
             StoredInterviewTarget target = plans.of(user).replace(InterviewTargetForm.words(context), user.target());
-            user.journal().entries(JournalEntryKind.TARGET).put(plans.of(user).checked(target), target.at());
+            user.journal().targets().put(plans.of(user).checked(target), target.at());
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } catch (InterviewTargetInput.InvalidTargetException e) {
             // Asks that question again, and keeps the answers before it.

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.store.Journal;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.CalendarFile;
 import onsite.career.application.Appointment;
@@ -21,8 +20,7 @@ public final class PlanCalendar {
 
     static String of(Plan plan, StoredInterviewTarget target, Journal journal, StudyPlanService planning) {
         UpcomingDates dates = UpcomingDates.of(journal, planning);
-        int revision = journal.entries(JournalEntryKind.TARGET).count()
-                + journal.applications().revision();
+        int revision = journal.targets().count() + journal.applications().revision();
         var calendar = new CalendarFile("Plan", revision, planning.now());
         for (PlanDay day : plan.days()) {
             calendar.add(

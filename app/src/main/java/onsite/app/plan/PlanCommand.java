@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
 import onsite.app.store.Journal;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.terminal.BadInputException;
@@ -73,10 +72,9 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             StudyPlanService planning = StudyPlanService.open(context, store);
-            Optional<StoredInterviewTarget> before =
-                    store.journal().entries(JournalEntryKind.TARGET).only();
+            Optional<StoredInterviewTarget> before = store.journal().targets().only();
             var words =
                     new InterviewTargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
             StoredInterviewTarget target = planning.read(words, before);
@@ -109,9 +107,7 @@ public final class PlanCommand implements Callable<Integer> {
         try {
             Path file = Path.of(calendar);
             Files.writeString(file, text);
-            context.terminal()
-                    .out()
-                    .println("Wrote " + file + " with " + plan.days().size() + " study days.");
+            context.out().println("Wrote " + file + " with " + plan.days().size() + " study days.");
         } catch (IOException | InvalidPathException e) {
             throw new BadInputException(calendar + " can't be written. Name a file in an existing folder.", e);
         }

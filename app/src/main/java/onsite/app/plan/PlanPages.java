@@ -16,8 +16,8 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanOutcome;
@@ -31,11 +31,11 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, context -> show(app.user(context), context, CustomExerciseForm.empty()));
-        routes.post(PATH, this::set);
-        routes.post(PATH + "/interview", this::planForInterview);
-        routes.get("/plan.ics", this::calendar);
-        routes.post("/plan/exercises", this::add);
-        routes.post("/plan/exercises/{id}/remove", this::remove);
+        routes.post(PATH, app.withUser(this::set));
+        routes.post(PATH + "/interview", app.withUser(this::planForInterview));
+        routes.get("/plan.ics", app.withUser(this::calendar));
+        routes.post("/plan/exercises", app.withUser(this::add));
+        routes.post("/plan/exercises/{id}/remove", app.withUser(this::remove));
     }
 
     private void show(UserContext user, Context context, Form adding) {
@@ -60,7 +60,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
                 lists.of(user).fixed(),
                 plans.of(user).reasons(target),
                 target.flatMap(plans.of(user)::progress));
-        app.templates().show(context, "plan/plan", "Plan", PageLayout.Section.TODAY, view);
+        app.templates().show(context, "plan/plan", "Plan", Section.TODAY, view);
     }
 
     private void refuse(
@@ -73,8 +73,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
         show(user, context, form, CustomExerciseForm.empty());
     }
 
-    private void set(Context context) {
-        UserContext user = app.user(context);
+    private void set(UserContext user, Context context) {
         try {
             save(user, context, plans.of(user).replace(InterviewTargetForm.words(context), user.target()));
         } catch (InterviewTargetInput.InvalidTargetException e) {
@@ -83,20 +82,19 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
     }
 
     private void save(UserContext user, Context context, StoredInterviewTarget target) {
-        user.journal().entries(JournalEntryKind.TARGET).put(plans.of(user).checked(target), target.at());
+        user.journal().targets().put(plans.of(user).checked(target), target.at());
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
     /// Sets the target's date and company from an application's interview. Without a plan, sends the candidate to
     /// onboarding first.
-    private void planForInterview(Context context) {
-        UserContext user = app.user(context);
+    private void planForInterview(UserContext user, Context context) {
         String id = FormParams.text(context, "application", 40);
         Interview interview = interviews(user).all().stream()
                 .filter(each -> each.application().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new HttpErrorException(
-                        409, "No interview", "This application has no interview ahead. Enter its date" + " first."));
+                .orElseThrow(() -> HttpErrors.conflict(
+                        "No interview", "This application has no interview ahead. Enter its date first."));
         Optional<StoredInterviewTarget> before = user.target();
         if (before.isEmpty()) {
             context.redirect(
@@ -113,13 +111,12 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
         }
     }
 
-    private void calendar(Context context) {
-        UserContext user = app.user(context);
+    private void calendar(UserContext user, Context context) {
         StoredInterviewTarget target = user.target()
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No plan yet", "You don't have a plan yet. Make one on the Plan page."));
+                .orElseThrow(() ->
+                        HttpErrors.notFound("No plan yet", "You don't have a plan yet. Make one on the Plan page."));
         switch (plans.of(user).plan(target)) {
-            case PlanOutcome.Refused(String sentence) -> throw new HttpErrorException(409, "No plan", sentence);
+            case PlanOutcome.Refused(String sentence) -> throw HttpErrors.conflict("No plan", sentence);
             case Plan plan ->
                 context.contentType("text/calendar; charset=utf-8")
                         .header("Content-Disposition", "attachment; filename=onsite.ics")
@@ -127,8 +124,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
         }
     }
 
-    private void add(Context context) {
-        UserContext user = app.user(context);
+    private void add(UserContext user, Context context) {
         CustomExerciseForm form = CustomExerciseForm.typed(context);
         String id = app.newId().text();
         Optional<CustomExercise> exercise =
@@ -144,8 +140,7 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 
-    private void remove(Context context) {
-        UserContext user = app.user(context);
+    private void remove(UserContext user, Context context) {
         user.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(context.pathParam("id"), app.now());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.BackgroundTestGeneration;
 import onsite.app.command.CommandContext;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.terminal.BadInputException;
@@ -32,16 +31,16 @@ public final class TodayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             StudyPlanService planning = StudyPlanService.open(context, store);
             if (!json) {
                 UpcomingDates.of(store.journal(), planning)
                         .withinAWeek()
                         .lines()
-                        .forEach(context.terminal().out()::println);
+                        .forEach(context.out()::println);
             }
             StoredInterviewTarget target = store.journal()
-                    .entries(JournalEntryKind.TARGET)
+                    .targets()
                     .only()
                     .orElseThrow(
                             () -> new BadInputException("You haven't set a target yet. Run ./onsite and open the Plan"
@@ -59,7 +58,7 @@ public final class TodayCommand implements Callable<Integer> {
                 .filter(day -> day.date().equals(planning.today()))
                 .findFirst();
         if (json) {
-            context.terminal().out().println(PlanJson.today(plan, planning.today(), today));
+            context.out().println(PlanJson.today(plan, planning.today(), today));
         } else {
             PlanPrinter.today(plan, today, context.terminal());
             today.ifPresent(day -> prepare(day, target));

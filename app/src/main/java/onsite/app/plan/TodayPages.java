@@ -26,7 +26,7 @@ import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.Html;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.application.DateLabels;
 import onsite.exercise.Exercise;
@@ -66,7 +66,7 @@ public final class TodayPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, this::show);
+        routes.get(PATH, app.withUser(this::show));
         routes.post(PATH + "/another", context -> change(context, TodaysList::pickAnother));
         routes.post(PATH + "/finished", context -> change(context, TodaysList::finishNext));
     }
@@ -76,8 +76,7 @@ public final class TodayPages implements Routes {
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         LocalDate today = plans.of(user).today();
         Optional<StoredInterviewTarget> target = user.target();
         // Done first: after a server start, this doesn't have to wait for the practice history.
@@ -113,7 +112,7 @@ public final class TodayPages implements Routes {
                 unfinished(user, remembered, lines),
                 target.flatMap(plans.of(user)::progress),
                 assigned.apply(context));
-        app.show(context, "plan/today", "Today", PageLayout.Section.TODAY, view);
+        app.show(context, "plan/today", "Today", Section.TODAY, view);
         prepare(user, practice);
     }
 
@@ -138,7 +137,7 @@ public final class TodayPages implements Routes {
                 .filter(tried ->
                         lines.stream().noneMatch(line -> line.step().ids().contains(tried.getKey())))
                 .sorted(Map.Entry.comparingByKey())
-                .flatMap(tried -> user.practice().exercises().find(tried.getKey()).stream()
+                .flatMap(tried -> user.exercises().find(tried.getKey()).stream()
                         .map(exercise -> new TodayView.Link(
                                 ExerciseRegistry.address(exercise.id()),
                                 exercise.name(),
@@ -148,7 +147,7 @@ public final class TodayPages implements Routes {
     }
 
     private Optional<Exercise> exercise(UserContext user, Step step) {
-        return step.ids().stream().findFirst().flatMap(user.practice().exercises()::find);
+        return step.ids().stream().findFirst().flatMap(user.exercises()::find);
     }
 
     private TodayView.Row row(
@@ -161,7 +160,7 @@ public final class TodayPages implements Routes {
                 line.isCards()
                         ? line.done() ? cards(remembered.on(today)) : ""
                         : exercise(user, step)
-                                .map(user.practice().exercises()::label)
+                                .map(user.exercises()::label)
                                 .orElseGet(() -> lists.of(user).urgency(step)),
                 HumanFormat.minutes(step.minutes()));
     }

@@ -131,7 +131,7 @@ public final class TodaysList {
     }
 
     boolean isInterviewDay() {
-        return journal.entries(JournalEntryKind.TARGET)
+        return journal.targets()
                 .only()
                 .filter(target -> target.date().equals(planning.today()))
                 .isPresent();
@@ -158,8 +158,7 @@ public final class TodaysList {
     private synchronized DailyTodoList list(PracticeSnapshot remembered) {
         Optional<DailyTodoList> kept =
                 journal.entries(JournalEntryKind.DAY).find(today()).map(JournalEntry::body);
-        Optional<StoredInterviewTarget> target =
-                journal.entries(JournalEntryKind.TARGET).only();
+        Optional<StoredInterviewTarget> target = journal.targets().only();
         // Without a plan, the list follows the next interview among the applications.
         Instant targetAt = target.map(StoredInterviewTarget::at)
                 .or(suggestions::interviewDay)

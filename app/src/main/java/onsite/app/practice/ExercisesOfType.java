@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -57,8 +58,7 @@ public record ExercisesOfType(
                     .forEach(alias -> names.putIfAbsent(alias, exercise.id().slug()));
         }
         String noun = kind.equals(ExerciseId.OWN) ? "exercise" : kind;
-        throw new HttpErrorException(
-                404,
+        throw HttpErrors.notFound(
                 "No such " + noun,
                 "There's no "
                         + noun

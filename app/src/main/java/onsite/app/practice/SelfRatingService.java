@@ -14,7 +14,7 @@ import onsite.app.store.PracticeEntry;
 import onsite.app.store.PracticeEntryLog;
 import onsite.app.text.DurationFormat;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.coach.memory.StudyDay;
@@ -62,8 +62,8 @@ public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, C
         Rating rating = FormParams.rating(context);
         int minutes = FormParams.integer(context, "minutes");
         if (minutes < 1 || minutes > CustomExercise.MINUTES_MAX) {
-            throw new HttpErrorException(
-                    422, "Too long", "An exercise takes 1 to " + CustomExercise.MINUTES_MAX + " minutes.");
+            throw HttpErrors.unprocessable(
+                    "Too long", "An exercise takes 1 to " + CustomExercise.MINUTES_MAX + " minutes.");
         }
         if (times(exercise) == FormParams.integer(context, "times")) { // sent twice counts once
             log.add(PracticeEntry.rated(exercise.id(), rating, Duration.ofMinutes(minutes), clock.instant()));

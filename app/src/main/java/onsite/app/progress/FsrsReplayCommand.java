@@ -52,7 +52,7 @@ public final class FsrsReplayCommand implements Callable<Integer> {
         if (json) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
             steps.forEach(step -> list.add(json(step)));
-            context.terminal().out().println(list);
+            context.out().println(list);
         } else {
             print(steps);
         }
@@ -130,7 +130,7 @@ public final class FsrsReplayCommand implements Callable<Integer> {
     }
 
     private void print(List<ReviewReplay.Step> steps) {
-        var out = context.terminal().out();
+        var out = context.out();
         out.println("     day  rating  recall before   stability  difficulty  next review  state");
         for (ReviewReplay.Step step : steps) {
             out.println(TextLayout.right(number(step.review().day(), 3), 8)

@@ -72,7 +72,7 @@ final class MistakeAnalysis {
     private static String advice(Verdict verdict) {
         return switch (verdict) {
             case WRONG_ANSWER ->
-                "Before you code, ask about empty, single and equal values, and write two tests of" + " your own.";
+                "Before you code, ask about empty, single and equal values, and write two tests of your own.";
             case TIME_LIMIT_EXCEEDED -> "Say the complexity out loud before you write the first line.";
             case MEMORY_LIMIT_EXCEEDED -> "Decide what you need to store, and for how long.";
             case RUN_TIME_ERROR -> "Step through the smallest input by hand. Watch indexes, nulls and recursion depth.";

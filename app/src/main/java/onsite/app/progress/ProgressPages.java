@@ -26,7 +26,7 @@ import onsite.app.mock.MedianStageDurations;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.PracticeSnapshot;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.coach.loop.InterviewLoop;
 import onsite.coach.loop.InterviewSkillArea;
@@ -47,11 +47,10 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/progress", this::show);
+        routes.get("/progress", app.withUser(this::show));
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         Instant now = app.now();
         LocalDate today = StudyDay.of(now, user.practice().zone());
         PracticeSnapshot remembered = user.practice().now();
@@ -80,7 +79,7 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
                 remembered.all(ExerciseId.PROBLEM).size(),
                 remembered.all(ExerciseId.CARD).size(),
                 CustomCardDeck.with(app.decks(), user.journal()).cards().size());
-        app.show(context, "progress/progress", "Progress", PageLayout.Section.PROGRESS, view);
+        app.show(context, "progress/progress", "Progress", Section.PROGRESS, view);
     }
 
     private static List<ProgressView.Week> weeks(PracticeSnapshot remembered, LocalDate today) {

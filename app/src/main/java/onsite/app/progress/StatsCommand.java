@@ -61,10 +61,10 @@ public final class StatsCommand implements Callable<Integer> {
         Catalog catalog = all.catalog();
         Decks decks = context.requireCards(all.decks());
         Stats stats;
-        try (Store store = Store.open(context.home().database())) {
+        try (Store store = context.openStore()) {
             stats = of(catalog, CustomCardDeck.with(decks, store.journal()), context.practice(all, store.journal()));
         }
-        var out = context.terminal().out();
+        var out = context.out();
         if (json) {
             out.println(new ObjectMapper().valueToTree(stats).toString());
             return ExitCode.DONE;
@@ -91,14 +91,13 @@ public final class StatsCommand implements Callable<Integer> {
     }
 
     private void row(String name, String value) {
-        context.terminal().out().println(TextLayout.padded(name, WIDTH) + value);
+        context.out().println(TextLayout.padded(name, WIDTH) + value);
     }
 
     private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
         PracticeSnapshot remembered = history.now();
-        LocalDate today = StudyDay.of(context.clock().instant(), history.zone());
-        DueCardQueue queue = DueCardQueue.of(
-                remembered, decks, history.exercises(), context.clock().instant(), history.zone());
+        LocalDate today = StudyDay.of(context.now(), history.zone());
+        DueCardQueue queue = DueCardQueue.of(remembered, decks, history.exercises(), context.now(), history.zone());
         DailyPracticeTotals all = DailyPracticeTotals.NOTHING;
         int active = 0;
         for (int i = 0; i < DAYS; i++) {

@@ -10,7 +10,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.QuestionStoriesView;
 import onsite.app.web.Markdown;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.coach.loop.InterviewSkillArea;
@@ -33,11 +33,8 @@ record SelfRatedExercisePages(AppContext app) implements Routes {
 
     private void addTo(RoutesConfig routes, String path, String kind) {
         BiFunction<UserContext, Context, Exercise> exercise =
-                (user, context) -> user.practice().exercises().named(kind, context.pathParam("slug"));
-        routes.get(path, context -> {
-            UserContext user = app.user(context);
-            show(user, context, exercise.apply(user, context));
-        });
+                (user, context) -> user.exercises().named(kind, context.pathParam("slug"));
+        routes.get(path, app.withUser((user, context) -> show(user, context, exercise.apply(user, context))));
         app.addRating(routes, path, exercise);
     }
 
@@ -65,6 +62,6 @@ record SelfRatedExercisePages(AppContext app) implements Routes {
                         .map(asked -> QuestionStoriesView.of(asked, user.journal())),
                 user.rating().view(exercise, user::next));
         RequestGuard.allowRecording(context);
-        app.show(context, "questions/exercise", exercise.name(), PageLayout.Section.PRACTICE, view);
+        app.show(context, "questions/exercise", exercise.name(), Section.PRACTICE, view);
     }
 }

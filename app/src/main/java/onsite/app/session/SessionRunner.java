@@ -18,8 +18,8 @@ import onsite.app.session.SessionType.StartPage;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
 import onsite.app.web.FormattedTime;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.coach.session.SessionState;
 import onsite.exercise.Exercise;
@@ -73,7 +73,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     }
 
     private Exercise exercise(Context request, UserContext user) {
-        return user.practice().exercises().named(kind, request.pathParam("slug"));
+        return user.exercises().named(kind, request.pathParam("slug"));
     }
 
     private SessionStore<V, S> sessions(UserContext user, Exercise exercise) {
@@ -93,7 +93,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
                 .map(session -> attempt(session, page))
                 .toList();
         Object view = page.view().apply(user, new SessionStartView<>(exercise, recent));
-        app.show(request, page.template(), exercise.name(), PageLayout.Section.PRACTICE, view);
+        app.show(request, page.template(), exercise.name(), Section.PRACTICE, view);
     }
 
     private SessionStartView.Attempt<S> attempt(Session<V, S> session, StartPage<S> page) {
@@ -118,7 +118,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
         SubmissionId id = app.newId();
         var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
         user.journal().inTransaction(() -> {
-            String round = Optional.ofNullable(request.queryParam("round"))
+            String round = FormParams.query(request, "round")
                     .or(() -> Optional.of("").filter(_ -> type.guessStep().isPresent()))
                     .map(sender -> mockRounds(user)
                             .enter(sender, item, sessions.address(id))
@@ -144,7 +144,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
                     request,
                     "rounds/guess",
                     "Debrief: " + exercise(request, user).name(),
-                    PageLayout.Section.MOCK,
+                    Section.MOCK,
                     view);
         } else {
             reveal(user, state); // in case the guess never reached the mock round
@@ -163,7 +163,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     private void guess(Context request, GuessStep<V, S> step) {
         Session<V, S> session = load(request);
         Grade guess = Grade.of(FormParams.field(request, "guess"))
-                .orElseThrow(() -> new HttpErrorException(422, "No such grade", "Choose one of the four grades."));
+                .orElseThrow(() -> HttpErrors.unprocessable("No such grade", "Choose one of the four grades."));
         if (session.state().isOver() && session.state().guess().isEmpty()) {
             reveal(
                     app.user(request),

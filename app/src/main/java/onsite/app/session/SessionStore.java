@@ -16,6 +16,7 @@ import onsite.app.store.SessionEventLog.StoredEvent;
 import onsite.app.store.SessionEventLog.StoredSession;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
@@ -60,7 +61,7 @@ public record SessionStore<V, S extends SessionState>(
     public Session<V, S> get(String id) {
         return SubmissionId.of(id)
                 .flatMap(this::find)
-                .orElseThrow(() -> new HttpErrorException(404, "No such attempt", "This attempt doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such attempt", "This attempt doesn't exist."));
     }
 
     /// Newest first. Replays each session when the stream reaches it.

@@ -36,9 +36,9 @@ public final class BackupCommand implements Runnable {
     @Override
     public void run() {
         Path database = context.home().database();
-        ZonedDateTime now = context.clock().instant().atZone(ZoneId.systemDefault());
+        ZonedDateTime now = context.now().atZone(ZoneId.systemDefault());
         var backups = new BackupService(database);
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         if (list) {
             List<BackupsView.Row> rows = BackupsView.of(backups, now).rows();
             if (rows.isEmpty()) {

@@ -9,13 +9,8 @@ import onsite.workshop.language.Toolchain;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")
-public final class DoctorCommand implements Runnable {
+public record DoctorCommand(CommandContext context) implements Runnable {
     private static final int LABEL = 10;
-    private final CommandContext context;
-
-    public DoctorCommand(CommandContext context) {
-        this.context = context;
-    }
 
     @Override
     public void run() {
@@ -55,11 +50,11 @@ public final class DoctorCommand implements Runnable {
     }
 
     private void line(String label, String value) {
-        context.terminal().out().println(TextLayout.padded(label, LABEL) + value);
+        context.out().println(TextLayout.padded(label, LABEL) + value);
     }
 
     private void paragraph(String margin, String text) {
-        var out = context.terminal().out();
+        var out = context.out();
         TextLayout.wrapped(text, Terminal.WIDTH - LABEL).forEach(line -> out.println(margin + line));
     }
 }

@@ -29,24 +29,20 @@ public final class ExportCommand implements Runnable {
     public void run() {
         Path database = context.home().database();
         try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofDatabase(database)) {
-            readable.losses()
-                    .ifPresent(losses -> RecoverCommand.print(
-                            database, losses, context.terminal().err()));
+            readable.losses().ifPresent(losses -> RecoverCommand.print(database, losses, context.err()));
             Store store = readable.store();
             var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint);
             if (target.equals("-")) {
-                PrintStream out = context.terminal().out();
-                archive.write(out, context.clock().instant());
+                PrintStream out = context.out();
+                archive.write(out, context.now());
                 out.println();
                 if (out.checkError()) { // a PrintStream never throws
                     throw new BadInputException(
-                            "The export is incomplete: standard output was closed, or its disk is" + " full.");
+                            "The export is incomplete: standard output was closed, or its disk is full.");
                 }
             } else {
-                AtomicFile.write(
-                        Path.of(target),
-                        out -> archive.write(out, context.clock().instant()));
-                context.terminal().err().println("Wrote " + target + ".");
+                AtomicFile.write(Path.of(target), out -> archive.write(out, context.now()));
+                context.err().println("Wrote " + target + ".");
             }
         } catch (IOException e) {
             if (DiskFullException.caused(e)) {

@@ -26,7 +26,8 @@ import onsite.app.store.StoreBusyException;
 import onsite.app.store.StoreException;
 import onsite.app.text.SizeLimit;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 
@@ -60,8 +61,7 @@ public final class ExportPages implements Routes {
     private void write(Context context) {
         Semaphore free = exporting.of(app.user(context));
         if (!free.tryAcquire()) {
-            throw new HttpErrorException(
-                    429, "Export in progress", "Another export is in progress. Try again in a moment.");
+            throw HttpErrors.tooMany("Export in progress", "Another export is in progress. Try again in a moment.");
         }
         try {
             send(context);
@@ -110,12 +110,8 @@ public final class ExportPages implements Routes {
     }
 
     private void show(Context context, Optional<ImportReport> report, List<String> cards, String complaint) {
-        app.show(
-                context,
-                "setup/import",
-                "Import your data",
-                PageLayout.Section.NONE,
-                new ImportView(report, cards, complaint, limit(context)));
+        var view = new ImportView(report, cards, complaint, limit(context));
+        app.show(context, "setup/import", "Import your data", Section.NONE, view);
     }
 
     /// The body is the file. To resolve conflicts, the page resends it with the keys of the differences to replace.

@@ -46,12 +46,12 @@ public final class ImportCommand implements Runnable {
 
     @Override
     public void run() {
-        try (Store store = Store.open(context.home().database());
+        try (Store store = context.openStore();
                 var in = new BufferedInputStream(Files.newInputStream(file))) {
             if (AnkiImport.recognizes(in, file.toString())) {
                 AnkiImport.read(in, file.toString(), Decks.read(context.content()))
-                        .addTo(store.journal(), context.clock().instant())
-                        .forEach(context.terminal().out()::println);
+                        .addTo(store.journal(), context.now())
+                        .forEach(context.out()::println);
                 return;
             }
             if (file.toString().matches("(?i).*\\.[ct]sv")) {
@@ -63,11 +63,7 @@ public final class ImportCommand implements Runnable {
                 throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
             }
             ImportResult imported = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
-                    .read(
-                            in,
-                            file.toString(),
-                            each -> replace || chosen.contains(each.number()),
-                            context.clock().instant());
+                    .read(in, file.toString(), each -> replace || chosen.contains(each.number()), context.now());
             print(new ImportReport(imported));
         } catch (AnkiImport.Refused e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);
@@ -77,7 +73,7 @@ public final class ImportCommand implements Runnable {
     }
 
     private void print(ImportReport report) {
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         report.sentences().forEach(out::println);
         for (ImportConflict each : report.imported().overtaken()) {
             out.println();

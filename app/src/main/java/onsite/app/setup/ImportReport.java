@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 import onsite.app.store.ImportConflict;
 import onsite.app.store.ImportResult;
 import onsite.app.text.TextLayout;
-import onsite.catalog.text.ErrorText;
 import onsite.exercise.text.HumanFormat;
 
 /// Describes an import's result, for the terminal and the page.
@@ -112,7 +111,7 @@ public record ImportReport(ImportResult imported) {
     private static String counted(List<ImportConflict> all) {
         Map<Kind, Integer> counts = new LinkedHashMap<>();
         all.forEach(each -> counts.merge(kind(each), 1, Integer::sum));
-        return ErrorText.all(counts.entrySet().stream()
+        return HumanFormat.list(counts.entrySet().stream()
                 .map(each -> HumanFormat.count(
                         each.getValue(), each.getKey().one(), each.getKey().many()))
                 .toList());
@@ -123,6 +122,6 @@ public record ImportReport(ImportResult imported) {
                 .filter(kind -> added.containsKey(kind.word()))
                 .map(kind -> HumanFormat.count(added.getOrDefault(kind.word(), 0), kind.one(), kind.many()))
                 .toList();
-        return counts.isEmpty() ? "Updated what was already here." : "Added " + ErrorText.all(counts) + ".";
+        return counts.isEmpty() ? "Updated what was already here." : "Added " + HumanFormat.list(counts) + ".";
     }
 }

@@ -57,12 +57,12 @@ public final class ModelsCommand implements Runnable {
                     throw new BadInputException(String.valueOf(e.getMessage()), e);
                 }
                 String size = ModelsView.megabytes(model.bytes());
-                context.terminal().out().println("The model for " + model.id() + " is installed (" + size + ").");
+                context.out().println("The model for " + model.id() + " is installed (" + size + ").");
             }
         }
     }
 
     private void println(String line) {
-        context.terminal().out().println(line);
+        context.out().println(line);
     }
 }

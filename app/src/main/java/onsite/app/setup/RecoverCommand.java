@@ -13,19 +13,13 @@ import onsite.exercise.text.HumanFormat;
 import picocli.CommandLine.Command;
 
 @Command(name = "recover", description = "Rescues what can be read from a damaged database, and lists what's lost.")
-public final class RecoverCommand implements Runnable {
+public record RecoverCommand(CommandContext context) implements Runnable {
     private static final int LINES_MAX = 15;
-
-    private final CommandContext context;
-
-    public RecoverCommand(CommandContext context) {
-        this.context = context;
-    }
 
     @Override
     public void run() {
         Path database = context.home().database();
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         Optional<DatabaseRecovery> recovery = recover(context);
         if (recovery.isEmpty()) {
             out.println(database + " isn't damaged, so nothing was changed.");
@@ -41,9 +35,9 @@ public final class RecoverCommand implements Runnable {
     /// Recovers the database if it's damaged, and prints the result.
     static Optional<DatabaseRecovery> recover(CommandContext context) {
         Path database = context.home().database();
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         Optional<DatabaseRecovery> recovery =
-                DatabaseRecovery.run(database, context.clock().instant().atZone(ZoneId.systemDefault()));
+                DatabaseRecovery.run(database, context.now().atZone(ZoneId.systemDefault()));
         recovery.ifPresent(done -> {
             print(database, done.losses(), out);
             if (done.losses().lost().size() > LINES_MAX) {

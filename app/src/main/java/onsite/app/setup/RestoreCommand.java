@@ -58,7 +58,7 @@ public final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path database = context.home().database();
         Path file = backup(database);
-        PrintStream out = context.terminal().out();
+        PrintStream out = context.out();
         try (ReadOnlyStoreOpener backup = ReadOnlyStoreOpener.ofBackup(file)) {
             backup.losses().ifPresent(losses -> RecoverCommand.print(file, losses, out));
             RecoverCommand.recover(context);
@@ -97,8 +97,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Path export = Files.createTempFile("onsite-restore", ".json");
         try {
             try (OutputStream out = Files.newOutputStream(export)) {
-                new ExportArchive(from, from.journal(), ImportedRoundValidator::complaint)
-                        .write(out, context.clock().instant());
+                new ExportArchive(from, from.journal(), ImportedRoundValidator::complaint).write(out, context.now());
             }
             try (InputStream in = Files.newInputStream(export)) {
                 ImportResult imported = new ExportArchive(to, to.journal(), ImportedRoundValidator::complaint)
@@ -120,7 +119,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .map(JournalEntry::id)
                 .filter(id -> here.find(id).filter(JournalEntry::removed).isPresent())
                 .toList();
-        deleted.forEach(id -> here.restore(id, context.clock().instant()));
+        deleted.forEach(id -> here.restore(id, context.now()));
         return deleted.size();
     }
 

@@ -6,6 +6,7 @@ import io.javalin.http.HttpStatus;
 import onsite.app.submissions.UnsandboxedRunConsent;
 import onsite.app.terminal.BadInputException;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 
@@ -19,8 +20,7 @@ public record SandboxPages(UnsandboxedRunConsent waiver) implements Routes {
 
     private void withdraw() {
         if (waiver.isGivenByVariable()) {
-            throw new HttpErrorException(
-                    409,
+            throw HttpErrors.conflict(
                     "Allowed at the start",
                     "Onsite was started with " + UnsandboxedRunConsent.VARIABLE + "=yes. Restart it without that.");
         }

@@ -8,13 +8,7 @@ import onsite.app.web.AccessToken;
 import picocli.CommandLine.Command;
 
 @Command(name = "address", description = "Prints the server's address, with the token that lets a browser in.")
-public final class ServerUrlCommand implements Runnable {
-    private final CommandContext context;
-
-    public ServerUrlCommand(CommandContext context) {
-        this.context = context;
-    }
-
+public record ServerUrlCommand(CommandContext context) implements Runnable {
     @Override
     public void run() {
         DataFolder home = context.home();
@@ -22,6 +16,6 @@ public final class ServerUrlCommand implements Runnable {
                 .flatMap(server -> AccessToken.read(home).map(token -> token.link(server.port())))
                 .orElseThrow(() -> new BadInputException(
                         "Onsite isn't running with the data in " + home.directory() + ". Start it with ./onsite."));
-        context.terminal().out().println(link);
+        context.out().println(link);
     }
 }

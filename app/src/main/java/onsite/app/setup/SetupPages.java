@@ -14,7 +14,7 @@ import onsite.app.models.LanguageModelClient;
 import onsite.app.models.LlmEndpoint;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.PageLayout;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -64,7 +64,7 @@ public final class SetupPages implements Routes {
                 context,
                 RequestIdentity.of(context).inGroup() ? "setup/group" : "setup/setup",
                 "Setup",
-                PageLayout.Section.SETUP,
+                Section.SETUP,
                 page);
     }
 

@@ -73,9 +73,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     }
 
     private String name(ExerciseId id) {
-        return story(id)
-                .map(Story::title)
-                .orElseGet(() -> user.practice().exercises().name(id));
+        return story(id).map(Story::title).orElseGet(() -> user.exercises().name(id));
     }
 
     private Optional<Story> story(ExerciseId id) {

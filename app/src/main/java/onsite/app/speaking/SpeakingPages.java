@@ -14,7 +14,9 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.PersonId;
+import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.listening.hearing.AudioBuffer;
@@ -56,8 +58,8 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
         List<String> marks = context.queryParams("mark");
         byte[] samples = RequestBody.bytes(context, RequestBody.BYTES_MAX);
         if (samples.length % AudioBuffer.BYTES_PER_MILLI != 0) {
-            throw new HttpErrorException(
-                    422, "Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
+            throw HttpErrors.unprocessable(
+                    "Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
         var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks.contains("typed"), marks.contains("code"));
         if (marks.contains("fresh")) {
@@ -79,14 +81,12 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
     }
 
     private Instant at(Context context) {
-        return Optional.ofNullable(context.queryParam("at"))
+        return FormParams.query(context, "at")
                 .filter(text -> text.matches("\\d{1,15}"))
                 .map(text -> Instant.ofEpochMilli(Long.parseLong(text)))
                 .filter(at -> Duration.between(at, app.now()).abs().compareTo(AGE_MAX) < 0)
-                .orElseThrow(() -> new HttpErrorException(
-                        422,
-                        "Wrong time",
-                        "This sound isn't from the last two minutes, so the recording has stopped."));
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "Wrong time", "This sound isn't from the last two minutes, so the recording has stopped."));
     }
 
     /// @throws HttpErrorException if the subject can't be recorded now
@@ -94,25 +94,23 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
         Optional<RoundState> round = new RecordedSessionLoader(app, user).round(subject);
         if (round.isEmpty()
                 && RecordedSessionLoader.exercise(subject)
-                        .flatMap(user.practice().exercises()::find)
+                        .flatMap(user.exercises()::find)
                         .isEmpty()) {
-            throw new HttpErrorException(404, "Nothing to record", "There's no round, story or question with this id.");
+            throw HttpErrors.notFound("Nothing to record", "There's no round, story or question with this id.");
         }
         if (round.filter(it -> it.runningSince().isEmpty()).isPresent()) {
-            throw new HttpErrorException(
-                    409, "Not running", "The round is paused or over, so the recording has stopped.");
+            throw HttpErrors.conflict("Not running", "The round is paused or over, so the recording has stopped.");
         }
         if (round.filter(it ->
                         it.used(app.now()).minusMinutes(it.plan().minutes()).compareTo(OVERTIME_MAX) > 0)
                 .isPresent()) {
-            throw new HttpErrorException(
-                    409,
+            throw HttpErrors.conflict(
                     "This round has run too long",
                     "The round is more than an hour over its time, so Onsite doesn't record it.");
         }
         return model(app)
                 .map(SpeechToText::new)
-                .orElseThrow(() -> new HttpErrorException(
-                        409, "No model", "Recording needs the speech model. You can get it in Setup."));
+                .orElseThrow(() ->
+                        HttpErrors.conflict("No model", "Recording needs the speech model. You can get it in Setup."));
     }
 }

@@ -15,8 +15,8 @@ import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Transcript;
 import onsite.app.store.TranscriptStore;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.listening.models.Embedder;
 
@@ -27,14 +27,13 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, this::list);
+        routes.get(PATH, app.withUser(this::list));
         routes.get(PATH + "/{subject}", this::page);
         routes.get(PATH + "/{subject}/summary", this::summary);
-        routes.post(PATH + "/{subject}/delete", this::delete);
+        routes.post(PATH + "/{subject}/delete", app.withUser(this::delete));
     }
 
-    private void list(Context context) {
-        UserContext user = app.user(context);
+    private void list(UserContext user, Context context) {
         var loader = new RecordedSessionLoader(app, user);
         List<TranscriptView.Link> links = new ArrayList<>();
         Set<String> addresses = new HashSet<>();
@@ -46,7 +45,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
                 links.add(link(loader.name(each.subject()), each.subject(), each.transcript()));
             }
         }
-        app.show(context, "speaking/transcripts", "Transcripts", PageLayout.Section.MOCK, links);
+        app.show(context, "speaking/transcripts", "Transcripts", Section.MOCK, links);
     }
 
     private TranscriptView.Link link(String name, String subject, Transcript transcript) {
@@ -62,14 +61,15 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
 
     private void page(Context context) {
         TranscriptView view = view(context)
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No transcript", "Nothing was recorded here, or you deleted the transcript."));
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "No transcript", "Nothing was recorded here, or you deleted the transcript."));
+        var page = new TranscriptView.Page(view, app.ownModel().name());
         app.show(
                 context,
                 "speaking/heard",
                 "What your interviewer heard",
-                view.isRehearsal() ? PageLayout.Section.PRACTICE : PageLayout.Section.MOCK,
-                new TranscriptView.Page(view, app.ownModel().name()));
+                view.isRehearsal() ? Section.PRACTICE : Section.MOCK,
+                page);
     }
 
     private void summary(Context context) {
@@ -86,8 +86,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
                                 app.now().toEpochMilli()));
     }
 
-    private void delete(Context context) {
-        UserContext user = app.user(context);
+    private void delete(UserContext user, Context context) {
         String subject = context.pathParam("subject");
         recordings.complete(user.person(), subject);
         for (Transcript each : chosen(context, stored(user, subject))) {

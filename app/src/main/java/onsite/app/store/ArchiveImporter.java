@@ -54,7 +54,7 @@ final class ArchiveImporter {
         // Mark imported submissions as needing neither a verdict nor an explanation.
         copy(
                 "submissions",
-                "select id, exercise, language, files, stated_time, scope, inputs, at" + " from submissions order by n",
+                "select id, exercise, language, files, stated_time, scope, inputs, at from submissions order by n",
                 "insert into submissions"
                         + " (person, id, exercise, language, files, stated_time, scope, inputs, at, owed)"
                         + " values ("

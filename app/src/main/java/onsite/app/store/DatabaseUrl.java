@@ -38,7 +38,7 @@ public final class DatabaseUrl {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches()) {
             throw new StoreException(
-                    "The address of the database must look like" + " postgresql://user:password@host/name.");
+                    "The address of the database must look like postgresql://user:password@host/name.");
         }
         var options = new TreeMap<String, String>();
         for (String key : new String[] {"user", "password"}) {

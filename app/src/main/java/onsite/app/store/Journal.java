@@ -30,6 +30,11 @@ public final class Journal {
         return new JournalEntries<>(store, person, kind);
     }
 
+    /// The interview that the user is preparing for: a single entry.
+    public JournalEntries<StoredInterviewTarget> targets() {
+        return entries(JournalEntryKind.TARGET);
+    }
+
     public PracticeEntryLog done() {
         return new PracticeEntryLog(store, this);
     }

@@ -42,7 +42,7 @@ public final class JudgedSubmissionQueries {
     private long countJudgements() {
         // Single-user mode can skip the join, which is slow after years of practice.
         String query = person.equals(PersonId.LOCAL)
-                ? "select count(*) - (select count(*) from judgements where explained = 0)" + " from judgements"
+                ? "select count(*) - (select count(*) from judgements where explained = 0) from judgements"
                 : "select count(*)" + JUDGED.replace(":person", String.valueOf(person.n())) + " and j.explained = 1";
         return store.number(query);
     }

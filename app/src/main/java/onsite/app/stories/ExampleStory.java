@@ -15,7 +15,7 @@ final class ExampleStory {
                             + " florist called: her customers hadn’t received a single invoice"
                             + " since Friday.",
                     StorySection.TASK,
-                    "I had switched our email service on Friday, so it was probably my" + " fault, and mine to fix.",
+                    "I had switched our email service on Friday, so it was probably my fault, and mine to fix.",
                     StorySection.ACTION,
                     "First I checked whether she was the only one, and found 60 shops with an"
                             + " apostrophe in their name. My change had broken those. I rolled"

@@ -9,8 +9,9 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.StoryFeedbackView;
 import onsite.app.store.JournalEntryKind;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.career.story.Story;
@@ -24,28 +25,26 @@ record RehearsalPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/stories/ask", this::ask);
-        routes.get(PATH, this::show);
+        routes.get("/stories/ask", app.withUser(this::ask));
+        routes.get(PATH, app.withUser(this::show));
         app.addRating(routes, PATH, RehearsalPages::exercise);
     }
 
     private static Exercise exercise(UserContext user, Context context) {
-        return user.practice().exercises().named(ExerciseRegistry.STORY, context.pathParam("slug"));
+        return user.exercises().named(ExerciseRegistry.STORY, context.pathParam("slug"));
     }
 
     /// Redirects to a random question, because in an interview nobody says which story to tell.
-    private void ask(Context context) {
-        UserContext user = app.user(context);
+    private void ask(UserContext user, Context context) {
         List<Question> likely = StoryTopics.of(app.interview(), user).likely();
         if (likely.isEmpty()) {
-            throw new HttpErrorException(409, "Nothing to ask", "The content folder has no behavioral questions.");
+            throw HttpErrors.conflict("Nothing to ask", "The content folder has no behavioral questions.");
         }
         Question question = likely.get(app.random().nextInt(likely.size()));
         context.redirect(ExerciseRegistry.address(ExerciseId.question(question.slug())));
     }
 
-    private void show(Context context) {
-        UserContext user = app.user(context);
+    private void show(UserContext user, Context context) {
         Exercise exercise = exercise(user, context);
         String id = exercise.id().slug().text();
         Story story = user.journal()
@@ -55,23 +54,19 @@ record RehearsalPages(AppContext app) implements Routes {
                 .body();
         StoryTopics topics = StoryTopics.of(app.interview(), user);
         List<StoryTopics.Prompt> prompts = topics.prompts(story);
-        Optional<StoryTopics.Prompt> prompt = Optional.ofNullable(context.queryParam("question"))
+        Optional<StoryTopics.Prompt> prompt = FormParams.query(context, "question")
                 .flatMap(topics::question)
                 .map(StoryTopics.Prompt::of)
                 .or(() -> any(prompts));
         RequestGuard.allowRecording(context);
-        app.show(
-                context,
-                "stories/rehearse",
-                exercise.name(),
-                PageLayout.Section.PRACTICE,
-                new RehearsalView(
-                        id,
-                        StoryFeedbackView.of(story),
-                        prompt,
-                        prompts.size() > 1,
-                        user.rating().view(exercise, user::next),
-                        app.ownModel().name()));
+        var view = new RehearsalView(
+                id,
+                StoryFeedbackView.of(story),
+                prompt,
+                prompts.size() > 1,
+                user.rating().view(exercise, user::next),
+                app.ownModel().name());
+        app.show(context, "stories/rehearse", exercise.name(), Section.PRACTICE, view);
     }
 
     private Optional<StoryTopics.Prompt> any(List<StoryTopics.Prompt> prompts) {

@@ -22,7 +22,8 @@ import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
@@ -40,16 +41,15 @@ record StoryPages(AppContext app) implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, this::list);
-        routes.get(PATH + "/new", this::begin);
-        routes.get(PATH + "/{id}", this::edit);
-        routes.post(PATH + "/{id}", this::save);
-        routes.post(PATH + "/{id}/remove", this::remove);
-        routes.post(PATH + "/{id}/restore", this::restore);
+        routes.get(PATH, app.withUser(this::list));
+        routes.get(PATH + "/new", app.withUser(this::begin));
+        routes.get(PATH + "/{id}", app.withUser(this::edit));
+        routes.post(PATH + "/{id}", app.withUser(this::save));
+        routes.post(PATH + "/{id}/remove", app.withUser(this::remove));
+        routes.post(PATH + "/{id}/restore", app.withUser(this::restore));
     }
 
-    private void list(Context context) {
-        UserContext user = app.user(context);
+    private void list(UserContext user, Context context) {
         List<JournalEntry<Story>> all = stories(user).current().stream()
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .toList();
@@ -83,11 +83,11 @@ record StoryPages(AppContext app) implements Routes {
                         .toList(),
                 open.map(saved -> told.get(all.indexOf(saved))),
                 StoryFeedbackView.of(ExampleStory.STORY),
-                Optional.ofNullable(context.queryParam("removed"))
+                FormParams.query(context, "removed")
                         .flatMap(stories(user)::find)
                         .filter(JournalEntry::removed)
                         .map(saved -> told(saved, coverage, remembered)));
-        app.show(context, "stories/stories", "Stories", PageLayout.Section.PRACTICE, view);
+        app.show(context, "stories/stories", "Stories", Section.PRACTICE, view);
     }
 
     private boolean isDue(JournalEntry<Story> saved, PracticeSnapshot remembered) {
@@ -127,11 +127,9 @@ record StoryPages(AppContext app) implements Routes {
     }
 
     /// The new story gets its id now, so that saving it twice doesn't create two.
-    private void begin(Context context) {
-        UserContext user = app.user(context);
+    private void begin(UserContext user, Context context) {
         StoryTopics topics = StoryTopics.of(app.interview(), user);
-        Optional<Question> question =
-                Optional.ofNullable(context.queryParam("question")).flatMap(topics::question);
+        Optional<Question> question = FormParams.query(context, "question").flatMap(topics::question);
         var answers = topics.all().stream()
                 .map(Topic::id)
                 .filter(id -> question.filter(asked ->
@@ -142,8 +140,7 @@ record StoryPages(AppContext app) implements Routes {
         show(user, context, app.newId().text(), new Story("", Map.of(), "", answers), question, Map.of());
     }
 
-    private void edit(Context context) {
-        UserContext user = app.user(context);
+    private void edit(UserContext user, Context context) {
         JournalEntry<Story> saved = saved(user, context);
         show(user, context, saved.id(), saved.body(), Optional.empty(), Map.of());
     }
@@ -160,29 +157,20 @@ record StoryPages(AppContext app) implements Routes {
         groups.forEach(group -> group.topics().forEach(topic -> others.remove(topic.id())));
         Optional<JournalEntry<Story>> saved = stories(user).find(id);
         boolean isNew = saved.isEmpty();
-        app.show(
-                context,
-                "stories/write",
-                isNew ? "New story" : story.title(),
-                PageLayout.Section.PRACTICE,
-                new StoryEditorView(
-                        id,
-                        isNew
-                                ? "new."
-                                        + question.map(each -> each.slug().text())
-                                                .orElse("")
-                                : id,
-                        isNew,
-                        FormParams.seen(saved.map(JournalEntry::at)),
-                        story,
-                        question,
-                        groups,
-                        List.copyOf(others),
-                        errors));
+        var view = new StoryEditorView(
+                id,
+                isNew ? "new." + question.map(each -> each.slug().text()).orElse("") : id,
+                isNew,
+                FormParams.seen(saved.map(JournalEntry::at)),
+                story,
+                question,
+                groups,
+                List.copyOf(others),
+                errors);
+        app.show(context, "stories/write", isNew ? "New story" : story.title(), Section.PRACTICE, view);
     }
 
-    private void save(Context context) {
-        UserContext user = app.user(context);
+    private void save(UserContext user, Context context) {
         String id = SubmissionId.of(context.pathParam("id"))
                 .orElseThrow(StoryPages::missing)
                 .text();
@@ -240,15 +228,13 @@ record StoryPages(AppContext app) implements Routes {
                 .strip();
     }
 
-    private void remove(Context context) {
-        UserContext user = app.user(context);
+    private void remove(UserContext user, Context context) {
         String id = saved(user, context).id();
         stories(user).remove(id, app.now());
         context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
     }
 
-    private void restore(Context context) {
-        UserContext user = app.user(context);
+    private void restore(UserContext user, Context context) {
         String id = saved(user, context).id();
         stories(user).restore(id, app.now());
         context.redirect(PATH + "?open=" + id, HttpStatus.SEE_OTHER);
@@ -259,7 +245,7 @@ record StoryPages(AppContext app) implements Routes {
     }
 
     private static HttpErrorException missing() {
-        return new HttpErrorException(404, "No such story", "The Stories page lists all your stories.");
+        return HttpErrors.notFound("No such story", "The Stories page lists all your stories.");
     }
 
     private static JournalEntries<Story> stories(UserContext user) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.catalog.InputNotation;
 import onsite.catalog.InputNotationException;
 import onsite.exercise.Problem;
@@ -24,8 +25,7 @@ public interface CustomInputValidator {
             String sample = problem.examples().getFirst().input();
             List<String> inputs = InputNotation.parseInputs(problem.signature(), sample, text);
             if (inputs.size() > inputsMax) {
-                throw new HttpErrorException(
-                        422,
+                throw HttpErrors.unprocessable(
                         "Too many inputs",
                         inputsMax == 1
                                 ? "Enter one input at a time."
@@ -34,17 +34,17 @@ public interface CustomInputValidator {
             for (String input : inputs) {
                 Optional<String> complaint = complaint(problem, input);
                 if (complaint.isPresent()) {
-                    throw new HttpErrorException(422, "Invalid input", complaint.get());
+                    throw HttpErrors.unprocessable("Invalid input", complaint.get());
                 }
             }
             return inputs;
         } catch (InputNotationException e) {
-            throw new HttpErrorException(422, "Invalid input", "Line " + e.line() + ": " + e.sentence());
+            throw HttpErrors.unprocessable("Invalid input", "Line " + e.line() + ": " + e.sentence());
         } catch (BrokenPackageException | IOException e) {
             throw new HttpErrorException(500, "Broken problem", "Onsite couldn't check this input: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new HttpErrorException(503, "Unavailable", "Onsite is shutting down.");
+            throw HttpErrors.unavailable("Unavailable", "Onsite is shutting down.");
         }
     }
 }

@@ -24,7 +24,7 @@ import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.StoredSubmission.Judged;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -119,15 +119,14 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     @Override
     public void admit() {
         if (closed) {
-            throw new HttpErrorException(503, "Unavailable", "This server is shutting down. Submit again in a moment.");
+            throw HttpErrors.unavailable("Unavailable", "This server is shutting down. Submit again in a moment.");
         }
     }
 
     /// Throws if the user has too many waiting, which rolls the transaction back.
     private void addJob(SubmissionId id, Submission submission) {
         if (jobs.add(id, submission, self.edition()) > WAITING_MAX) {
-            throw new HttpErrorException(
-                    429,
+            throw HttpErrors.tooMany(
                     "Too many submissions",
                     WAITING_MAX + " of your submissions are already waiting. Submit again in a moment.");
         }

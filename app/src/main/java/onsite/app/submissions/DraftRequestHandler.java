@@ -24,6 +24,7 @@ import onsite.app.store.Journal;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionHistory;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.RequestBody;
 import onsite.exercise.ComplexityClass;
@@ -69,17 +70,14 @@ public final class DraftRequestHandler {
         List<Text> before = new ArrayList<>();
         for (JsonNode each : body.path("before")) {
             if (!(each instanceof ObjectNode object) || before.size() == DraftStore.EARLIER_MAX) {
-                throw new HttpErrorException(
-                        422,
-                        "Invalid draft",
-                        "'before' must be a list of at most " + DraftStore.EARLIER_MAX + " objects.");
+                throw HttpErrors.unprocessable(
+                        "Invalid draft", "'before' must be a list of at most " + DraftStore.EARLIER_MAX + " objects.");
             }
             before.add(text(object));
         }
         boolean versioned = body.has("writer");
         if (versioned && !body.path("edit").isIntegralNumber()) {
-            throw new HttpErrorException(
-                    400,
+            throw HttpErrors.badRequest(
                     "Invalid draft",
                     "A draft with a 'writer' also needs 'edit', a whole number that grows with each save.");
         }
@@ -99,8 +97,8 @@ public final class DraftRequestHandler {
     private static String writer(ObjectNode body) {
         String writer = RequestBody.text(body, "writer");
         if (writer.length() > WRITER_CHARACTERS_MAX) {
-            throw new HttpErrorException(
-                    422, "Invalid draft", "'writer' can have at most " + WRITER_CHARACTERS_MAX + " characters.");
+            throw HttpErrors.unprocessable(
+                    "Invalid draft", "'writer' can have at most " + WRITER_CHARACTERS_MAX + " characters.");
         }
         return writer;
     }
@@ -122,8 +120,7 @@ public final class DraftRequestHandler {
     public void get(Context context, DraftKey editor, ExerciseId exercise) {
         lock.require(editor, exercise);
         Draft draft = drafts.find(editor)
-                .orElseThrow(() -> new HttpErrorException(
-                        404,
+                .orElseThrow(() -> HttpErrors.notFound(
                         "No draft",
                         "There is no draft of %s in %s."
                                 .formatted(editor.place(), editor.language().id())));

@@ -9,23 +9,16 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.DraftKey;
 import onsite.app.store.StoredSubmission;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
 /// Hides one person's earlier submissions and drafts while a mock round asks for their exercise. It changes none of
 /// them: the round gets drafts of its own. Every method accepts the id of an exercise or of one of its stages.
-public final class EarlierWorkLock {
+public record EarlierWorkLock(MockRoundHistory rounds, Clock clock) {
     public static final String REASON =
             "Your earlier work on this exercise is hidden until you end the mock round that asks for it.";
-
-    private final MockRoundHistory rounds;
-    private final Clock clock;
-
-    public EarlierWorkLock(MockRoundHistory rounds, Clock clock) {
-        this.rounds = rounds;
-        this.clock = clock;
-    }
 
     /// The round that's asking for the exercise now.
     public Optional<RoundState> round(ExerciseId id) {
@@ -63,7 +56,7 @@ public final class EarlierWorkLock {
 
     private static void refuseUnless(boolean shown) {
         if (!shown) {
-            throw new HttpErrorException(409, "Hidden during your mock round", REASON);
+            throw HttpErrors.conflict("Hidden during your mock round", REASON);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
@@ -37,12 +38,12 @@ final class JudgingThreadPool implements AutoCloseable {
     /// @throws HttpErrorException if too many are waiting, or Onsite is shutting down
     synchronized void admit() {
         if (closing) {
-            throw new HttpErrorException(
-                    503, "Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
+            throw HttpErrors.unavailable(
+                    "Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
         }
         if (all.size() >= MAX) {
-            throw new HttpErrorException(
-                    503, "Unavailable", MAX + " submissions are already waiting. Submit again in a moment.");
+            throw HttpErrors.unavailable(
+                    "Unavailable", MAX + " submissions are already waiting. Submit again in a moment.");
         }
     }
 

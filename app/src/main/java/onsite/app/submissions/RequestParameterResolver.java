@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
 import onsite.catalog.Catalog;
 import onsite.catalog.text.ErrorText;
@@ -46,7 +46,7 @@ public record RequestParameterResolver(
     }
 
     public static Language language(String id) {
-        return LanguageLookup.named(id, sentence -> new HttpErrorException(422, "Unknown language", sentence));
+        return LanguageLookup.named(id, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
     }
 
     /// Rejects a submission that a mock round hides.
@@ -59,8 +59,8 @@ public record RequestParameterResolver(
         String id = context.pathParam("id");
         return SubmissionId.of(id)
                 .flatMap(submissions)
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such submission", "There is no submission " + ErrorText.quoted(id) + "."));
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "No such submission", "There is no submission " + ErrorText.quoted(id) + "."));
     }
 
     /// Parses the claimed time complexity in `"complexity"`; empty if it's absent.
@@ -70,7 +70,7 @@ public record RequestParameterResolver(
         }
         String notation = RequestBody.text(body, "complexity");
         return Optional.of(LanguageLookup.complexity(
-                notation, sentence -> new HttpErrorException(422, "Unknown complexity", sentence)));
+                notation, sentence -> HttpErrors.unprocessable("Unknown complexity", sentence)));
     }
 
     /// Parses `{"problem":…,"language":…,"source":…}` or, for several files, `"files":{NAME:TEXT}`; with
@@ -81,14 +81,14 @@ public record RequestParameterResolver(
         LanguageLookup.require(
                 toolchains.apply(language),
                 language,
-                sentence -> new HttpErrorException(422, "Missing toolchain", sentence));
+                sentence -> HttpErrors.unprocessable("Missing toolchain", sentence));
         SortedMap<String, String> files = body.has("files")
                 ? files(body.get("files"))
                 : new TreeMap<>(Map.of(language.fileName(), RequestBody.text(body, "source")));
         try {
             return new Submission(exercise, language, files, stated(body));
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(422, "Invalid submission", sentence(e));
+            throw HttpErrors.unprocessable("Invalid submission", sentence(e));
         }
     }
 
@@ -109,16 +109,13 @@ public record RequestParameterResolver(
         SortedMap<String, String> files = new TreeMap<>();
         for (var field : json.properties()) {
             if (!field.getValue().isTextual()) {
-                throw new HttpErrorException(
-                        422,
-                        "Invalid submission",
-                        "The file " + ErrorText.quoted(field.getKey()) + " must be a string.");
+                throw HttpErrors.unprocessable(
+                        "Invalid submission", "The file " + ErrorText.quoted(field.getKey()) + " must be a string.");
             }
             files.put(field.getKey(), field.getValue().textValue());
         }
         if (!json.isObject() || files.isEmpty()) {
-            throw new HttpErrorException(
-                    422,
+            throw HttpErrors.unprocessable(
                     "Invalid submission",
                     "'files' must be an object with file names as keys and source code as values.");
         }

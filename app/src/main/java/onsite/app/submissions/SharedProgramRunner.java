@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import onsite.app.store.StoreException;
 import onsite.app.terminal.BadInputException;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.app.web.SandboxStatus;
 import onsite.exercise.Language;
 import onsite.judge.Judge;
@@ -60,8 +61,7 @@ public final class SharedProgramRunner implements AutoCloseable {
 
     /// The error for a request that would run code while [#mayRun] is false.
     public static HttpErrorException refusal() {
-        return new HttpErrorException(
-                403,
+        return HttpErrors.forbidden(
                 "No sandbox",
                 "Onsite ran nothing, because there's no sandbox here. Allow it at the top of any"
                         + " page, or start Onsite with "

@@ -17,6 +17,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.SubmissionLog;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
@@ -193,8 +194,8 @@ public final class SubmissionService implements AutoCloseable {
 
     private Grader known(ExerciseId exercise) {
         return graders.apply(exercise)
-                .orElseThrow(() -> new HttpErrorException(
-                        503, "Unavailable", "Onsite can't judge '" + exercise.shortText() + "'."));
+                .orElseThrow(() ->
+                        HttpErrors.unavailable("Unavailable", "Onsite can't judge '" + exercise.shortText() + "'."));
     }
 
     /// Keeps measuring the submission's complexity even if the user submits again, or others are waiting.

@@ -34,9 +34,7 @@ public final class BackingServicesCommand implements Callable<Integer> {
             case status -> true;
         };
         for (BackingService engine : BackingService.values()) {
-            context.terminal()
-                    .out()
-                    .printf("%-11s %s%n", engine.title(), engine.isUp() ? engine.address() : "not running");
+            context.out().printf("%-11s %s%n", engine.title(), engine.isUp() ? engine.address() : "not running");
         }
         if (!done) {
             throw new BadInputException("Some engines didn't " + action + ". On Debian, install them: apt-get install "

@@ -9,7 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 import onsite.systems.distributedcache.patterns.CachePattern;
@@ -53,7 +54,7 @@ public record CachePatternPages(AppContext app, LiveSystemRegistry systems) impl
         List<CachePattern> all = CachePattern.all();
         var next = all.stream().skip(all.indexOf(pattern) + 1L).findFirst();
         var view = new View(pattern, code, result, next);
-        app.show(context, "system/pattern", pattern.name(), PageLayout.Section.PRACTICE, view);
+        app.show(context, "system/pattern", pattern.name(), Section.PRACTICE, view);
     }
 
     /// Starts the cache if it isn't running, without load.
@@ -93,7 +94,7 @@ public record CachePatternPages(AppContext app, LiveSystemRegistry systems) impl
 
     private static CachePattern pattern(Context context) {
         return CachePattern.find(context.pathParam("pattern"))
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such exercise", "The distributed cache's page lists them all."));
+                .orElseThrow(
+                        () -> HttpErrors.notFound("No such exercise", "The distributed cache's page lists them all."));
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
@@ -56,8 +57,7 @@ public final class LiveSystemRegistry implements AutoCloseable {
         }
         Optional<LiveSystem> other = inUse();
         if (other.isPresent()) {
-            throw new HttpErrorException(
-                    409,
+            throw HttpErrors.conflict(
                     "Another system is running",
                     "Stop the " + other.get().guide().name() + " first.");
         }

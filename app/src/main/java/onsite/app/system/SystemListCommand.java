@@ -20,7 +20,7 @@ public final class SystemListCommand implements Runnable {
 
     @Override
     public void run() {
-        var out = context.terminal().out();
+        var out = context.out();
         if (json) {
             out.println(everything());
             return;

@@ -14,7 +14,8 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -59,13 +60,12 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
                 CodeWalkthroughBuilder.of(systems.current(guide.slug())
                         .map(live -> guide.on(URI.create(live.address()).getPort()))
                         .orElse(guide)),
-                user.practice()
-                        .exercises()
+                user.exercises()
                         .find(question)
                         .map(each -> ExerciseRegistry.address(each.id()))
                         .orElse(""),
                 failure);
-        app.show(context, "system/system", guide.name(), PageLayout.Section.PRACTICE, view);
+        app.show(context, "system/system", guide.name(), Section.PRACTICE, view);
     }
 
     private void start(Context context) throws IOException {
@@ -95,8 +95,8 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
     private void load(Context context) {
         int rate = FormParams.integer(context, "rate");
         if (rate < 0 || rate > LiveSystemView.RATE_MAX) {
-            throw new HttpErrorException(
-                    422, "Too much load", "Choose 0 to " + LiveSystemView.RATE_MAX + " requests a second.");
+            throw HttpErrors.unprocessable(
+                    "Too much load", "Choose 0 to " + LiveSystemView.RATE_MAX + " requests a second.");
         }
         running(context).rate(rate);
         back(context);
@@ -107,7 +107,7 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         String number = context.pathParam("number");
         var faults = system.guide().faults();
         if (!number.matches("\\d") || Integer.parseInt(number) >= faults.size()) {
-            throw new HttpErrorException(404, "No such switch", "This system has no switch " + number + ".");
+            throw HttpErrors.notFound("No such switch", "This system has no switch " + number + ".");
         }
         change(
                 context,
@@ -121,7 +121,7 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
         if (!number.matches("\\d")
                 || Integer.parseInt(number) >= all.size()
                 || all.get(Integer.parseInt(number)).setup().isEmpty()) {
-            throw new HttpErrorException(404, "No such experiment", "The page can't run experiment " + number + ".");
+            throw HttpErrors.notFound("No such experiment", "The page can't run experiment " + number + ".");
         }
         change(context, () -> system.tryExperiment(Integer.parseInt(number)));
     }
@@ -177,14 +177,14 @@ public record SystemPages(AppContext app, LiveSystemRegistry systems) implements
     private LiveSystem running(Context context) {
         SystemGuide guide = guide(context);
         return systems.current(guide.slug())
-                .orElseThrow(() -> new HttpErrorException(
-                        409, "Not running", "The " + guide.name() + " has stopped. Start it first."));
+                .orElseThrow(() ->
+                        HttpErrors.conflict("Not running", "The " + guide.name() + " has stopped. Start it first."));
     }
 
     private static SystemGuide guide(Context context) {
         return SystemGuide.find(context.pathParam("slug"))
-                .orElseThrow(() -> new HttpErrorException(
-                        404, "No such system", "The Systems page lists everything you can run."));
+                .orElseThrow(
+                        () -> HttpErrors.notFound("No such system", "The Systems page lists everything you can run."));
     }
 
     private static void back(Context context) {

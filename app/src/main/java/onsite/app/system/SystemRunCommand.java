@@ -62,7 +62,7 @@ public final class SystemRunCommand implements Callable<Integer> {
         RunningSystem system = start(guide);
 
         Runtime.getRuntime().addShutdownHook(new Thread(system::close, "shutdown"));
-        var out = context.terminal().out();
+        var out = context.out();
         out.println(guide.name() + " is ready at " + system.address() + " (press Ctrl+C to stop it)");
         out.println("Send a request from another terminal:");
         guide.on(port).example().command().lines().forEach(line -> out.println("  " + line));

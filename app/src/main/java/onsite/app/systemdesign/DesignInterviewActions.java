@@ -19,7 +19,7 @@ import onsite.app.session.SessionRunner;
 import onsite.app.store.SerialTaskRunner;
 import onsite.app.systemdesign.DiagramFormEdits.Edited;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.design.CandidateDesign;
 import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignEvent;
@@ -85,7 +85,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         try {
             edited = edit.apply(session.state().drawing());
         } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(422, "Not changed", String.valueOf(e.getMessage()));
+            throw HttpErrors.unprocessable("Not changed", String.valueOf(e.getMessage()));
         }
         draw(session, edited.text());
         return edited.at().isEmpty() ? "" : "?at=" + URLEncoder.encode(edited.at(), StandardCharsets.UTF_8);
@@ -116,7 +116,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
             return;
         }
         if (!text.equals(WalkthroughQuiz.UNSURE) && !walk.choices(open.get()).contains(text)) {
-            throw new HttpErrorException(422, "No such answer", "Choose one of the answers on the page.");
+            throw HttpErrors.unprocessable("No such answer", "Choose one of the answers on the page.");
         }
         session.append(new DesignEvent.Choose(id, text, text.equals(open.get().right())));
     }
@@ -124,7 +124,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     /// Moves to another step. An invalid design stays in the editor, which shows the errors.
     private void go(Context context, Session<DesignEvent, DesignSession> session) {
         DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
-                .orElseThrow(() -> new HttpErrorException(422, "No such step", "Choose a step."));
+                .orElseThrow(() -> HttpErrors.unprocessable("No such step", "Choose a step."));
         Optional<Session<DesignEvent, DesignSession>> ready =
                 step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN
                         ? run(session, Optional.empty(), Map.of())
@@ -137,7 +137,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         DeepDiveQuestion dive = session.state()
                 .current()
                 .filter(each -> each.event().isPresent())
-                .orElseThrow(() -> new HttpErrorException(422, "Nothing to run", "This question has no run."));
+                .orElseThrow(() -> HttpErrors.unprocessable("Nothing to run", "This question has no run."));
         var fields = new HashMap<String, String>();
         for (DeepDiveQuestion.Prediction each : dive.predict()) {
             fields.put(each.measure().id(), text(context, each.measure().id()).strip());

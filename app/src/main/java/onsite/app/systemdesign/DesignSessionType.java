@@ -17,7 +17,8 @@ import onsite.app.session.SessionStore;
 import onsite.app.session.SessionType;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SerialTaskRunner;
-import onsite.app.web.PageLayout;
+import onsite.app.web.FormParams;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.coach.mock.Scorecard;
 import onsite.design.DesignEvent;
@@ -82,7 +83,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
             Context request, UserContext user, Exercise exercise, SessionStore<DesignEvent, DesignSession> sessions) {
         DesignInterview interview = interviews.apply(exercise.id().slug());
         Level level = Optional.ofNullable(request.formParam("level"))
-                .or(() -> Optional.ofNullable(request.queryParam("level")))
+                .or(() -> FormParams.query(request, "level"))
                 .flatMap(Level::of)
                 .orElse(Level.SENIOR);
         Optional<SystemScale> last = sessions.all()
@@ -126,7 +127,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
         var room =
                 new DesignRoomView(app, session.address(), session.state(), board, more, model.said(), model.awaited());
         RequestGuard.allowRecording(request);
-        app.show(request, "systemdesign/room", session.state().interview().title(), PageLayout.Section.PRACTICE, room);
+        app.show(request, "systemdesign/room", session.state().interview().title(), Section.PRACTICE, room);
     }
 
     /// An interview that ended without a measurement gets one when it's first opened.
@@ -137,11 +138,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 ? new DesignInterviewActions(app, simulations).end(session)
                 : session;
         String title = "Debrief: " + session.state().interview().title();
-        app.show(
-                request,
-                "systemdesign/debrief",
-                title,
-                PageLayout.Section.MOCK,
-                DesignDebrief.of(measured, user, onward));
+        var view = DesignDebrief.of(measured, user, onward);
+        app.show(request, "systemdesign/debrief", title, Section.MOCK, view);
     }
 }

@@ -4,7 +4,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.web.FormParams;
-import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import onsite.design.DiagramEditor;
 import onsite.design.DiagramShapeExtractor;
 import onsite.design.PaletteComponent;
@@ -27,7 +27,7 @@ final class DiagramFormEdits {
     static String text(Context context, String name) {
         String text = Optional.ofNullable(context.formParam(name)).orElse("");
         if (text.length() > TEXT_MAX) {
-            throw new HttpErrorException(422, "Too long", "Shorten this text to 40,000 characters.");
+            throw HttpErrors.unprocessable("Too long", "Shorten this text to 40,000 characters.");
         }
         return text.replace("\r\n", "\n");
     }
@@ -35,7 +35,7 @@ final class DiagramFormEdits {
     /// @throws IllegalArgumentException with a sentence if the text can't be edited
     static Edited add(Context context, String text, boolean isSketch) {
         PaletteComponent part = KebabCaseEnum.of(PaletteComponent.class, FormParams.text(context, "part", NAME_MAX))
-                .orElseThrow(() -> new HttpErrorException(422, "No such part", "Choose a part from the list."));
+                .orElseThrow(() -> HttpErrors.unprocessable("No such part", "Choose a part from the list."));
         Optional<String> caller =
                 Optional.of(text(context, "caller")).filter(DiagramShapeExtractor.names(text)::contains);
         DiagramEditor.Added added = DiagramEditor.add(text, part, caller, text(context, "for"), isSketch);

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.store.SerialTaskRunner;
-import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
@@ -64,9 +65,7 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
                 PATH,
                 context -> show(
                         context,
-                        Optional.ofNullable(context.queryParam("example"))
-                                .map(this::example)
-                                .orElse(FIRST),
+                        FormParams.query(context, "example").map(this::example).orElse(FIRST),
                         ""));
         routes.post(PATH, this::act);
     }
@@ -98,18 +97,14 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
         Optional<SimulatorView.Result> result = runnable.filter(_ ->
                         mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action))
                 .map(it -> simulations.inTurn(() -> result(text, it, action.equals("advise"))));
-        app.show(
-                context,
-                "systemdesign/simulator",
-                "Simulator",
-                PageLayout.Section.PRACTICE,
-                new SimulatorView(
-                        text,
-                        mistakes,
-                        design,
-                        result,
-                        !text.equals(FIRST),
-                        examples().stream().map(this::introduced).toList()));
+        var view = new SimulatorView(
+                text,
+                mistakes,
+                design,
+                result,
+                !text.equals(FIRST),
+                examples().stream().map(this::introduced).toList());
+        app.show(context, "systemdesign/simulator", "Simulator", Section.PRACTICE, view);
     }
 
     private SimulatorView.Example introduced(String name) {
@@ -179,7 +174,7 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
 
     private String example(String name) {
         if (!examples().contains(name)) {
-            throw new HttpErrorException(404, "No such example", "Choose an example on the simulator's page.");
+            throw HttpErrors.notFound("No such example", "Choose an example on the simulator's page.");
         }
         try {
             return UntrustedFolder.open(app.content().root()).folder(EXAMPLES).read(name + YAML);

@@ -32,9 +32,8 @@ final class AssignmentCardBuilder {
         this.course = course;
         this.person = user.person();
         this.work = course.assignments().own(person);
-        this.standings =
-                new AssignmentProgress(work, assignments, user.practice().exercises());
-        this.exercises = user.practice().exercises().finder();
+        this.standings = new AssignmentProgress(work, assignments, user.exercises());
+        this.exercises = user.exercises().finder();
     }
 
     /// The parts of a card that depend on the assignment type.

@@ -11,14 +11,14 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.Assignment;
 import onsite.app.store.JournalEntries;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 import onsite.career.application.DateLabels;
@@ -59,7 +59,7 @@ public final class AssignmentPages implements Routes {
             return;
         }
         MemberAssignmentsView view = view(app.user(context), course.current());
-        app.show(context, "teaching/assignments", "Assignments", PageLayout.Section.TODAY, view);
+        app.show(context, "teaching/assignments", "Assignments", Section.TODAY, view);
     }
 
     private MemberAssignmentsView view(UserContext user, List<Assignment> current) {
@@ -77,7 +77,7 @@ public final class AssignmentPages implements Routes {
         boolean shares = switch (FormParams.field(context, "share")) {
             case "yes" -> true;
             case "no" -> false;
-            default -> throw new HttpErrorException(422, "No answer", "The field 'share' must be yes or no.");
+            default -> throw HttpErrors.unprocessable("No answer", "The field 'share' must be yes or no.");
         };
         course.assignments().setConsent(app.user(context).person(), shares, app.now());
         boolean fromToday = FormParams.field(context, "from").equals("today");
@@ -94,7 +94,7 @@ public final class AssignmentPages implements Routes {
             throw gone();
         }
         JournalEntries<StoredInterviewTarget> targets =
-                app.user(context).journal().entries(JournalEntryKind.TARGET);
+                app.user(context).journal().targets();
         Optional<StoredInterviewTarget> before = targets.only();
         Optional<StoredInterviewTarget> running =
                 before.filter(own -> !own.date().isBefore(course.today()));
@@ -107,7 +107,7 @@ public final class AssignmentPages implements Routes {
         } else if (!sent) {
             var view = new MemberAssignmentsView.Replacing(
                     assignment.n(), words(running.orElseThrow()), words(target), seen);
-            app.show(context, "teaching/replace", "Replace your plan", PageLayout.Section.TODAY, view);
+            app.show(context, "teaching/replace", "Replace your plan", Section.TODAY, view);
         } else if (running.isPresent() && !FormParams.field(context, "seen").equals(seen)) {
             context.redirect(context.path(), HttpStatus.SEE_OTHER);
         } else {
@@ -117,7 +117,7 @@ public final class AssignmentPages implements Routes {
     }
 
     private static HttpErrorException gone() {
-        return new HttpErrorException(404, "No such plan", "This plan was withdrawn, or its date has passed.");
+        return HttpErrors.notFound("No such plan", "This plan was withdrawn, or its date has passed.");
     }
 
     /// Keeps the member's own settings: their time, languages and known topics.
@@ -152,7 +152,7 @@ public final class AssignmentPages implements Routes {
                 stored.languages());
         Optional<String> complaint = InterviewTargetValidator.complaint(target, course.today());
         if (complaint.isPresent()) {
-            throw new HttpErrorException(409, "Your plan is unchanged", complaint.get());
+            throw HttpErrors.conflict("Your plan is unchanged", complaint.get());
         }
         return stored;
     }

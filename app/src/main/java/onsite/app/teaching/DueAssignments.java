@@ -8,7 +8,6 @@ import onsite.app.practice.AssignedExercise;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentStore;
-import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Member;
 import onsite.app.store.PersonId;
 import onsite.app.store.Role;
@@ -52,7 +51,7 @@ public record DueAssignments(Store store, LocalDate today) {
 
     private boolean hasPlan(PersonId person) {
         return store.journal(person)
-                .entries(JournalEntryKind.TARGET)
+                .targets()
                 .only()
                 .filter(target -> !target.date().isBefore(today))
                 .isPresent();

@@ -14,7 +14,8 @@ import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.GroupInfo;
 import onsite.app.web.HttpErrorException;
-import onsite.app.web.PageLayout;
+import onsite.app.web.HttpErrors;
+import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
@@ -52,18 +53,18 @@ public final class TeacherPages implements Routes {
                 app.store().members().all().stream()
                         .filter(member -> member.role() == Role.MEMBER)
                         .toList(),
-                app.user(context).practice().exercises());
+                app.user(context).exercises());
         TeacherView view = overview.view(
                 RequestIdentity.of(context).group().map(GroupInfo::name).orElseThrow(),
                 number(context.queryParam("withdrawn")));
-        app.show(context, "teaching/overview", "Teaching", PageLayout.Section.TEACHING, view);
+        app.show(context, "teaching/overview", "Teaching", Section.TEACHING, view);
         // The Back button mustn't show work that a member has since stopped sharing.
         context.header("Cache-Control", "no-store");
     }
 
     private AssignmentForm.Offer offer(Context context) {
         return new AssignmentForm.Offer(
-                app.user(context).practice().exercises(),
+                app.user(context).exercises(),
                 List.copyOf(app.interview().companies().values()),
                 course.lists());
     }
@@ -75,7 +76,7 @@ public final class TeacherPages implements Routes {
     }
 
     private void show(Context context, AssignmentForm form) {
-        app.show(context, "teaching/assign", form.type().title, PageLayout.Section.TEACHING, form);
+        app.show(context, "teaching/assign", form.type().title, Section.TEACHING, form);
     }
 
     private void assign(AssignmentForm.Type type, Context context) {
@@ -104,7 +105,7 @@ public final class TeacherPages implements Routes {
     }
 
     private static HttpErrorException missing() {
-        return new HttpErrorException(404, "No such assignment", "This assignment doesn't exist anymore.");
+        return HttpErrors.notFound("No such assignment", "This assignment doesn't exist anymore.");
     }
 
     private void askForDate(Context context) {
@@ -115,7 +116,7 @@ public final class TeacherPages implements Routes {
     }
 
     private void show(Context context, Moving view) {
-        app.show(context, "teaching/due", "Change the due date", PageLayout.Section.TEACHING, view);
+        app.show(context, "teaching/due", "Change the due date", Section.TEACHING, view);
     }
 
     private void move(Context context) {

@@ -100,7 +100,7 @@ public record ComplexityDescriber(Function<ComplexityClass, String> growth) {
         MeasuredMemory.Amount last = extra.amounts().getLast();
         return String.format(
                 Locale.ROOT,
-                "For n = %,d, your code %s %s, including the answer but not the input or the call" + " stack.",
+                "For n = %,d, your code %s %s, including the answer but not the input or the call stack.",
                 last.size(),
                 extra.kind() == MeasuredMemory.Kind.HELD ? "uses" : "allocates",
                 HumanFormat.bytes(last.bytes()));

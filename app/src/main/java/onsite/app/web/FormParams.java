@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.coach.memory.Rating;
 
-/// Reads the fields of a submitted form.
+/// Reads the fields of a submitted form, and query parameters.
 public final class FormParams {
     private FormParams() {}
 
@@ -64,6 +64,11 @@ public final class FormParams {
         return latest.map(at -> String.valueOf(at.toEpochMilli())).orElse("");
     }
 
+    /// A query parameter, as it was sent.
+    public static Optional<String> query(Context context, String name) {
+        return Optional.ofNullable(context.queryParam(name));
+    }
+
     /// Trimmed; empty if it's missing.
     public static String field(Context context, String name) {
         return Objects.requireNonNullElse(context.formParam(name), "").strip();
@@ -75,11 +80,11 @@ public final class FormParams {
     public static String text(Context context, String name, int charactersMax) {
         String value = field(context, name);
         if (value.isEmpty()) {
-            throw new HttpErrorException(422, "Missing field", "The field '" + name + "' is empty: fill it in.");
+            throw HttpErrors.unprocessable("Missing field", "The field '" + name + "' is empty: fill it in.");
         }
         if (value.length() > charactersMax) {
-            throw new HttpErrorException(
-                    422, "Too long", "The field '" + name + "' takes up to " + charactersMax + " characters.");
+            throw HttpErrors.unprocessable(
+                    "Too long", "The field '" + name + "' takes up to " + charactersMax + " characters.");
         }
         return value;
     }
@@ -89,8 +94,8 @@ public final class FormParams {
     /// @throws HttpErrorException if it's missing or not a rating
     public static Rating rating(Context context) {
         return Rating.of(integer(context, "rating"))
-                .orElseThrow(() -> new HttpErrorException(
-                        422, "No such rating", "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "No such rating", "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
     }
 
     /// @throws HttpErrorException if it's missing or not an integer
@@ -99,8 +104,8 @@ public final class FormParams {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new HttpErrorException(
-                    422, "Not a number", "The field '" + name + "' needs a whole number, not '" + text + "'.");
+            throw HttpErrors.unprocessable(
+                    "Not a number", "The field '" + name + "' needs a whole number, not '" + text + "'.");
         }
     }
 }

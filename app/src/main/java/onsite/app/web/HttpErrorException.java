@@ -1,6 +1,6 @@
 package onsite.app.web;
 
-/// Aborts a request with an HTTP error, which is sent as a [ProblemDetail].
+/// Aborts a request with an HTTP error, which is sent as a [ProblemDetail]. [HttpErrors] creates the common ones.
 public final class HttpErrorException extends RuntimeException {
     private final transient ProblemDetail problem;
 

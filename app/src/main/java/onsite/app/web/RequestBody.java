@@ -45,14 +45,13 @@ public final class RequestBody {
                 return object;
             }
         } catch (JsonProcessingException e) {
-            throw new HttpErrorException(
-                    400,
+            throw HttpErrors.badRequest(
                     "Not JSON",
                     "The body is not JSON: "
                             + e.getOriginalMessage().lines().findFirst().orElse("it ends too early")
                             + ".");
         }
-        throw new HttpErrorException(400, "Not JSON", "The body must be a JSON object.");
+        throw HttpErrors.badRequest("Not JSON", "The body must be a JSON object.");
     }
 
     /// Reads a string field.
@@ -61,7 +60,7 @@ public final class RequestBody {
     public static String text(ObjectNode body, String name) {
         JsonNode field = body.path(name);
         if (!field.isTextual()) {
-            throw new HttpErrorException(422, "Missing field", "The body needs a string in the field '" + name + "'.");
+            throw HttpErrors.unprocessable("Missing field", "The body needs a string in the field '" + name + "'.");
         }
         return field.textValue();
     }
@@ -71,7 +70,7 @@ public final class RequestBody {
         try {
             return TextFileDecoder.utf8(ByteBuffer.wrap(bytes));
         } catch (CharacterCodingException e) {
-            throw new HttpErrorException(400, "Not text", "The body is binary: send JSON in UTF-8.");
+            throw HttpErrors.badRequest("Not text", "The body is binary: send JSON in UTF-8.");
         }
     }
 
@@ -87,7 +86,7 @@ public final class RequestBody {
                 n = in.skip(bytesMax);
             }
         } catch (IOException e) {
-            throw new HttpErrorException(400, "Broken request", "The connection closed before the whole body arrived.");
+            throw HttpErrors.badRequest("Broken request", "The connection closed before the whole body arrived.");
         }
         throw new HttpErrorException(
                 413,

@@ -121,8 +121,7 @@ public final class RequestGuard {
         boolean page = "navigate".equals(context.header("Sec-Fetch-Mode"))
                 && "document".equals(context.header("Sec-Fetch-Dest"));
         if (site != null && !OWN_SITE.contains(site) && !page) {
-            throw new HttpErrorException(
-                    403,
+            throw HttpErrors.forbidden(
                     "Request from another site",
                     "Other sites can link to Onsite's pages, but can't load anything from them.");
         }
@@ -132,8 +131,7 @@ public final class RequestGuard {
         boolean foreign =
                 fetchSite != null ? !OWN_SITE.contains(fetchSite) : origin != null && !sameAuthority(origin, host);
         if (foreign) {
-            throw new HttpErrorException(
-                    403,
+            throw HttpErrors.forbidden(
                     "Request from another site",
                     "Onsite accepts changes from its own pages and from programs, but not from "
                             + Objects.requireNonNullElse(origin, "another site")

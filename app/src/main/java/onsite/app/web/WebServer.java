@@ -205,8 +205,7 @@ public final class WebServer implements AutoCloseable {
     private static void refuseMultipart(Context context) {
         String type = context.contentType();
         if (type != null && type.toLowerCase(Locale.ROOT).startsWith("multipart/")) {
-            throw new HttpErrorException(
-                    400,
+            throw HttpErrors.badRequest(
                     "Multipart request",
                     "Onsite doesn't read multipart requests: send JSON to the API, and forms as"
                             + " application/x-www-form-urlencoded.");

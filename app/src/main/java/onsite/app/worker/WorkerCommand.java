@@ -59,7 +59,7 @@ public final class WorkerCommand implements Callable<Integer> {
                             store, id -> context.grader(id, content, shared), shared, edition, cores, context.clock())
                     .start()) {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopping, stopped), "shutdown"));
-                context.terminal().out().println(greeting(worker, edition));
+                context.out().println(greeting(worker, edition));
                 stopping.await();
             }
         } finally {
