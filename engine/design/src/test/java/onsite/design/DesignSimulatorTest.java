@@ -38,6 +38,7 @@ class DesignSimulatorTest {
     }
 
     @Test
+    @Tag("long")
     void aDesignThatDrownsBeforeTheEventHasAnOutcome() {
         DesignInterview interview = interviews().findFirst().orElseThrow();
         SystemScale scale = interview.scale(Level.STAFF);

@@ -41,6 +41,7 @@ class CardsTest {
     }
 
     @Test
+    @Tag("long")
     void everyCardTellsTheTruth() throws Exception {
         Decks decks = Decks.read(Fixture.content());
         assertThat(decks.diagnostics()).isEmpty();

@@ -85,6 +85,7 @@ class MutationTestingTest {
     }
 
     @Test
+    @Tag("long")
     void whatIsDeclaredWithAReasonMaySurvive() throws IOException, InterruptedException {
         PackageReport report = checkedWith("""
                         - line: if (nums.length == 0) {
@@ -97,6 +98,7 @@ class MutationTestingTest {
     }
 
     @Test
+    @Tag("long")
     void aDeclarationOfWhatIsKilledIsStale() throws IOException, InterruptedException {
         PackageReport report = checkedWith("""
                         - line: return count;
@@ -112,6 +114,7 @@ class MutationTestingTest {
     }
 
     @Test
+    @Tag("long")
     void aDeclarationOfNoMutantIsStale() throws IOException, InterruptedException {
         PackageReport report = checkedWith("""
                         - line: if (nums.length < 1) {

@@ -46,6 +46,7 @@ class CompiledValidatorsTest {
     }
 
     @Test
+    @Tag("long")
     void cppMayUseTheStandardOf2020() throws IOException, InterruptedException {
         assertAccepts(withoutValidator().write("output_validators/v.cpp", """
                                 #include <concepts>
@@ -57,6 +58,7 @@ class CompiledValidatorsTest {
     }
 
     @Test
+    @Tag("long")
     void cppMayUseWhatTheStandardOf2020Took() throws IOException, InterruptedException {
         assertAccepts(withoutValidator().write("output_validators/v.cpp", """
                                 int main() {

@@ -73,6 +73,7 @@ class KattisGradingTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"continue", "break"})
     void aWrongSampleIsNoReasonWhereThePackageIgnoresSamples(String onReject) throws IOException, InterruptedException {
         WrittenKattisPackage written = with(legacy(""), "sample/1", "secret/2")
@@ -90,6 +91,7 @@ class KattisGradingTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"accept_if_any_accepted", "always_accept"})
     void aPackageMayAcceptWhatDoesNotPassEveryTest(String flag) throws IOException, InterruptedException {
         WrittenKattisPackage written = with(legacy(""), "secret/1", "secret/2")
@@ -103,6 +105,7 @@ class KattisGradingTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({
         "worst_error, RUN_TIME_ERROR, secret/2",
         "first_error, WRONG_ANSWER, secret/1",
@@ -165,6 +168,7 @@ class KattisGradingTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"2025-09, 75", "2023-07-draft, 50"})
     void foldersInAGroupAreGroupsInDraftsOnly(String version, double score) throws IOException, InterruptedException {
         String settings = version.equals("2025-09")
@@ -184,6 +188,7 @@ class KattisGradingTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"0 1, JUDGE_ERROR", "0 2, ACCEPTED", "-inf +inf, ACCEPTED"})
     void aScoreOutOfItsRangeIsTheFaultOfThePackage(String range, Verdict verdict)
             throws IOException, InterruptedException {
@@ -290,6 +295,7 @@ class KattisGradingTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"max, 5, 10", "min, 5, 0"})
     void whatIsAcceptedInPartHasNotTheBestScore(String objective, int middling, int best)
             throws IOException, InterruptedException {

@@ -34,7 +34,7 @@ class RunningSystemTest {
     /// The chat also needs its port for UDP. So this port looks free until the server binds it,
     /// just like one that somebody takes during the warm-up.
     @Test
-    @Tag("slow")
+    @Tag("long")
     void movesOnIfAPortTurnsOutToBeTaken() throws Exception {
         int port = IntStream.range(19_000, 20_000)
                 .filter(RunningSystem::isFree)

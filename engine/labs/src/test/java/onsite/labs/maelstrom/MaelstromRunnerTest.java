@@ -85,6 +85,7 @@ class MaelstromRunnerTest {
     }
 
     @Test
+    @Tag("long")
     void partitionsLoseWhatIsSentOnlyOnce() throws Exception {
         RunReport calm = run(settings(WorkloadKind.BROADCAST, 2, LONG, Optional.empty()), "./broken.py", "sends-once");
         RunReport split = run(
