@@ -63,3 +63,9 @@ last_changed_exercises() { # COUNT
             [ ! -d "$folder" ] || echo "$folder"
         done | sed -n "1,$1p"
 }
+
+# Of the ten exercises that changed last, the problems and two others. A problem's solutions take
+# seconds, but ten labs or drills would break CI's budget.
+recent_exercises() {
+    last_changed_exercises 10 | awk -F / '$2 == "problems" || others++ < 2'
+}
