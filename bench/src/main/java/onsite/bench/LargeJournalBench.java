@@ -22,7 +22,9 @@ import onsite.exercise.Language;
 
 /// Measures pages, an import and crashes with [GeneratedJournal]. A measurement that takes too long
 /// is cut off, and its row says so.
-final class LargeJournalBench {
+///
+/// @param patience multiplies the timeouts
+record LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComparisonTable table, int patience) {
     private static final List<String> PAGES = List.of(
             "/today",
             "/practice",
@@ -52,21 +54,6 @@ final class LargeJournalBench {
 
     /// A tenth of the 108 s that it once took.
     private static final double IMPORT_SECONDS = 10.8;
-
-    private final Path root;
-    private final Path home;
-    private final GeneratedJournal data;
-    private final TargetComparisonTable table;
-    private final int patience;
-
-    /// @param patience multiplies the timeouts
-    LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComparisonTable table, int patience) {
-        this.root = root;
-        this.home = home;
-        this.data = data;
-        this.table = table;
-        this.patience = patience;
-    }
 
     private Path database() {
         return home.resolve("onsite.db");

@@ -19,7 +19,9 @@ import java.util.concurrent.Future;
 ///
 /// Requests are sent on a fixed schedule, without waiting for earlier ones, to avoid coordinated omission. A row
 /// compares the 95th percentiles with and without the work, for the page or the save, whichever suffers more.
-final class ResponsivenessBench {
+///
+/// @param checkouts the first one with models in `target/models` provides them
+record ResponsivenessBench(List<Path> checkouts, BenchResults results, MachineIdleWaiter idle) {
     private static final String PAGE = "/problems";
 
     /// Python, so that no save starts a compiler.
@@ -46,10 +48,6 @@ final class ResponsivenessBench {
     /// A request can have at most 512 KiB.
     private static final int PIECE_SECONDS = 15;
 
-    private final List<Path> checkouts;
-    private final BenchResults results;
-    private final MachineIdleWaiter idle;
-
     @FunctionalInterface
     private interface Work {
         void run(OnsiteServer onsite) throws Exception;
@@ -57,13 +55,6 @@ final class ResponsivenessBench {
 
     /// @param cutOff whether the work was still running after `WORK_MAX`
     private record Times(double pageMillis, double saveMillis, boolean cutOff) {}
-
-    /// @param checkouts the first one with models in `target/models` provides them
-    ResponsivenessBench(List<Path> checkouts, BenchResults results, MachineIdleWaiter idle) {
-        this.checkouts = checkouts;
-        this.results = results;
-        this.idle = idle;
-    }
 
     void measure(List<InstalledBuild> builds) throws InterruptedException {
         measure(builds, "searching", List.of("meaning"), ResponsivenessBench::search);

@@ -70,11 +70,8 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         if (text.contains("```") || text.contains("~~~")) {
             at.mistake("nothing runs a code block in text: move it to code");
         } else if (text.length() > charactersMax) {
-            at.mistake("this has "
-                    + text.length()
-                    + " characters, and at most "
-                    + charactersMax
-                    + " fit: make two cards of it");
+            at.mistake("this has %s characters, and at most %s fit: make two cards of it"
+                    .formatted(text.length(), charactersMax));
         }
     }
 
@@ -82,22 +79,16 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         long length = code.source().lines().count();
         if (length > SOURCE_LINES_MAX) {
             lines.of(code, "source")
-                    .mistake("the program has "
-                            + length
-                            + " lines, and at most "
-                            + SOURCE_LINES_MAX
-                            + " fit: shorten it");
+                    .mistake("the program has %s lines, and at most %s fit: shorten it"
+                            .formatted(length, SOURCE_LINES_MAX));
         }
         code.source()
                 .lines()
                 .filter(line -> line.length() > SOURCE_WIDTH_MAX)
                 .findFirst()
                 .ifPresent(line -> lines.of(code, "source")
-                        .mistake("the line "
-                                + ErrorText.quoted(line.strip())
-                                + " is wider than "
-                                + SOURCE_WIDTH_MAX
-                                + " characters: break it"));
+                        .mistake("the line %s is wider than %s characters: break it"
+                                .formatted(ErrorText.quoted(line.strip()), SOURCE_WIDTH_MAX)));
         long printed = code.prints().lines().count();
         if (printed > PRINTED_LINES_MAX) {
             lines.of(code, "prints")

@@ -148,11 +148,8 @@ public final class InputNotation {
         if (text.length() > LENGTH_MAX) {
             throw new InputNotationException(
                     1,
-                    "the input has "
-                            + text.length()
-                            + " characters, and at most "
-                            + LENGTH_MAX
-                            + " are read: use a smaller one");
+                    "the input has %s characters, and at most %s are read: use a smaller one"
+                            .formatted(text.length(), LENGTH_MAX));
         }
     }
 }

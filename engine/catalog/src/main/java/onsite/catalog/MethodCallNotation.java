@@ -16,13 +16,7 @@ import onsite.exercise.Type;
 
 /// Inputs of a class: its constructor and then its methods, one call per line. In an example, each
 /// call that returns something is followed by `= result`.
-final class MethodCallNotation {
-    private final Signature.ClassOf type;
-
-    MethodCallNotation(Signature.ClassOf type) {
-        this.type = type;
-    }
-
+record MethodCallNotation(Signature.ClassOf type) {
     private record Call(String name, List<Raw> arguments, Optional<Raw> result, int line) {}
 
     /// Parses inputs as candidates write or paste them. Each begins with a constructor call.

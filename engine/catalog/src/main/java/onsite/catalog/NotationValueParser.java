@@ -22,13 +22,8 @@ final class NotationValueParser {
     }
 
     private static String notJson(String owner, Type type, String text) {
-        return owner
-                + " must be "
-                + ExampleValues.of(type)
-                + ", and "
-                + ErrorText.quoted(text)
-                + " is not a JSON value"
-                + hint(text);
+        return "%s must be %s, and %s is not a JSON value%s"
+                .formatted(owner, ExampleValues.of(type), ErrorText.quoted(text), hint(text));
     }
 
     private static String hint(String text) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
@@ -122,7 +123,7 @@ public final class CompiledCodebase implements AutoCloseable {
     }
 
     private static String shown(String text) {
-        return text.length() <= SHOWN_CHARACTERS_MAX ? text : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
+        return HumanFormat.truncate(text, SHOWN_CHARACTERS_MAX);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.StdioRun;
 
@@ -69,7 +70,7 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
         Optional<String> reason = (python && !frames.isEmpty()
                         ? errors.strip().lines().reduce((_, last) -> last)
                         : thrown.map(found -> found.group(1)))
-                .map(Crash::shortened);
+                .map(text -> HumanFormat.truncate(text, REASON_CHARACTERS_MAX));
         return new Crash(
                 Verdict.RUN_TIME_ERROR,
                 reason.map(text -> "The program crashed: " + text)
@@ -84,9 +85,5 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
 
     private static CompilerMessage place(MatchResult frame, String reason) {
         return new CompilerMessage(frame.group(1), Integer.parseInt(frame.group(2)), 0, true, reason);
-    }
-
-    private static String shortened(String text) {
-        return text.length() <= REASON_CHARACTERS_MAX ? text : text.substring(0, REASON_CHARACTERS_MAX) + "…";
     }
 }

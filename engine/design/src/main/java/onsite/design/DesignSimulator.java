@@ -20,7 +20,7 @@ import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
 
 /// Simulates a [CandidateDesign] at peak load, with and without faults.
-public final class DesignSimulator {
+public record DesignSimulator(DesignInterview interview, SystemScale scale, CandidateDesign drawing) {
     /// The key of the peak run in [#measure]. The others are deep dive ids, and [#MACHINE] plus a component's name.
     static final String PEAK = "peak";
 
@@ -39,16 +39,6 @@ public final class DesignSimulator {
     private static final double SECONDS_MIN = 1.5;
     private static final double SECONDS_MAX = 120;
     private static final double FOREVER = Double.POSITIVE_INFINITY;
-
-    private final DesignInterview interview;
-    private final SystemScale scale;
-    private final CandidateDesign drawing;
-
-    public DesignSimulator(DesignInterview interview, SystemScale scale, CandidateDesign drawing) {
-        this.interview = interview;
-        this.scale = scale;
-        this.drawing = drawing;
-    }
 
     static double load(Architecture design) {
         return design.requests().stream().mapToDouble(DesignSimulator::rate).sum();

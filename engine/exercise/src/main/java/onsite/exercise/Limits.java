@@ -44,12 +44,8 @@ public record Limits(
         bans = Set.copyOf(bans);
         followUpBans = Set.copyOf(followUpBans);
         if (!(factor > 1) || cpuMin.isNegative() || cpuMin.isZero() || cpuMax.compareTo(cpuMin) < 0) {
-            throw new IllegalArgumentException("limits need a factor above 1 and 0 < cpuMin <= cpuMax, not "
-                    + factor
-                    + ", "
-                    + cpuMin
-                    + ", "
-                    + cpuMax);
+            throw new IllegalArgumentException("limits need a factor above 1 and 0 < cpuMin <= cpuMax, not %s, %s, %s"
+                    .formatted(factor, cpuMin, cpuMax));
         }
         if (wall.compareTo(cpuMin) < 0
                 || memoryBytes < (16L << 20)

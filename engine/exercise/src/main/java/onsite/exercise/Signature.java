@@ -106,14 +106,8 @@ public sealed interface Signature {
         private static void requireInverse(Method method, Method back) {
             if (back.parameters().size() != 1
                     || !back.parameters().getFirst().type().equals(method.result())) {
-                throw new IllegalArgumentException(back.name()
-                        + " has to take what "
-                        + method.name()
-                        + " returns: write "
-                        + back.name()
-                        + "(value: "
-                        + method.result()
-                        + ")");
+                throw new IllegalArgumentException("%s has to take what %s returns: write %s(value: %s)"
+                        .formatted(back.name(), method.name(), back.name(), method.result()));
             }
         }
 
@@ -123,11 +117,9 @@ public sealed interface Signature {
                             && p.type() instanceof Type.Linked
                             && p.type().equals(method.result()));
             if (!same) {
-                throw new IllegalArgumentException("answer "
-                        + answer
-                        + " needs a parameter "
-                        + name
-                        + " with nodes, and a function that returns the same type");
+                throw new IllegalArgumentException(
+                        "answer %s needs a parameter %s with nodes, and a function that returns the same type"
+                                .formatted(answer, name));
             }
         }
 

@@ -1,20 +1,11 @@
 package onsite.explorer;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.JarURLConnection;
-import java.net.URI;
-import java.net.URL;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import onsite.explorer.inside.Main;
+import onsite.workshop.language.Jars;
 
 /// The classes that run inside the sandbox, as a jar.
 final class ExplorerJar {
@@ -29,32 +20,10 @@ final class ExplorerJar {
     }
 
     private static byte[] packed() {
-        String name = "/" + Main.class.getName().replace('.', '/') + ".class";
-        URL url = Objects.requireNonNull(Main.class.getResource(name), name);
         try {
-            if (url.openConnection() instanceof JarURLConnection jar) {
-                try (FileSystem files = FileSystems.newFileSystem(
-                        Path.of(URI.create(jar.getJarFileURL().toString())))) {
-                    return packed(files.getPath(FOLDER));
-                }
-            }
-            return packed(
-                    Objects.requireNonNull(Path.of(URI.create(url.toString())).getParent()));
+            return Jars.pack(Jars.entriesBeside(Main.class, path -> path.startsWith(FOLDER + "/")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static byte[] packed(Path folder) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new ZipOutputStream(bytes);
-                Stream<Path> files = Files.list(folder)) {
-            for (Path file : (Iterable<Path>) files.sorted()::iterator) {
-                out.putNextEntry(new ZipEntry(FOLDER + "/" + file.getFileName()));
-                out.write(Files.readAllBytes(file));
-                out.closeEntry();
-            }
-        }
-        return bytes.toByteArray();
     }
 }

@@ -23,16 +23,8 @@ import onsite.workshop.run.StdioRun;
 
 /// Parses an explorer's output into a result, and attaches the source lines. [onsite.explorer.inside.Main],
 /// `explore.py` and `explore.go` print the same format.
-final class ExplorerOutputParser {
+record ExplorerOutputParser(Kata kata, Map<String, String> files) {
     private static final int ABOVE_MAX = 5;
-
-    private final Kata kata;
-    private final Map<String, String> files;
-
-    ExplorerOutputParser(Kata kata, Map<String, String> files) {
-        this.kata = kata;
-        this.files = files;
-    }
 
     KataJudge.Repeated read(StdioRun run) throws IOException {
         if (!run.endedByItself()) {

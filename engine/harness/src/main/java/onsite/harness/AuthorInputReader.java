@@ -49,19 +49,14 @@ record AuthorInputReader(ValueCodec codec) {
     }
 
     private List<@Nullable Object> readList(Type element, JsonReader in) {
-        var values = new ArrayList<@Nullable Object>();
-        in.expect('[');
-        while (!in.endOfArray(values.isEmpty())) {
-            values.add(read(element, in));
-        }
-        return values;
+        return in.<@Nullable Object>readList(() -> read(element, in));
     }
 
     private static Object readNodes(Type.Linked type, JsonReader in) {
         return switch (type) {
             case LIST_NODE -> readListNode(in);
             case TREE_NODE -> new TreeValue(readLevels(in));
-            case GRAPH_NODE -> new GraphValue(readNeighbors(in));
+            case GRAPH_NODE -> new GraphValue(in.readList(in::readInts).toArray(int[][]::new));
             case RANDOM_NODE -> readRandomList(in);
         };
     }
@@ -80,21 +75,7 @@ record AuthorInputReader(ValueCodec codec) {
     }
 
     private static List<@Nullable Integer> readLevels(JsonReader in) {
-        var levels = new ArrayList<@Nullable Integer>();
-        in.expect('[');
-        while (!in.endOfArray(levels.isEmpty())) {
-            levels.add(in.skip("null") ? null : Integer.valueOf(in.readInt()));
-        }
-        return levels;
-    }
-
-    private static int[][] readNeighbors(JsonReader in) {
-        var rows = new ArrayList<int[]>();
-        in.expect('[');
-        while (!in.endOfArray(rows.isEmpty())) {
-            rows.add(in.readInts());
-        }
-        return rows.toArray(new int[0][]);
+        return in.<@Nullable Integer>readList(() -> in.skip("null") ? null : Integer.valueOf(in.readInt()));
     }
 
     private static RandomListValue readRandomList(JsonReader in) {

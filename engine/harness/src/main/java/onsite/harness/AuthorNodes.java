@@ -24,10 +24,10 @@ final class AuthorNodes implements NodeRepresentation {
         switch (value) {
             case ListValue(int[] values, int cycle) -> {
                 if (cycle < 0) {
-                    ints(values, out);
+                    ValueCodec.writeInts(values, out);
                 } else {
                     out.append("{\"values\":");
-                    ints(values, out);
+                    ValueCodec.writeInts(values, out);
                     out.append(",\"cycle\":").append(cycle).append('}');
                 }
             }
@@ -42,7 +42,7 @@ final class AuthorNodes implements NodeRepresentation {
                 out.append('[');
                 for (int i = 0; i < neighbors.length; i++) {
                     out.append(i == 0 ? "" : ",");
-                    ints(neighbors[i], out);
+                    ValueCodec.writeInts(neighbors[i], out);
                 }
                 out.append(']');
             }
@@ -57,13 +57,5 @@ final class AuthorNodes implements NodeRepresentation {
             }
             default -> throw new TypeMismatchException("a " + value.getClass().getSimpleName() + " is no " + type);
         }
-    }
-
-    private static void ints(int[] values, StringBuilder out) {
-        out.append('[');
-        for (int i = 0; i < values.length; i++) {
-            out.append(i == 0 ? "" : ",").append(values[i]);
-        }
-        out.append(']');
     }
 }

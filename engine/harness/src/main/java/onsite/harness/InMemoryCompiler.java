@@ -27,11 +27,14 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import onsite.exercise.text.HumanFormat;
 
 /// Compiles Java in memory. All compilations share one file manager, because opening the JDK's modules dominates a cold
 /// `javac`. Not thread-safe.
 final class InMemoryCompiler implements AutoCloseable {
     private static final int MESSAGES_MAX = 20;
+
+    /// An exponentially large type produces an exponentially long message.
     private static final int MESSAGE_CHARACTERS_MAX = 4_000;
     private static final String AMBIGUOUS = "compiler.err.ref.ambiguous";
 
@@ -139,7 +142,7 @@ final class InMemoryCompiler implements AutoCloseable {
                     line,
                     known ? ((Source) diagnostic.getSource()).columnOf(line, column) : column,
                     true,
-                    shortened(diagnostic.getMessage(Locale.ROOT))));
+                    HumanFormat.truncate(diagnostic.getMessage(Locale.ROOT), MESSAGE_CHARACTERS_MAX)));
         }
         if (!success && messages.isEmpty()) {
             return gaveUp(); // javac swallows its own stack overflow and says nothing
@@ -170,13 +173,6 @@ final class InMemoryCompiler implements AutoCloseable {
     private static Result gaveUp() {
         var message = new Message("", 0, 0, true, "the compiler gave up: something nests too deeply or is too large");
         return new Result(false, true, List.of(message), Map.of());
-    }
-
-    /// Truncates a message: an exponentially large type produces an exponentially long one.
-    private static String shortened(String message) {
-        return message.length() <= MESSAGE_CHARACTERS_MAX
-                ? message
-                : message.substring(0, MESSAGE_CHARACTERS_MAX) + "…";
     }
 
     @Override

@@ -3,6 +3,8 @@ package onsite.harness;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A pull parser for UTF-8 JSON of a known shape: the caller says what comes next.
@@ -62,6 +64,16 @@ final class JsonReader {
             expect(',');
         }
         return false;
+    }
+
+    /// Reads an array, with one call of `element` for each of its elements.
+    <T extends @Nullable Object> List<T> readList(Supplier<T> element) {
+        var values = new ArrayList<T>();
+        expect('[');
+        while (!endOfArray(values.isEmpty())) {
+            values.add(element.get());
+        }
+        return values;
     }
 
     int readInt() {
@@ -142,27 +154,17 @@ final class JsonReader {
 
     String readString() {
         expect('"');
-        int end = at;
-        while (text[end] != '"' && text[end] != '\\') {
-            end++;
-        }
-        String plain = new String(text, at, end - at, StandardCharsets.UTF_8);
-        at = end;
-        return skip('"') ? plain : readEscaped(new StringBuilder(plain));
-    }
-
-    private String readEscaped(StringBuilder value) {
+        var value = new StringBuilder();
         while (!skip('"')) {
             if (skip('\\')) {
                 appendEscape(value, (char) text[at++]);
-                continue;
+            } else {
+                int start = at;
+                while (text[at] != '"' && text[at] != '\\') {
+                    at++;
+                }
+                value.append(new String(text, start, at - start, StandardCharsets.UTF_8));
             }
-            int end = at;
-            while (text[end] != '"' && text[end] != '\\') {
-                end++;
-            }
-            value.append(new String(text, at, end - at, StandardCharsets.UTF_8));
-            at = end;
         }
         return value.toString();
     }
@@ -196,12 +198,8 @@ final class JsonReader {
         if (next == 't' || next == 'f') {
             return readBoolean();
         }
-        if (skip('[')) {
-            var values = new ArrayList<@Nullable Object>();
-            while (!endOfArray(values.isEmpty())) {
-                values.add(readAny());
-            }
-            return values;
+        if (next == '[') {
+            return this.<@Nullable Object>readList(this::readAny);
         }
         String number = readNumberText();
         boolean whole = number.chars().noneMatch(c -> c == '.' || c == 'e' || c == 'E');

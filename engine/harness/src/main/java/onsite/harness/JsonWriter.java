@@ -1,8 +1,9 @@
 package onsite.harness;
 
+import java.util.HexFormat;
+
 /// Appends canonical JSON to a `StringBuilder`: no spaces, and minimal escaping.
 final class JsonWriter {
-    private static final char[] HEX = "0123456789abcdef".toCharArray();
 
     private JsonWriter() {}
 
@@ -18,7 +19,7 @@ final class JsonWriter {
                 case '\t' -> out.append("\\t");
                 default -> {
                     if (c < ' ' || isLoneSurrogate(value, i)) {
-                        escape(out, c);
+                        out.append("\\u").append(HexFormat.of().toHexDigits(c));
                     } else {
                         out.append(c);
                     }
@@ -35,14 +36,6 @@ final class JsonWriter {
             return i + 1 == value.length() || !Character.isLowSurrogate(value.charAt(i + 1));
         }
         return Character.isLowSurrogate(c) && (i == 0 || !Character.isHighSurrogate(value.charAt(i - 1)));
-    }
-
-    private static void escape(StringBuilder out, char c) {
-        out.append("\\u")
-                .append(HEX[c >> 12])
-                .append(HEX[(c >> 8) & 15])
-                .append(HEX[(c >> 4) & 15])
-                .append(HEX[c & 15]);
     }
 
     static void real(StringBuilder out, double value) {

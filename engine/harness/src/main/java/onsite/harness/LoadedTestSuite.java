@@ -320,11 +320,6 @@ final class LoadedTestSuite {
 
     /// Results of calls as plain values: numbers as Long or Double, strings, booleans, lists.
     private static List<@Nullable Object> readResults(JsonReader in) {
-        var results = new ArrayList<@Nullable Object>();
-        in.expect('[');
-        while (!in.endOfArray(results.isEmpty())) {
-            results.add(in.readAny());
-        }
-        return results;
+        return in.<@Nullable Object>readList(in::readAny);
     }
 }

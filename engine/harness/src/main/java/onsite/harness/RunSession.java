@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
+import onsite.exercise.text.HumanFormat;
+import onsite.harness.EntryPoint.Prepared;
 import org.jspecify.annotations.Nullable;
 
 /// Loads one submission and runs its tests.
@@ -136,7 +138,7 @@ final class RunSession {
         try {
             var answer = new StringBuilder();
             if (signature instanceof Signature.Function function) {
-                EntryPoint.Prepared call = entry.read(function, test);
+                Prepared call = entry.read(function, test);
                 clock.start();
                 Object result = entry.call(function, call);
                 clock.stop();
@@ -169,7 +171,7 @@ final class RunSession {
         var results = new ArrayList<@Nullable Object>(sequence.calls().size());
         clock.start();
         Object target = entry.construct(sequence.arguments());
-        for (EntryPoint.Prepared call : sequence.calls()) {
+        for (Prepared call : sequence.calls()) {
             Object result = EntryPoint.call(target, call);
             Type type = call.operation().result();
             if (type instanceof Type.Scalar || type == Type.Nothing.VOID) {
@@ -201,11 +203,7 @@ final class RunSession {
     }
 
     private static void writeAnswer(
-            Signature.Function function,
-            ValueCodec codec,
-            EntryPoint.Prepared call,
-            @Nullable Object result,
-            StringBuilder out) {
+            Signature.Function function, ValueCodec codec, Prepared call, @Nullable Object result, StringBuilder out) {
         Signature.Answer answer = function.answer();
         Optional<String> argument =
                 answer instanceof Signature.Answer.Copy copy ? Optional.of(copy.name()) : answer.argument();
@@ -224,7 +222,7 @@ final class RunSession {
     }
 
     private static void writeResults(
-            ValueCodec codec, List<EntryPoint.Prepared> calls, List<@Nullable Object> results, StringBuilder out) {
+            ValueCodec codec, List<Prepared> calls, List<@Nullable Object> results, StringBuilder out) {
         out.append('[');
         for (int i = 0; i < calls.size(); i++) {
             out.append(i == 0 ? "" : ",");
@@ -241,14 +239,10 @@ final class RunSession {
     }
 
     private void send(String kind, long cpuNanos, CharSequence payload) throws IOException {
-        String line = nonce + " " + kind + " " + cpuNanos + " " + oneLine(payload) + "\n";
+        String line =
+                nonce + " " + kind + " " + cpuNanos + " " + payload.toString().replace('\n', ' ') + "\n";
         answers.write(line.getBytes(StandardCharsets.UTF_8));
         answers.flush();
-    }
-
-    private static CharSequence oneLine(CharSequence payload) {
-        String text = payload.toString();
-        return text.indexOf('\n') < 0 ? text : text.replace('\n', ' ');
     }
 
     private static CharSequence described(Throwable thrown) {
@@ -259,7 +253,7 @@ final class RunSession {
         var out = new StringBuilder("{\"type\":");
         JsonWriter.string(out, type);
         out.append(",\"message\":");
-        JsonWriter.string(out, shortened(messageOf(thrown)));
+        JsonWriter.string(out, HumanFormat.truncate(messageOf(thrown), MESSAGE_CHARACTERS_MAX));
         return out.append(",\"line\":").append(lineOf(thrown)).append('}');
     }
 
@@ -282,9 +276,5 @@ final class RunSession {
         } catch (RuntimeException | Error hostile) { // getMessage can be the submission's own code
             return "";
         }
-    }
-
-    private static String shortened(String text) {
-        return text.length() <= MESSAGE_CHARACTERS_MAX ? text : text.substring(0, MESSAGE_CHARACTERS_MAX) + "…";
     }
 }

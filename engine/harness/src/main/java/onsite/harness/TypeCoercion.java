@@ -16,15 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// and `char[]`. A solution from another site may use a different one than the signature.
 ///
 /// `int` and `long` are interchangeable. A test fails if its value doesn't fit in an `int`.
-final class TypeCoercion {
+record TypeCoercion(ValueCodec codec) {
     private static final List<Class<?>> WHOLE = List.of(int.class, long.class);
     private static final List<Class<?>> TEXTS = List.of(String.class, CharSequence.class, char[].class);
-
-    private final ValueCodec codec;
-
-    TypeCoercion(ValueCodec codec) {
-        this.codec = codec;
-    }
 
     /// Whether a parameter declared like this accepts values of the type.
     boolean isTaken(onsite.exercise.Type type, Type declared) {

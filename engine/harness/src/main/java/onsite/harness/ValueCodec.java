@@ -11,13 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Avoids `switch` over types: the JVM generates a class for each one on first use, and this runs in a fresh process
 /// every time.
 @SuppressWarnings("IfChainToSwitch") // as said above
-final class ValueCodec {
-    private final NodeRepresentation nodes;
-
-    ValueCodec(NodeRepresentation nodes) {
-        this.nodes = nodes;
-    }
-
+record ValueCodec(NodeRepresentation nodes) {
     Class<?> classOf(Type type) {
         if (type instanceof Type.Scalar scalar) {
             return switch (scalar) {
@@ -40,14 +34,8 @@ final class ValueCodec {
     /// @throws TypeMismatchException if the value is not of the type
     void write(Type type, @Nullable Object value, StringBuilder out) {
         if (value == null) {
-            if (type instanceof Type.Linked) {
-                out.append("[]");
-            } else {
-                out.append("null");
-            }
-            return;
-        }
-        if (type instanceof Type.Scalar scalar) {
+            out.append(type instanceof Type.Linked ? "[]" : "null");
+        } else if (type instanceof Type.Scalar scalar) {
             writeScalar(scalar, value, out);
         } else if (type instanceof Type.ArrayOf array) {
             writeElements(array.element(), value, out);
@@ -108,7 +96,7 @@ final class ValueCodec {
         out.append(']');
     }
 
-    private static void writeInts(int[] values, StringBuilder out) {
+    static void writeInts(int[] values, StringBuilder out) {
         out.append('[');
         for (int i = 0; i < values.length; i++) {
             out.append(i == 0 ? "" : ",").append(values[i]);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import onsite.exercise.Signature;
 import onsite.tests.Input;
 import onsite.tests.Rand;
@@ -113,14 +114,10 @@ final class VariantTestGenerator {
         return family.name() + ", but " + variant.name();
     }
 
-    private interface Source {
-        Input make();
-    }
-
     /// Generators may fail at sizes that their authors didn't ask for.
-    private Optional<String> changed(Variant<Input> variant, Source source) {
+    private Optional<String> changed(Variant<Input> variant, Supplier<Input> source) {
         try {
-            return writer.apply(variant.change().apply(source.make()));
+            return writer.apply(variant.change().apply(source.get()));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
@@ -276,11 +273,11 @@ final class VariantTestGenerator {
             Sort sort,
             boolean raises,
             Variant<Input> variant,
-            Source source,
+            Supplier<Input> source,
             Rand random) {
         Optional<String> json = Optional.empty();
         try {
-            Input input = variant.change().apply(source.make());
+            Input input = variant.change().apply(source.get());
             json = writer.apply(input).filter(text -> text.length() <= sort.charactersMax());
             if (raises && json.isPresent()) {
                 boolean amounts = tests.size() % (sort.equals(LONGER) ? 3 : 8) == 0;

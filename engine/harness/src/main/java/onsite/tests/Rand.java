@@ -76,9 +76,7 @@ public final class Rand {
 
     public int[] ints(int n, int low, int high) {
         int[] values = new int[n];
-        for (int i = 0; i < n; i++) {
-            values[i] = between(low, high);
-        }
+        Arrays.setAll(values, i -> between(low, high));
         return values;
     }
 
@@ -96,9 +94,7 @@ public final class Rand {
         long range = (long) high - low + 1;
         if (range <= 4L * n) {
             int[] all = new int[(int) range];
-            for (int i = 0; i < all.length; i++) {
-                all[i] = low + i;
-            }
+            Arrays.setAll(all, i -> low + i);
             shuffle(all);
             return Arrays.copyOf(all, n);
         }
@@ -122,9 +118,7 @@ public final class Rand {
     /// 0 to n-1 in random order.
     public int[] permutation(int n) {
         int[] values = new int[n];
-        for (int i = 0; i < n; i++) {
-            values[i] = i;
-        }
+        Arrays.setAll(values, i -> i);
         shuffle(values);
         return values;
     }
@@ -219,9 +213,7 @@ public final class Rand {
     /// Adds a random weight to each edge, as its third number.
     public int[][] weighted(int[][] edges, int low, int high) {
         int[][] weighted = new int[edges.length][];
-        for (int i = 0; i < edges.length; i++) {
-            weighted[i] = new int[] {edges[i][0], edges[i][1], between(low, high)};
-        }
+        Arrays.setAll(weighted, i -> new int[] {edges[i][0], edges[i][1], between(low, high)});
         return weighted;
     }
 
@@ -240,18 +232,14 @@ public final class Rand {
 
     public long[] longs(int n, long low, long high) {
         long[] values = new long[n];
-        for (int i = 0; i < n; i++) {
-            values[i] = between(low, high);
-        }
+        Arrays.setAll(values, i -> between(low, high));
         return values;
     }
 
     /// n words, each of `shortest` to `longest` characters of the alphabet; words may repeat.
     public String[] words(int n, int shortest, int longest, String alphabet) {
         String[] words = new String[n];
-        for (int i = 0; i < n; i++) {
-            words[i] = word(between(shortest, longest), alphabet);
-        }
+        Arrays.setAll(words, i -> word(between(shortest, longest), alphabet));
         return words;
     }
 

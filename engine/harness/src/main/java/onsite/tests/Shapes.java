@@ -18,9 +18,7 @@ public final class Shapes {
     /// A path graph: 0-1, 1-2, 2-3, …
     public static int[][] chain(int n) {
         int[][] edges = new int[Math.max(0, n - 1)][];
-        for (int i = 0; i < edges.length; i++) {
-            edges[i] = new int[] {i, i + 1};
-        }
+        Arrays.setAll(edges, i -> new int[] {i, i + 1});
         return edges;
     }
 
@@ -34,9 +32,7 @@ public final class Shapes {
     /// 0-1, 0-2, 0-3, …
     public static int[][] star(int n) {
         int[][] edges = new int[Math.max(0, n - 1)][];
-        for (int i = 0; i < edges.length; i++) {
-            edges[i] = new int[] {0, i + 1};
-        }
+        Arrays.setAll(edges, i -> new int[] {0, i + 1});
         return edges;
     }
 
@@ -123,9 +119,7 @@ public final class Shapes {
     /// 0, 1, 2, … up to the middle and down again: quadratic for a quicksort with a middle pivot.
     public static int[] organPipe(int n) {
         int[] values = new int[n];
-        for (int i = 0; i < n; i++) {
-            values[i] = Math.min(i, n - 1 - i);
-        }
+        Arrays.setAll(values, i -> Math.min(i, n - 1 - i));
         return values;
     }
 
@@ -165,9 +159,7 @@ public final class Shapes {
             throw new IllegalArgumentException("there are 32,768 such numbers, not " + n);
         }
         int[] values = new int[n];
-        for (int i = 0; i < n; i++) {
-            values[i] = i << 16 | i;
-        }
+        Arrays.setAll(values, i -> i << 16 | i);
         return values;
     }
 }

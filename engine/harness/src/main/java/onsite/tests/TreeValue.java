@@ -20,12 +20,6 @@ public record TreeValue(List<@Nullable Integer> levels) {
 
     /// The number of nodes.
     public int size() {
-        int size = 0;
-        for (Integer value : levels) {
-            if (value != null) {
-                size++;
-            }
-        }
-        return size;
+        return levels.size() - Collections.frequency(levels, null);
     }
 }

@@ -22,15 +22,7 @@ import onsite.workshop.language.Program;
 ///
 /// A violation of O(1) space needs two pieces of evidence: a line that allocates something growable, and a byte count
 /// that shows it growing.
-final class BannedTechniqueCheck {
-    private final ReferenceSolutionRunner solutions;
-    private final ExtraMemoryMeter memory;
-
-    BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter memory) {
-        this.solutions = solutions;
-        this.memory = memory;
-    }
-
+record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter memory) {
     void enforce(VerdictExplainer.JudgedRun judged) throws IOException, InterruptedException, BrokenPackageException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.problem().limits().bans().isEmpty()) {

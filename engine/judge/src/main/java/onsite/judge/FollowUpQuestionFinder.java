@@ -23,7 +23,13 @@ import onsite.workshop.run.RunLog;
 /// version that breaks it, or else a ban that it violates, or else a better time complexity.
 ///
 /// Follow-up tests run in a separate process, so they can't change the verdict. The first failure ends that run.
-final class FollowUpQuestionFinder {
+record FollowUpQuestionFinder(
+        FunctionSubmissionRunner runner,
+        UnoptimizedJavaRunner quickRuns,
+        AnswerChecker checker,
+        CpuLimitCalibrator cpuLimits,
+        VerdictExplainer explainer,
+        BannedTechniqueCheck banEnforcer) {
     /// For the runtime's own threads, on top of the CPU limit.
     private static final Duration GRACE = Duration.ofMillis(250);
 
@@ -35,28 +41,6 @@ final class FollowUpQuestionFinder {
 
     /// How much caches and garbage collection usually add from one size to the next.
     private static final double SLOWDOWN_MAX = 1.4;
-
-    private final FunctionSubmissionRunner runner;
-    private final UnoptimizedJavaRunner quickRuns;
-    private final AnswerChecker checker;
-    private final CpuLimitCalibrator cpuLimits;
-    private final VerdictExplainer explainer;
-    private final BannedTechniqueCheck banEnforcer;
-
-    FollowUpQuestionFinder(
-            FunctionSubmissionRunner runner,
-            UnoptimizedJavaRunner quickRuns,
-            AnswerChecker checker,
-            CpuLimitCalibrator cpuLimits,
-            VerdictExplainer explainer,
-            BannedTechniqueCheck banEnforcer) {
-        this.runner = runner;
-        this.quickRuns = quickRuns;
-        this.checker = checker;
-        this.cpuLimits = cpuLimits;
-        this.explainer = explainer;
-        this.banEnforcer = banEnforcer;
-    }
 
     /// @param passed the run of the standard tests, plus the follow-up tests if the code passed all of them
     /// @param broken the run of the follow-up tests, if one failed

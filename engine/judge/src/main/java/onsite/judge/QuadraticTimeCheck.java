@@ -21,7 +21,7 @@ import onsite.workshop.run.RunLog;
 ///
 /// Code that is quadratic only because the library shifts or copies an array is left to the limit:
 /// well-known solutions do that. So is all Python, where slices hide such copies.
-final class QuadraticTimeCheck {
+record QuadraticTimeCheck(VerdictExplainer explainer) {
     /// Divides the lowest CPU limit. With shorter times, noise could look like growth.
     private static final int LIMIT_PART = 10;
 
@@ -36,12 +36,6 @@ final class QuadraticTimeCheck {
 
     private static final Pattern SHIFTS = Pattern.compile(
             "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)" + "|\\bcopyOfRange\\(");
-
-    private final VerdictExplainer explainer;
-
-    QuadraticTimeCheck(VerdictExplainer explainer) {
-        this.explainer = explainer;
-    }
 
     /// @param allowed the worst accepted complexity on these tests
     /// @return the measured complexity, if the submission was rejected for it

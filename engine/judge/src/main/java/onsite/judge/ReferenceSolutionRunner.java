@@ -142,11 +142,8 @@ public final class ReferenceSolutionRunner {
             answers.add(answered.json());
         }
         if (answers.size() < inputs.size()) {
-            throw new BrokenPackageException(file.getFileName()
-                    + " does not finish ("
-                    + log.ending()
-                    + ") on "
-                    + shortened(inputs.get(answers.size())));
+            throw new BrokenPackageException("%s does not finish (%s) on %s"
+                    .formatted(file.getFileName(), log.ending(), shortened(inputs.get(answers.size()))));
         }
         return answers;
     }
@@ -235,12 +232,8 @@ public final class ReferenceSolutionRunner {
             Example example = problem.examples().get(i);
             Optional<String> mismatch = checker.mismatch(problem, example.input(), answers.get(i), example.answer());
             if (mismatch.isPresent()) {
-                return Optional.of("example "
-                        + (i + 1)
-                        + " says "
-                        + example.answer()
-                        + ", the reference answers "
-                        + answers.get(i));
+                return Optional.of("example %s says %s, the reference answers %s"
+                        .formatted(i + 1, example.answer(), answers.get(i)));
             }
         }
         return Optional.empty();

@@ -22,7 +22,7 @@ import onsite.workshop.run.RunLog;
 /// The limit exists to reject the wrong complexity, so a submission whose time grows as expected may take longer. If
 /// the measurement fails or is inconclusive, the usual limit decides. A large edge case has no growth to measure, so it
 /// may take a fixed multiple of the reference solution's time.
-final class TimeoutRecheck {
+record TimeoutRecheck(CpuLimitCalibrator limits, VerdictExplainer explainer) {
     /// Memoized recursion in Python takes ten times as long as filling a table in a loop, and twice
     /// that on a busy machine.
     private static final int TIMES_REFERENCE = 20;
@@ -36,14 +36,6 @@ final class TimeoutRecheck {
 
     /// Below this, most of the time is overhead.
     private static final long MICROS_MIN = 2_000;
-
-    private final CpuLimitCalibrator limits;
-    private final VerdictExplainer explainer;
-
-    TimeoutRecheck(CpuLimitCalibrator limits, VerdictExplainer explainer) {
-        this.limits = limits;
-        this.explainer = explainer;
-    }
 
     /// Judges the submission again with another limit.
     @FunctionalInterface

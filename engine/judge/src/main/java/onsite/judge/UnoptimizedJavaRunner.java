@@ -16,7 +16,7 @@ import onsite.workshop.run.RunLog;
 
 /// Runs Java without the optimizing JIT compiler, which uses more CPU time than most submissions. The result counts
 /// only if a normal run would reach the same verdict; otherwise the caller reruns the tests.
-final class UnoptimizedJavaRunner {
+record UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimitCalibrator cpuLimits) {
     /// Divides the lowest CPU limit, to give half of the threshold in [QuadraticTimeCheck].
     private static final int LIMIT_PART = 20;
 
@@ -25,14 +25,6 @@ final class UnoptimizedJavaRunner {
 
     /// The CPU time per test, including the harness and the runtime. Slow code wastes this much before it's rerun.
     private static final Duration PATIENCE = Duration.ofMillis(400);
-
-    private final FunctionSubmissionRunner runner;
-    private final CpuLimitCalibrator cpuLimits;
-
-    UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimitCalibrator cpuLimits) {
-        this.runner = runner;
-        this.cpuLimits = cpuLimits;
-    }
 
     /// The parameters of a normal run.
     record Run(

@@ -31,7 +31,15 @@ import org.slf4j.LoggerFactory;
 
 /// Adds explanations to a verdict: the smallest counterexample of a failure, or the measured complexity of accepted or
 /// slow code. Never changes the verdict, even if explaining fails.
-final class VerdictExplainer {
+///
+/// @param othersWait whether other submissions are queued; they take priority over further timing of accepted
+///     code, and over all memory measurements
+record VerdictExplainer(
+        CounterexampleFinder counterexamples,
+        TimeComplexityMeter meter,
+        TimedOutComplexityMeter slowMeter,
+        MemoryMeter memoryMeter,
+        BooleanSupplier othersWait) {
     private static final Logger LOG = LoggerFactory.getLogger(VerdictExplainer.class);
 
     /// A parameter counts as growing with n if it has at least n divided by this many elements.
@@ -39,27 +47,6 @@ final class VerdictExplainer {
 
     /// Lets the verdict reach the screen first, because a sandbox starts at normal priority.
     private static final Duration HEAD_START = Duration.ofMillis(100);
-
-    private final CounterexampleFinder counterexamples;
-    private final TimeComplexityMeter meter;
-    private final TimedOutComplexityMeter slowMeter;
-    private final MemoryMeter memoryMeter;
-    private final BooleanSupplier othersWait;
-
-    /// @param othersWait whether other submissions are queued; they take priority over further timing of accepted
-    ///     code, and over all memory measurements
-    VerdictExplainer(
-            CounterexampleFinder counterexamples,
-            TimeComplexityMeter meter,
-            TimedOutComplexityMeter slowMeter,
-            MemoryMeter memoryMeter,
-            BooleanSupplier othersWait) {
-        this.counterexamples = counterexamples;
-        this.meter = meter;
-        this.slowMeter = slowMeter;
-        this.memoryMeter = memoryMeter;
-        this.othersWait = othersWait;
-    }
 
     /// A submission being judged, with the results of its run.
     record JudgedRun(

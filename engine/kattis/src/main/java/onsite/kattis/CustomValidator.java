@@ -18,31 +18,16 @@ import onsite.workshop.run.LaunchSpec;
 import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.StdinSource;
 import onsite.workshop.run.StdioRun;
-import onsite.workshop.run.StdioRunner;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 
 /// A package's custom validator, compiled and ready to run.
-final class CustomValidator implements AutoCloseable {
+record CustomValidator(String name, StdioProgram program, KattisLimits limits, ExecutionSlot slot)
+        implements AutoCloseable {
     static final int ACCEPTS = 42;
     private static final int REJECTS = 43;
     private static final Path INPUT = Path.of("/judge/test.in");
     private static final Path ANSWER = Path.of("/judge/test.ans");
     private static final int PROCESSES = 32;
-
-    private final String name;
-    private final StdioProgram program;
-    private final StdioRunner runner;
-    private final KattisLimits limits;
-    private final ExecutionSlot slot;
-
-    private CustomValidator(
-            String name, StdioProgram program, StdioRunner runner, KattisLimits limits, ExecutionSlot slot) {
-        this.name = name;
-        this.program = program;
-        this.runner = runner;
-        this.limits = limits;
-        this.slot = slot;
-    }
 
     /// @throws UnusablePackageException if its language isn't available here, or it doesn't compile
     static CustomValidator build(ProgramSource source, KattisPackage.Contents pack, ExecutionSlot slot)
@@ -58,19 +43,15 @@ final class CustomValidator implements AutoCloseable {
         };
         Optional<String> missing = language.missing();
         if (missing.isPresent()) {
-            throw new UnusablePackageException("the validator "
-                    + source.name()
-                    + " is in "
-                    + source.label()
-                    + ", which is not supported on this machine: "
-                    + missing.get());
+            throw new UnusablePackageException("the validator %s is in %s, which is not supported on this machine: %s"
+                    .formatted(source.name(), source.label(), missing.get()));
         }
         return switch (language.build(
                 pack.constants().in(source.files()),
                 Optional.empty(),
                 pack.limits().validationMemoryBytes())) {
             case Compilation.Done(StdioProgram program) ->
-                new CustomValidator(source.name(), program, slot.runner(), pack.limits(), slot);
+                new CustomValidator(source.name(), program, pack.limits(), slot);
             case Compilation.Rejected(List<CompilerMessage> messages) ->
                 throw new UnusablePackageException("the validator "
                         + source.name()
@@ -82,10 +63,6 @@ final class CustomValidator implements AutoCloseable {
         };
     }
 
-    String name() {
-        return name;
-    }
-
     /// The validator's result for one output.
     ///
     /// @param accepts empty if the validator itself failed
@@ -94,7 +71,7 @@ final class CustomValidator implements AutoCloseable {
 
     Finding judge(KattisTestCase test, StdinSource output) throws IOException, InterruptedException {
         try (SandboxedTestFiles copies = SandboxedTestFiles.of(test, slot)) {
-            return finding(runner.run(launch(test, copies, Duration.ZERO), output));
+            return finding(slot.runner().run(launch(test, copies, Duration.ZERO), output));
         }
     }
 
@@ -102,7 +79,7 @@ final class CustomValidator implements AutoCloseable {
     InteractiveRun talk(KattisTestCase test, LaunchSpec submission) throws IOException, InterruptedException {
         try (SandboxedTestFiles copies = SandboxedTestFiles.of(test, slot)) {
             return InteractiveRun.of(
-                    runner,
+                    slot.runner(),
                     submission,
                     launch(test, copies, submission.allowance().wall()));
         }
@@ -113,7 +90,7 @@ final class CustomValidator implements AutoCloseable {
         var arguments = new ArrayList<>(test.inputArguments(ProgramSource.baseName(name)));
         arguments.addAll(test.arguments());
         var launch = new LaunchSpec(program, arguments, List.of(), Optional.empty(), allowance(Duration.ZERO));
-        StdioRun run = runner.run(launch, StdinSource.of(test.input()));
+        StdioRun run = slot.runner().run(launch, StdinSource.of(test.input()));
         if (run.endedByItself() && run.exit().status() == ACCEPTS) {
             return Optional.empty();
         }
@@ -145,12 +122,9 @@ final class CustomValidator implements AutoCloseable {
 
     /// Only exit codes 42 and 43 are verdicts. Any other, including 0, means that the validator failed.
     Finding finding(StdioRun run) {
-        String report = report(run);
-        if (run.endedByItself() && run.exit().status() == ACCEPTS) {
-            return new Finding(Optional.of(true), report, run.feedback());
-        }
-        if (run.endedByItself() && run.exit().status() == REJECTS) {
-            return new Finding(Optional.of(false), report, run.feedback());
+        int status = run.exit().status();
+        if (run.endedByItself() && (status == ACCEPTS || status == REJECTS)) {
+            return new Finding(Optional.of(status == ACCEPTS), report(run), run.feedback());
         }
         String said = run.errors().beginning(400).strip();
         return new Finding(

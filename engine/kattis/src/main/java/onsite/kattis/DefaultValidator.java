@@ -3,7 +3,6 @@ package onsite.kattis;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import onsite.exercise.text.HumanFormat;
 import onsite.workshop.run.CapturedOutput;
@@ -71,11 +70,8 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
             if (spaceSensitive && !ourSpace.equals(theirSpace)) {
                 return at(
                         line + linesAlike(ourSpace, theirSpace),
-                        "the white space is "
-                                + shownSpace(ourSpace)
-                                + ", and "
-                                + shownSpace(theirSpace)
-                                + " is expected");
+                        "the white space is %s, and %s is expected"
+                                .formatted(shownSpace(ourSpace), shownSpace(theirSpace)));
             }
             if (expected.isEmpty() || word.isEmpty()) {
                 return ending(ours, word, expected);
@@ -145,15 +141,6 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
 
     /// Lowercases only A to Z, because the characters are raw bytes.
     private static String lower(String word) {
-        for (int i = 0; i < word.length(); i++) {
-            if (word.charAt(i) > 127) {
-                return lowerAscii(word);
-            }
-        }
-        return word.toLowerCase(Locale.ROOT);
-    }
-
-    private static String lowerAscii(String word) {
         var lower = new StringBuilder(word);
         for (int i = 0; i < lower.length(); i++) {
             char c = lower.charAt(i);

@@ -17,15 +17,12 @@ record ExpectedResults(
         Optional<String> tests,
         Set<Verdict> permitted,
         Set<Verdict> required,
-        Optional<Range> score,
+        Optional<GradingRule.Range> score,
         Optional<String> message) {
 
     /// All verdicts that the format distinguishes.
     static final Set<Verdict> ANY = Set.copyOf(
             EnumSet.of(Verdict.ACCEPTED, Verdict.WRONG_ANSWER, Verdict.TIME_LIMIT_EXCEEDED, Verdict.RUN_TIME_ERROR));
-
-    /// @param to inclusive
-    record Range(double from, double to) {}
 
     ExpectedResults {
         permitted = Set.copyOf(permitted);

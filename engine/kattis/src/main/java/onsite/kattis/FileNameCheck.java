@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Reports files that are skipped because of an invalid name. `legacy` and the draft forbid such names; 2025-09 ignores
 /// those files and recommends a warning.
-final class FileNameCheck {
+record FileNameCheck(PackageFolder tree, FormatVersion format, PackageDiagnostics findings) {
     private static final List<String> PLACES = List.of(
             "data",
             "include",
@@ -15,16 +15,6 @@ final class FileNameCheck {
             "input_format_validators",
             "output_validator",
             "output_validators");
-
-    private final PackageFolder tree;
-    private final FormatVersion format;
-    private final PackageDiagnostics findings;
-
-    FileNameCheck(PackageFolder tree, FormatVersion format, PackageDiagnostics findings) {
-        this.tree = tree;
-        this.format = format;
-        this.findings = findings;
-    }
 
     void find() throws UnusablePackageException {
         for (String place : PLACES) {
@@ -48,8 +38,7 @@ final class FileNameCheck {
     }
 
     private void name(String path) {
-        String why =
-                "the name has characters that the format does not allow: use letters, digits, '_'," + " '-' and '.'";
+        String why = "the name has characters that the format does not allow: use letters, digits, '_', '-' and '.'";
         if (format == FormatVersion.VERSION_2025_09) {
             findings.note(path + " is left out: " + why);
         } else if (holdsTests(path)) {

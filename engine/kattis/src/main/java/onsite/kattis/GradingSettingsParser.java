@@ -3,7 +3,6 @@ package onsite.kattis;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.catalog.yaml.YamlValue;
 
 /// Parses a test group's grading settings.
 final class GradingSettingsParser {
@@ -12,22 +11,22 @@ final class GradingSettingsParser {
     private GradingSettingsParser() {}
 
     /// @param inherited from the parent group
-    static GradingRule.Flags flags(YamlSettings yaml, GradingRule.Flags inherited, PackageDiagnostics findings) {
+    static GradingRule.Flags flags(YamlSettings yaml, GradingRule.Flags inherited) {
         if (yaml.text("grading").orElse("default").equals("custom")) {
-            findings.block(yaml.file(), 0, "grading: custom is not supported: graders/ is not run");
+            yaml.findings().block(yaml.file(), 0, "grading: custom is not supported: graders/ is not run");
         }
-        requireDecision(yaml, findings);
+        requireDecision(yaml);
         var mode = new Modes(inherited);
         if (yaml.has("grader_flags")) {
             mode = new Modes(GradingRule.Flags.DEFAULT);
             for (String flag : ProblemMetadata.words(yaml.text("grader_flags").orElse(""))) {
                 if (!mode.take(flag)) {
-                    findings.block(yaml.file(), 0, "grader_flags has '" + flag + "', which is not known");
+                    yaml.findings().block(yaml.file(), 0, "grader_flags has '" + flag + "', which is not known");
                 }
             }
         }
         if (mode.ignoresSample && !yaml.file().equals("data/testdata.yaml")) {
-            findings.fault(yaml.file(), 0, "ignore_sample has an effect in data/testdata.yaml only");
+            yaml.findings().fault(yaml.file(), 0, "ignore_sample has an effect in data/testdata.yaml only");
         }
         boolean stops =
                 yaml.text("on_reject").map(word -> !word.equals("continue")).orElse(inherited.stopsAtFailure());
@@ -39,19 +38,18 @@ final class GradingSettingsParser {
                 mode.anyAccepted,
                 yaml.number("accept_score", -1e12, inherited.acceptScore()),
                 yaml.number("reject_score", -1e12, inherited.rejectScore()),
-                range(yaml, inherited, findings));
+                range(yaml, inherited));
     }
 
-    private static void requireDecision(YamlSettings yaml, PackageDiagnostics findings) {
+    private static void requireDecision(YamlSettings yaml) {
         String word = yaml.text("on_reject").orElse("break");
         if (!word.equals("break") && !word.equals("continue")) {
-            findings.block(yaml.file(), 0, "on_reject is '" + word + "': write break or continue");
+            yaml.findings().block(yaml.file(), 0, "on_reject is '" + word + "': write break or continue");
         }
     }
 
     /// A group without its own settings file inherits its parent's range.
-    private static GradingRule.Range range(
-            YamlSettings yaml, GradingRule.Flags inherited, PackageDiagnostics findings) {
+    private static GradingRule.Range range(YamlSettings yaml, GradingRule.Flags inherited) {
         if (!yaml.has("range")) {
             return yaml.values().isEmpty() ? inherited.range() : GradingRule.Range.ANY;
         }
@@ -59,10 +57,7 @@ final class GradingSettingsParser {
                 .flatMap(word -> bound(word).stream())
                 .toList();
         if (bounds.size() != 2 || bounds.getFirst() > bounds.getLast()) {
-            findings.block(
-                    yaml.file(),
-                    yaml.get("range").map(YamlValue::line).orElse(0),
-                    "range is no two numbers, the least and the greatest score");
+            yaml.block("range", "range is no two numbers, the least and the greatest score");
             return GradingRule.Range.ANY;
         }
         return new GradingRule.Range(bounds.getFirst(), bounds.getLast());
@@ -109,10 +104,10 @@ final class GradingSettingsParser {
     }
 
     /// For the samples, and for problems without scores.
-    static GradingRule.Points unscored(YamlSettings yaml, String why, PackageDiagnostics findings) {
+    static GradingRule.Points unscored(YamlSettings yaml, String why) {
         yaml.values().forEach((key, value) -> {
             if (POINTS_KEYS.contains(key)) {
-                findings.fault(value, yaml.file(), key + " has no effect here: " + why);
+                yaml.findings().fault(value, yaml.file(), key + " has no effect here: " + why);
             }
         });
         return GradingRule.Points.NONE;
@@ -121,8 +116,7 @@ final class GradingSettingsParser {
     /// Parses the stated settings. Per-test and unstated maximums are resolved later.
     ///
     /// @param secret whether this is the group `secret` itself
-    static GradingRule.Points points(
-            YamlSettings yaml, FormatVersion format, boolean secret, PackageDiagnostics findings) {
+    static GradingRule.Points points(YamlSettings yaml, FormatVersion format, boolean secret) {
         boolean draft = format == FormatVersion.DRAFT_2023_07;
         YamlSettings from = draft ? yaml.mapping("scoring") : yaml;
         String word = from.text(draft ? "aggregation" : "score_aggregation").orElse(secret ? "sum" : "pass-fail");
@@ -131,7 +125,7 @@ final class GradingSettingsParser {
             case "min" -> GradingRule.Aggregation.MIN;
             case "sum" -> GradingRule.Aggregation.SUM;
             default -> {
-                findings.block(yaml.file(), 0, "'" + word + "' is no aggregation: write pass-fail, sum or min");
+                yaml.findings().block(yaml.file(), 0, "'" + word + "' is no aggregation: write pass-fail, sum or min");
                 yield GradingRule.Aggregation.SUM;
             }
         };

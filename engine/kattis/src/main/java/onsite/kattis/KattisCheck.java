@@ -22,167 +22,148 @@ final class KattisCheck {
     private static final int FAULTS_MAX = 50;
 
     private final ExecutionSlot slot;
-    private final KattisJudge judge;
+    private final KattisReadResult reading;
+    private final Consumer<String> listener;
+    private final List<String> faults = new ArrayList<>();
+    private final List<String> notes;
+    private int judged;
 
-    KattisCheck(ExecutionSlot slot, KattisJudge judge) {
+    KattisCheck(ExecutionSlot slot, KattisReadResult reading, Consumer<String> listener) {
         this.slot = slot;
-        this.judge = judge;
+        this.reading = reading;
+        this.listener = listener;
+        this.notes = new ArrayList<>(reading.notes());
+        reading.faults().forEach(fault -> faults.add(fault.toString()));
     }
 
-    KattisReport check(KattisReadResult reading, Consumer<String> listener) throws IOException, InterruptedException {
-        var check = new OneCheck(reading, listener);
-        return check.run();
+    KattisReport run() throws IOException, InterruptedException {
+        if (reading.pack().isEmpty()) {
+            return report(0);
+        }
+        KattisPackage pack = reading.pack().get();
+        try (var session = KattisSession.open(pack, slot)) {
+            inputs(pack.contents());
+            if (!pack.isInteractive()) {
+                outputs(session);
+            }
+            submissions(pack, session);
+        } catch (UnusablePackageException e) {
+            faults.add(e.sentence());
+        }
+        return report(pack.testsTotal());
     }
 
-    private final class OneCheck {
-        private final KattisReadResult reading;
-        private final Consumer<String> listener;
-        private final List<String> faults = new ArrayList<>();
-        private final List<String> notes;
-        private int judged;
+    private KattisReport report(int tests) {
+        List<String> shown = faults.subList(0, Math.min(FAULTS_MAX, faults.size()));
+        return new KattisReport(shown, tests, judged, notes);
+    }
 
-        OneCheck(KattisReadResult reading, Consumer<String> listener) {
-            this.reading = reading;
-            this.listener = listener;
-            this.notes = new ArrayList<>(reading.notes());
-            reading.faults().forEach(fault -> faults.add(fault.toString()));
+    private void inputs(KattisPackage.Contents pack)
+            throws UnusablePackageException, IOException, InterruptedException {
+        if (pack.inputValidators().isEmpty()) {
+            notes.add("no input validator was run: there is none that is supported");
+            return;
         }
-
-        KattisReport run() throws IOException, InterruptedException {
-            if (reading.pack().isEmpty()) {
-                return report(0);
+        var validators = new ArrayList<CustomValidator>();
+        try {
+            for (ProgramSource source : pack.inputValidators()) {
+                listener.accept("input validator " + source.name());
+                validators.add(CustomValidator.build(source, pack, slot));
             }
-            KattisPackage pack = reading.pack().get();
-            try (var session = KattisSession.open(pack, slot)) {
-                inputs(pack.contents());
-                if (!pack.isInteractive()) {
-                    outputs(session);
+            for (KattisTestCase test : withValidInput(pack)) {
+                for (CustomValidator validator : validators) {
+                    validator
+                            .refusal(test)
+                            .ifPresent(why -> faults.add("%s.in is not taken: the input validator %s %s"
+                                    .formatted(test.name(), validator.name(), why)));
                 }
-                submissions(pack, session);
-            } catch (UnusablePackageException e) {
-                faults.add(e.sentence());
             }
-            return report(pack.testsTotal());
-        }
-
-        private KattisReport report(int tests) {
-            List<String> shown = faults.subList(0, Math.min(FAULTS_MAX, faults.size()));
-            return new KattisReport(shown, tests, judged, notes);
-        }
-
-        private void inputs(KattisPackage.Contents pack)
-                throws UnusablePackageException, IOException, InterruptedException {
-            if (pack.inputValidators().isEmpty()) {
-                notes.add("no input validator was run: there is none that is supported");
-                return;
-            }
-            var validators = new ArrayList<CustomValidator>();
-            try {
-                for (ProgramSource source : pack.inputValidators()) {
-                    listener.accept("input validator " + source.name());
-                    validators.add(CustomValidator.build(source, pack, slot));
+            for (KattisTestCase input : pack.invalidInputs()) {
+                boolean refused = false;
+                for (CustomValidator validator : validators) {
+                    refused = refused || validator.refusal(input).isPresent();
                 }
-                for (KattisTestCase test : withValidInput(pack)) {
-                    for (CustomValidator validator : validators) {
-                        validator
-                                .refusal(test)
-                                .ifPresent(why -> faults.add(test.name()
-                                        + ".in is not taken: the input validator "
-                                        + validator.name()
-                                        + " "
-                                        + why));
-                    }
+                if (!refused) {
+                    faults.add(input.name() + ".in is taken, and has to be refused");
                 }
-                for (KattisPackage.InvalidInput input : pack.invalidInputs()) {
-                    boolean refused = false;
-                    for (CustomValidator validator : validators) {
-                        refused = refused || validator.refusal(input.test()).isPresent();
-                    }
-                    if (!refused) {
-                        faults.add(input.test().name() + ".in is taken, and has to be refused");
-                    }
-                }
-            } finally {
-                validators.forEach(CustomValidator::close);
             }
+        } finally {
+            validators.forEach(CustomValidator::close);
         }
+    }
 
-        /// The tests, and those under `valid_output` and `invalid_output`.
-        private static List<KattisTestCase> withValidInput(KattisPackage.Contents pack) {
-            return Stream.concat(pack.tests().tests(), pack.outputs().stream().map(KattisPackage.OutputSample::test))
-                    .distinct()
-                    .toList();
+    /// The tests, and those under `valid_output` and `invalid_output`.
+    private static List<KattisTestCase> withValidInput(KattisPackage.Contents pack) {
+        return Stream.concat(pack.tests().tests(), pack.outputs().stream().map(KattisPackage.OutputSample::test))
+                .distinct()
+                .toList();
+    }
+
+    private void outputs(KattisSession session) throws IOException, InterruptedException {
+        KattisPackage.Contents pack = session.pack();
+        for (KattisPackage.OutputSample sample : pack.outputs()) {
+            listener.accept("output " + sample.test().name());
+            expect(session, sample.test(), sample.output(), sample.valid());
         }
-
-        private void outputs(KattisSession session) throws IOException, InterruptedException {
-            KattisPackage.Contents pack = session.pack();
-            for (KattisPackage.OutputSample sample : pack.outputs()) {
-                listener.accept("output " + sample.test().name());
-                expect(session, sample.test(), sample.output(), sample.valid());
-            }
-            if (pack.validators().isEmpty()) {
-                for (KattisTestCase test : pack.tests().tests().toList()) {
-                    var answer = new KattisPackage.OutputSample(test, test.answer(), true);
-                    if (!pack.outputs().contains(answer)) {
-                        expect(session, test, test.answer(), true);
-                    }
+        if (pack.validators().isEmpty()) {
+            for (KattisTestCase test : pack.tests().tests().toList()) {
+                var answer = new KattisPackage.OutputSample(test, test.answer(), true);
+                if (!pack.outputs().contains(answer)) {
+                    expect(session, test, test.answer(), true);
                 }
             }
         }
+    }
 
-        private void expect(KattisSession session, KattisTestCase test, Path output, boolean valid)
-                throws IOException, InterruptedException {
-            TestCaseRunner.Verification verification = TestCaseRunner.verify(
-                    session.pack(), session.validators(), test, new CapturedOutput(Files.readAllBytes(output)));
-            Verdict wanted = valid ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER;
-            if (verification.verdict() != wanted) {
-                faults.add(output.getFileName()
-                        + " of "
-                        + test.name()
-                        + " is judged "
-                        + verification.verdict().label()
-                        + ", and has to be "
-                        + wanted.label()
-                        + tail(verification.message()));
-            }
+    private void expect(KattisSession session, KattisTestCase test, Path output, boolean valid)
+            throws IOException, InterruptedException {
+        TestCaseRunner.Verification verification = TestCaseRunner.verify(
+                session.pack(), session.validators(), test, new CapturedOutput(Files.readAllBytes(output)));
+        Verdict wanted = valid ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER;
+        if (verification.verdict() != wanted) {
+            faults.add(output.getFileName()
+                    + " of "
+                    + test.name()
+                    + " is judged "
+                    + verification.verdict().label()
+                    + ", and has to be "
+                    + wanted.label()
+                    + tail(verification.message()));
         }
+    }
 
-        private void submissions(KattisPackage pack, KattisSession session) throws IOException, InterruptedException {
-            listener.accept("time limit");
-            Duration cpu = judge.limit(session, notes);
-            var margins = new TimeMarginCheck(session);
-            for (KattisSubmission submission : pack.contents().submissions()) {
-                if (!(submission.source().language()
-                        instanceof ProgramSource.SourceLanguage.Known(Language language))) {
-                    notes.add("submissions/"
-                            + submission.path()
-                            + " is in "
-                            + submission.source().label()
-                            + ", in which submissions are not judged here");
-                    continue;
-                }
-                Optional<String> missing = slot.languages().of(language).missing();
-                if (missing.isPresent()) {
-                    notes.add("submissions/" + submission.path() + " was not run: " + missing.get());
-                    continue;
-                }
-                listener.accept(submission.path());
-                judged++;
-                KattisJudge.Result result = judge.judge(
-                        pack,
-                        session,
-                        language,
-                        submission.source().files(),
-                        submission.entry(),
-                        cpu,
-                        true,
-                        List.of(),
-                        JudgingListener.NONE);
-                new Verdicts(pack, submission, result).compare(faults);
-                if (result.walk().isPresent()) {
-                    margins.remark(submission, language, result.walk().get())
-                            .ifPresent(sentence -> notes.add("submissions/" + submission.path() + " " + sentence));
-                }
+    private void submissions(KattisPackage pack, KattisSession session) throws IOException, InterruptedException {
+        listener.accept("time limit");
+        Duration cpu = new TimeLimitResolver(slot).of(session, notes);
+        var margins = new TimeMarginCheck(session);
+        for (KattisSubmission submission : pack.contents().submissions()) {
+            if (!(submission.source().language() instanceof ProgramSource.SourceLanguage.Known(Language language))) {
+                notes.add("submissions/%s is in %s, in which submissions are not judged here"
+                        .formatted(submission.path(), submission.source().label()));
+                continue;
+            }
+            Optional<String> missing = slot.languages().of(language).missing();
+            if (missing.isPresent()) {
+                notes.add("submissions/" + submission.path() + " was not run: " + missing.get());
+                continue;
+            }
+            listener.accept(submission.path());
+            judged++;
+            KattisJudge.Result result = new KattisJudge(slot)
+                    .judge(
+                            pack,
+                            session,
+                            language,
+                            submission.source().files(),
+                            submission.entry(),
+                            cpu,
+                            true,
+                            List.of(),
+                            JudgingListener.NONE);
+            new Verdicts(pack, submission, result).compare(faults);
+            if (result.walk().isPresent()) {
+                margins.remark(submission, language, result.walk().get())
+                        .ifPresent(sentence -> notes.add("submissions/" + submission.path() + " " + sentence));
             }
         }
     }
@@ -203,11 +184,8 @@ final class KattisCheck {
                 return;
             }
             if (!submission.annotated().isEmpty() && !submission.annotated().contains(verdict)) {
-                faults.add(named("earned "
-                        + verdict.label()
-                        + ", and @EXPECTED_RESULTS@ says "
-                        + ExpectedResults.shown(submission.annotated())
-                        + why));
+                faults.add(named("earned %s, and @EXPECTED_RESULTS@ says %s%s"
+                        .formatted(verdict.label(), ExpectedResults.shown(submission.annotated()), why)));
             }
             if (result.walk().isEmpty()) {
                 boolean asked = submission.path().startsWith("compile_error/")
@@ -291,13 +269,11 @@ final class KattisCheck {
             expectation.score().ifPresent(range -> compareScore(expectation, range, faults));
         }
 
-        private void compareScore(ExpectedResults expectation, ExpectedResults.Range range, List<String> faults) {
+        private void compareScore(ExpectedResults expectation, GradingRule.Range range, List<String> faults) {
             Optional<Double> score = expectation.tests().isEmpty()
                     ? result.judgement().score().stream().boxed().findFirst()
                     : scoreOf(result.judgement().groups(), expectation.tests().get());
-            boolean within =
-                    score.isPresent() && score.get() >= range.from() - 1e-9 && score.get() <= range.to() + 1e-9;
-            if (!within) {
+            if (score.filter(range::holds).isEmpty()) {
                 faults.add(named("earned "
                         + score.map(DecimalNumbers::shown).orElse("no")
                         + " points, and "

@@ -25,16 +25,8 @@ import onsite.workshop.language.StdioProgram;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Judges a submission with a package.
-final class KattisJudge {
+record KattisJudge(ExecutionSlot slot) {
     private static final int SHOWN_BYTES = 2 << 10;
-
-    private final ExecutionSlot slot;
-    private final TimeLimitResolver limits;
-
-    KattisJudge(ExecutionSlot slot) {
-        this.slot = slot;
-        this.limits = new TimeLimitResolver(slot);
-    }
 
     /// The result of judging one submission.
     ///
@@ -45,32 +37,18 @@ final class KattisJudge {
     /// @throws IOException if Onsite itself failed
     KattisJudgement judge(KattisPackage pack, Submission submission, JudgingListener progress)
             throws IOException, InterruptedException {
+        Language language = submission.language();
         try (var session = KattisSession.open(pack, slot)) {
             var notes = new ArrayList<String>();
-            Duration cpu = limits.of(session, notes);
-            return judge(
-                            pack,
-                            session,
-                            submission.language(),
-                            submission.files(),
-                            Optional.empty(),
-                            cpu,
-                            false,
-                            notes,
-                            progress)
+            Duration cpu = new TimeLimitResolver(slot).of(session, notes);
+            return judge(pack, session, language, submission.files(), Optional.empty(), cpu, false, notes, progress)
                     .judgement();
         } catch (UnusablePackageException e) {
-            return judgeError(pack, submission.language(), e.sentence());
+            return judgeError(pack, language, e.sentence());
         } catch (IOException e) {
             return judgeError(
-                    pack,
-                    submission.language(),
-                    HostFailure.behind(e).orElseThrow(() -> e).sentence());
+                    pack, language, HostFailure.behind(e).orElseThrow(() -> e).sentence());
         }
-    }
-
-    Duration limit(KattisSession session, List<String> notes) throws IOException, InterruptedException {
-        return limits.of(session, notes);
     }
 
     /// @param entry the class or file to start, where the package names one

@@ -26,6 +26,7 @@ public final class KattisPackage {
     /// @param languages that submissions may be written in
     /// @param validators custom output validators; empty for the default one
     /// @param included files that are added to every submission in a language
+    /// @param invalidInputs that some input validator has to reject
     /// @param version changes whenever a file of the package does
     record Contents(
             String name,
@@ -41,15 +42,12 @@ public final class KattisPackage {
             Map<Language, SortedMap<String, String>> included,
             TestTreeNode.Group tests,
             List<OutputSample> outputs,
-            List<InvalidInput> invalidInputs,
+            List<KattisTestCase> invalidInputs,
             List<KattisSubmission> submissions,
             String version) {}
 
     /// An output that the validator has to accept or to reject.
     record OutputSample(KattisTestCase test, Path output, boolean valid) {}
-
-    /// An input that some input validator has to reject.
-    record InvalidInput(KattisTestCase test) {}
 
     /// Whether the folder looks like a package of this format rather than one of Onsite's own.
     public static boolean isOne(Path folder) {
@@ -68,16 +66,15 @@ public final class KattisPackage {
     /// The language of a submission's file by its name.
     public static Optional<Language> languageOf(String fileName) {
         return ProgramSource.ofName(fileName)
-                .flatMap(sourceLanguage ->
-                        sourceLanguage instanceof ProgramSource.SourceLanguage.Known(Language language)
-                                ? Optional.of(language)
-                                : Optional.empty());
+                .flatMap(found -> found instanceof ProgramSource.SourceLanguage.Known(Language language)
+                        ? Optional.of(language)
+                        : Optional.empty());
     }
 
     /// The display name of a file's language, if it's one that Onsite doesn't judge.
     public static Optional<String> unsupportedLanguageOf(String fileName) {
         return ProgramSource.ofName(fileName)
-                .filter(sourceLanguage -> !(sourceLanguage instanceof ProgramSource.SourceLanguage.Known))
+                .filter(found -> !(found instanceof ProgramSource.SourceLanguage.Known))
                 .map(ProgramSource.SourceLanguage::label);
     }
 

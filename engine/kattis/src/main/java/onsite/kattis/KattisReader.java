@@ -196,12 +196,8 @@ final class KattisReader {
         var programs = new ArrayList<ProgramSource>();
         for (ProgramSource program : ProgramSource.all(tree, folder)) {
             if (program.language() instanceof ProgramSource.SourceLanguage.Other) {
-                findings.note(folder
-                        + "/"
-                        + program.name()
-                        + " is in "
-                        + program.label()
-                        + ", which is not supported: it is not run");
+                findings.note("%s/%s is in %s, which is not supported: it is not run"
+                        .formatted(folder, program.name(), program.label()));
             } else {
                 programs.add(program);
             }

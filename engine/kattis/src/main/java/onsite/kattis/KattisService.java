@@ -8,7 +8,7 @@ import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 
 /// Judges with packages in the Kattis format, and checks them. Thread-safe.
-public record KattisService(ProgramRunner programRunner) {
+public record KattisService(ProgramRunner runner) {
 
     /// Waits for a free slot, then judges a submission that reads standard input.
     ///
@@ -16,7 +16,7 @@ public record KattisService(ProgramRunner programRunner) {
     /// @throws IOException if Onsite itself failed
     public KattisJudgement judge(KattisPackage pack, Submission submission, JudgingListener progress)
             throws IOException, InterruptedException {
-        try (ExecutionSlot slot = programRunner.acquire(progress)) {
+        try (ExecutionSlot slot = runner.acquire(progress)) {
             return new KattisJudge(slot).judge(pack, submission, progress);
         }
     }
@@ -26,8 +26,8 @@ public record KattisService(ProgramRunner programRunner) {
     /// @param step notified before each step
     public KattisReport check(KattisReadResult reading, Consumer<String> step)
             throws IOException, InterruptedException {
-        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
-            return new KattisCheck(slot, new KattisJudge(slot)).check(reading, step);
+        try (ExecutionSlot slot = runner.acquire(JudgingListener.NONE)) {
+            return new KattisCheck(slot, reading, step).run();
         }
     }
 }

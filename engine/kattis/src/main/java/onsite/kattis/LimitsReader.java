@@ -54,7 +54,7 @@ final class LimitsReader {
             findings.fault(
                     ProblemMetadata.FILE,
                     0,
-                    "limits: time_limit is a key of later versions and is not used: the time limit" + " is measured");
+                    "limits: time_limit is a key of later versions and is not used: the time limit is measured");
         }
         KattisLimits usual = KattisLimits.defaults(legacy);
         Optional<Duration> time = yaml.has(TIME_LIMIT) && !legacy

@@ -7,15 +7,7 @@ import onsite.kattis.GradingRule.Points;
 
 /// Resolves the maximum score of every group and test under `secret`, and rejects settings that the versions after
 /// `legacy` forbid, which would award unintended points.
-final class MaxScoreResolver {
-    private final FormatVersion format;
-    private final PackageDiagnostics findings;
-
-    MaxScoreResolver(FormatVersion format, PackageDiagnostics findings) {
-        this.format = format;
-        this.findings = findings;
-    }
-
+record MaxScoreResolver(FormatVersion format, PackageDiagnostics findings) {
     /// @param all the test tree, with the grading that its files state
     TestTreeNode.Group applied(TestTreeNode.Group all) {
         requireEarlier(all, all);
@@ -83,11 +75,8 @@ final class MaxScoreResolver {
         if (left < -1e-9 && format == FormatVersion.DRAFT_2023_07) {
             block(
                     group,
-                    "its groups can get "
-                            + DecimalNumbers.shown(max - left)
-                            + " points, and it can get "
-                            + DecimalNumbers.shown(max)
-                            + " only");
+                    "its groups can get %s points, and it can get %s only"
+                            .formatted(DecimalNumbers.shown(max - left), DecimalNumbers.shown(max)));
         }
         int sharing = group.nodes().size() - stated.size();
         return sharing == 0 ? 0 : Math.max(0, left) / sharing;

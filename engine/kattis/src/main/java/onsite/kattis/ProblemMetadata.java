@@ -94,9 +94,8 @@ record ProblemMetadata(
         String version = yaml.text("problem_format_version").orElse("legacy");
         Optional<FormatVersion> format = FormatVersion.of(version);
         if (format.isEmpty()) {
-            findings.block(
-                    FILE,
-                    yaml.get("problem_format_version").map(YamlValue::line).orElse(0),
+            yaml.block(
+                    "problem_format_version",
                     "problem_format_version '" + version + "' is not supported: legacy, 2023-07-draft and 2025-09 are");
             return Optional.empty();
         }
@@ -132,10 +131,7 @@ record ProblemMetadata(
         for (String key : GRADING_KEYS_BEFORE) {
             known.add(key);
             if (grading.has(key)) {
-                findings.block(
-                        FILE,
-                        grading.get(key).map(YamlValue::line).orElse(0),
-                        key + " under grading is not supported: it belongs into data/testdata.yaml");
+                grading.block(key, key + " under grading is not supported: it belongs into data/testdata.yaml");
             }
         }
         grading.requireKnown(known, "grading");
@@ -184,7 +180,7 @@ record ProblemMetadata(
             findings.block(FILE, 0, "a problem is either pass-fail or scoring, not both");
         }
         if (yaml.text("allow_file_writing").orElse("false").equals("true")) {
-            findings.note("allow_file_writing is not supported: submissions may write to /tmp and nowhere" + " else");
+            findings.note("allow_file_writing is not supported: submissions may write to /tmp and nowhere else");
         }
         var values = new TreeMap<String, String>();
         for (Map.Entry<String, YamlValue> each :

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.StdioRun;
 
@@ -95,7 +96,7 @@ record RunFailure(Verdict verdict, String message, Optional<Integer> line) {
                         .findFirst()
                         .orElse(lines.getFirst());
         };
-        return ": " + (telling.length() <= 300 ? telling : telling.substring(0, 300) + "…");
+        return ": " + HumanFormat.truncate(telling, 300);
     }
 
     private static Optional<Integer> line(String said, Language language) {

@@ -5,15 +5,7 @@ import java.util.List;
 
 /// Collects the sample outputs that validation must accept: a `.out`, or a `.ans` that is shown unchanged (2025-09,
 /// Samples, Validation; the draft says the same).
-final class SampleOutputCollector {
-    private final PackageFolder tree;
-    private final PackageDiagnostics findings;
-
-    SampleOutputCollector(PackageFolder tree, PackageDiagnostics findings) {
-        this.tree = tree;
-        this.findings = findings;
-    }
-
+record SampleOutputCollector(PackageFolder tree, PackageDiagnostics findings) {
     List<KattisPackage.OutputSample> read(TestTreeNode.Group all) throws UnusablePackageException {
         var outputs = new ArrayList<KattisPackage.OutputSample>();
         for (KattisTestCase test : all.tests().filter(KattisTestCase::sample).toList()) {

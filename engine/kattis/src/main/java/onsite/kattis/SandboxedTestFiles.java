@@ -32,17 +32,6 @@ record SandboxedTestFiles(Path folder, Path input, Path answer, String feedback)
 
     @Override
     public void close() throws IOException {
-        Files.deleteIfExists(input);
-        Files.deleteIfExists(answer);
-        Path reports = folder.resolve("feedback");
-        if (Files.isDirectory(reports, LinkOption.NOFOLLOW_LINKS)) {
-            try (var files = Files.list(reports)) {
-                for (Path file : files.toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-            Files.delete(reports);
-        }
-        Files.deleteIfExists(folder);
+        BuildFolder.delete(folder);
     }
 }

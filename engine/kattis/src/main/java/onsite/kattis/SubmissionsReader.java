@@ -15,23 +15,13 @@ import onsite.exercise.Verdict;
 
 /// Reads `submissions/` with each submission's expected results, from its folder, `submissions.yaml`, or
 /// `@EXPECTED_RESULTS@` in its source.
-final class SubmissionsReader {
+record SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDiagnostics findings) {
     private static final String FOLDER = "submissions";
     private static final String FILE = FOLDER + "/submissions.yaml";
     private static final Set<Verdict> AC = EnumSet.of(Verdict.ACCEPTED);
     private static final Set<Verdict> WA = EnumSet.of(Verdict.WRONG_ANSWER);
     private static final Set<Verdict> TLE = EnumSet.of(Verdict.TIME_LIMIT_EXCEEDED);
     private static final Set<Verdict> RTE = EnumSet.of(Verdict.RUN_TIME_ERROR);
-
-    private final PackageFolder tree;
-    private final ProblemMetadata metadata;
-    private final PackageDiagnostics findings;
-
-    SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDiagnostics findings) {
-        this.tree = tree;
-        this.metadata = metadata;
-        this.findings = findings;
-    }
 
     List<KattisSubmission> read() throws UnusablePackageException {
         YamlSettings settings = YamlSettings.read(tree, FILE, metadata.constants(), findings);
@@ -259,10 +249,9 @@ final class SubmissionsReader {
         return new ExpectedResults(
                 tests,
                 verdicts(yaml, "permitted")
-                        .orElseGet(
-                                () -> replaced.map(ExpectedResults::permitted).orElse(ExpectedResults.ANY)),
+                        .orElse(replaced.map(ExpectedResults::permitted).orElse(ExpectedResults.ANY)),
                 verdicts(yaml, "required")
-                        .orElseGet(() -> replaced.map(ExpectedResults::required).orElse(ExpectedResults.ANY)),
+                        .orElse(replaced.map(ExpectedResults::required).orElse(ExpectedResults.ANY)),
                 score(yaml),
                 yaml.text("message"));
     }
@@ -282,7 +271,7 @@ final class SubmissionsReader {
         return Optional.of(verdicts);
     }
 
-    private Optional<ExpectedResults.Range> score(YamlSettings yaml) {
+    private Optional<GradingRule.Range> score(YamlSettings yaml) {
         List<Double> bounds = yaml.texts("score").stream()
                 .flatMap(text -> DecimalNumbers.parse(text).stream())
                 .toList();
@@ -292,6 +281,6 @@ final class SubmissionsReader {
             }
             return Optional.empty();
         }
-        return Optional.of(new ExpectedResults.Range(bounds.getFirst(), bounds.getLast()));
+        return Optional.of(new GradingRule.Range(bounds.getFirst(), bounds.getLast()));
     }
 }

@@ -17,30 +17,14 @@ import onsite.workshop.run.StdioRun;
 import onsite.workshop.run.StdioRunner;
 
 /// Runs a submission on one test at a time, and validates each output.
-final class TestCaseRunner {
+record TestCaseRunner(
+        KattisPackage.Contents pack,
+        List<CustomValidator> validators,
+        StdioRunner runner,
+        StdioProgram program,
+        Language language,
+        RunLimits allowance) {
     private static final int SHOWN_BYTES = 2 << 10;
-
-    private final KattisPackage.Contents pack;
-    private final List<CustomValidator> validators;
-    private final StdioRunner runner;
-    private final StdioProgram program;
-    private final Language language;
-    private final RunLimits allowance;
-
-    TestCaseRunner(
-            KattisPackage.Contents pack,
-            List<CustomValidator> validators,
-            StdioRunner runner,
-            StdioProgram program,
-            Language language,
-            RunLimits allowance) {
-        this.pack = pack;
-        this.validators = validators;
-        this.runner = runner;
-        this.program = program;
-        this.language = language;
-        this.allowance = allowance;
-    }
 
     TestOutcome run(KattisTestCase test) throws IOException, InterruptedException {
         var launch = new LaunchSpec(program, test.arguments(), List.of(), Optional.empty(), allowance);
@@ -49,12 +33,9 @@ final class TestCaseRunner {
         }
         StdioRun run = runner.run(launch, StdinSource.of(test.input()));
         Optional<RunFailure> crash = RunFailure.of(run, allowance, language);
-        return crash.isPresent() ? crashed(test, run, crash.get(), Map.of()) : validated(test, run);
-    }
-
-    private TestOutcome validated(KattisTestCase test, StdioRun run) throws IOException, InterruptedException {
-        Verification verification = verify(pack, validators, test, run.output());
-        return outcome(test, run, verification.verdict(), verification.message(), verification.feedback());
+        return crash.isPresent()
+                ? crashed(test, run, crash.get(), Map.of())
+                : outcome(test, run, verify(pack, validators, test, run.output()), Optional.empty());
     }
 
     /// The validators' result for one output.
@@ -136,17 +117,14 @@ final class TestCaseRunner {
             return crash;
         }
         if (talk.validatorFirst()) {
-            return crash.with(
-                    "; the validator had ended and accepted what was said: does it end when its" + " input does?");
+            return crash.with("; the validator had ended and accepted what was said: does it end when its input does?");
         }
         return crash.with(
                 switch (talk.lastWord()) {
-                    case NOBODY ->
-                        "; neither it nor the validator had written anything: does it flush its" + " output?";
+                    case NOBODY -> "; neither it nor the validator had written anything: does it flush its output?";
                     case VALIDATOR ->
-                        "; the validator had written last, and waited for an answer: does it" + " flush its output?";
-                    case SUBMISSION ->
-                        "; it had written last, and the validator waited for more: is every line" + " ended?";
+                        "; the validator had written last, and waited for an answer: does it flush its output?";
+                    case SUBMISSION -> "; it had written last, and the validator waited for more: is every line ended?";
                 });
     }
 
@@ -156,33 +134,24 @@ final class TestCaseRunner {
     }
 
     private TestOutcome crashed(KattisTestCase test, StdioRun run, RunFailure crash, Map<String, String> feedback) {
-        return new TestOutcome(
-                test,
-                crash.verdict(),
-                crash.message(),
-                crash.line(),
-                actual(run),
-                run.errors().beginning(SHOWN_BYTES),
-                feedback,
-                run.cpuMicros(),
-                run.memoryBytesMax());
+        return outcome(test, run, new Verification(crash.verdict(), crash.message(), feedback), crash.line());
     }
 
     private TestOutcome outcome(
             KattisTestCase test, StdioRun run, Verdict verdict, String message, Map<String, String> feedback) {
-        return new TestOutcome(
-                test,
-                verdict,
-                message,
-                Optional.empty(),
-                actual(run),
-                run.errors().beginning(SHOWN_BYTES),
-                feedback,
-                run.cpuMicros(),
-                run.memoryBytesMax());
+        return outcome(test, run, new Verification(verdict, message, feedback), Optional.empty());
     }
 
-    private Optional<String> actual(StdioRun run) {
-        return pack.interactive() ? Optional.empty() : Optional.of(run.output().beginning(SHOWN_BYTES));
+    private TestOutcome outcome(KattisTestCase test, StdioRun run, Verification result, Optional<Integer> line) {
+        return new TestOutcome(
+                test,
+                result.verdict(),
+                result.message(),
+                line,
+                pack.interactive() ? Optional.empty() : Optional.of(run.output().beginning(SHOWN_BYTES)),
+                run.errors().beginning(SHOWN_BYTES),
+                result.feedback(),
+                run.cpuMicros(),
+                run.memoryBytesMax());
     }
 }

@@ -74,7 +74,7 @@ final class TestDataReader {
                 findings.block(
                         entry.path(),
                         0,
-                        "files beside standard input are not supported: submissions read standard" + " input only");
+                        "files beside standard input are not supported: submissions read standard input only");
             } else if (entry.folder()) {
                 folders.add(entry.path());
             } else if (entry.endsIn(".in")) {
@@ -176,12 +176,12 @@ final class TestDataReader {
         }
         YamlSettings yaml = settings.of(folder);
         if (!metadata.scoring()) {
-            return GradingSettingsParser.unscored(yaml, "the problem has no scores", findings);
+            return GradingSettingsParser.unscored(yaml, "the problem has no scores");
         }
         if (!folder.startsWith(DATA + "/secret")) {
-            return GradingSettingsParser.unscored(yaml, "only secret tests are scored", findings);
+            return GradingSettingsParser.unscored(yaml, "only secret tests are scored");
         }
-        return GradingSettingsParser.points(yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
+        return GradingSettingsParser.points(yaml, metadata.format(), folder.equals(DATA + "/secret"));
     }
 
     private Optional<KattisTestCase> test(
@@ -214,7 +214,7 @@ final class TestDataReader {
         YamlSettings yaml = settings.of(folder);
         if (metadata.format().isLegacy()) {
             return around.withWords(yaml, metadata.flags())
-                    .withFlags(GradingSettingsParser.flags(yaml, around.flags(), findings));
+                    .withFlags(GradingSettingsParser.flags(yaml, around.flags()));
         }
         if (yaml.has("static_validation_score")
                 || !yaml.text("static_validation").orElse("false").equals("false")
@@ -244,14 +244,14 @@ final class TestDataReader {
     }
 
     /// The inputs under `invalid_input` and the folders in it, which have no answers.
-    List<KattisPackage.InvalidInput> invalidInputs() throws UnusablePackageException {
+    List<KattisTestCase> invalidInputs() throws UnusablePackageException {
         var none = new InheritedTestGroupSettings(List.of(), Map.of(), Map.of(), GradingRule.Flags.DEFAULT);
         return invalidInputs(DATA + "/invalid_input", none, 1);
     }
 
-    private List<KattisPackage.InvalidInput> invalidInputs(String folder, InheritedTestGroupSettings around, int depth)
+    private List<KattisTestCase> invalidInputs(String folder, InheritedTestGroupSettings around, int depth)
             throws UnusablePackageException {
-        var inputs = new ArrayList<KattisPackage.InvalidInput>();
+        var inputs = new ArrayList<KattisTestCase>();
         if (!tree.hasFolder(folder)) {
             return inputs;
         }
@@ -271,14 +271,14 @@ final class TestDataReader {
         return inputs;
     }
 
-    private KattisPackage.InvalidInput invalidInput(
-            String base, PackageFolder.Entry input, InheritedTestGroupSettings around) throws UnusablePackageException {
+    private KattisTestCase invalidInput(String base, PackageFolder.Entry input, InheritedTestGroupSettings around)
+            throws UnusablePackageException {
         InheritedTestGroupSettings inherited = around;
         if (!metadata.format().isLegacy()) {
             inherited = around.withArguments(settings.ofTest(base));
         }
         Path file = tree.file(input.path());
-        return new KattisPackage.InvalidInput(new KattisTestCase(
-                name(base), false, file, file, inherited.arguments(), Map.of(), inherited.inputArguments()));
+        return new KattisTestCase(
+                name(base), false, file, file, inherited.arguments(), Map.of(), inherited.inputArguments());
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.DoubleStream;
 import onsite.exercise.Verdict;
 
 /// Aggregates test results into group results, by the package's rules.
-final class TestGroupScoring {
+record TestGroupScoring(boolean scoring, TestGroupRunner walk) {
     /// From the worst error to the least (legacy, Default Grader Specification).
     private static final List<Verdict> WORST_FIRST = List.of(
             Verdict.JUDGE_ERROR,
@@ -17,14 +17,6 @@ final class TestGroupScoring {
             Verdict.TIME_LIMIT_EXCEEDED,
             Verdict.OUTPUT_LIMIT_EXCEEDED,
             Verdict.WRONG_ANSWER);
-
-    private final boolean scoring;
-    private final TestGroupRunner walk;
-
-    TestGroupScoring(boolean scoring, TestGroupRunner walk) {
-        this.scoring = scoring;
-        this.walk = walk;
-    }
 
     /// @param cause the test that prevented Accepted
     record Grade(TestGroupResult all, Optional<TestOutcome> cause) {}
@@ -179,12 +171,8 @@ final class TestGroupScoring {
 
     private void requireWithin(TestTreeNode.Group group, double score, double max) throws UnusablePackageException {
         if (scoring && !isSample(group) && score > max + 1e-9) {
-            throw new UnusablePackageException("the score "
-                    + DecimalNumbers.shown(score)
-                    + " of "
-                    + group.name()
-                    + " is above its maximum "
-                    + DecimalNumbers.shown(max));
+            throw new UnusablePackageException("the score %s of %s is above its maximum %s"
+                    .formatted(DecimalNumbers.shown(score), group.name(), DecimalNumbers.shown(max)));
         }
     }
 

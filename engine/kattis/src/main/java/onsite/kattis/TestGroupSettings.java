@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import onsite.catalog.yaml.YamlValue;
 
 /// Loads a test group's settings file under the name that the format version uses. Rejects settings that only another
 /// version would read, because ignoring them would change the grading.
@@ -124,19 +123,14 @@ final class TestGroupSettings {
         var all = new TreeSet<>(LEGACY_KEYS);
         all.addAll(DRAFT_KEYS);
         all.addAll(KEYS);
-        yaml.values().forEach((key, value) -> {
+        yaml.values().keySet().forEach(key -> {
             if (all.contains(key) && !own.contains(key)) {
-                refuse(yaml, key, value);
+                yaml.block(
+                        key,
+                        key + " is of another version of the format, and not of "
+                                + metadata.format().id());
             }
         });
         yaml.requireKnown(all, name);
-    }
-
-    private void refuse(YamlSettings yaml, String key, YamlValue value) {
-        findings.block(
-                yaml.file(),
-                value.line(),
-                key + " is of another version of the format, and not of "
-                        + metadata.format().id());
     }
 }

@@ -58,12 +58,8 @@ final class TestScoreReader {
             throw new UnusablePackageException("the multiplier " + share.get() + " for " + name + " is above 1");
         }
         if (score.isPresent() && score.get() > max + 1e-9) {
-            throw new UnusablePackageException("the score "
-                    + DecimalNumbers.shown(score.get())
-                    + " of "
-                    + name
-                    + " is above its maximum "
-                    + DecimalNumbers.shown(max));
+            throw new UnusablePackageException("the score %s of %s is above its maximum %s"
+                    .formatted(DecimalNumbers.shown(score.get()), name, DecimalNumbers.shown(max)));
         }
         return score.orElseGet(() -> share.map(factor -> factor * max).orElse(max));
     }

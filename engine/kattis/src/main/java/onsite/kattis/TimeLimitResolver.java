@@ -14,15 +14,9 @@ import onsite.workshop.language.Compilation;
 
 /// Determines a package's CPU time limit: the stated one, or a multiple of the time that its slowest must-pass
 /// submission takes on this machine. Cached per package version.
-final class TimeLimitResolver {
+record TimeLimitResolver(ExecutionSlot slot) {
     private static final Duration LONGEST = Duration.ofSeconds(30);
     private static final Duration UNKNOWN = Duration.ofSeconds(10);
-
-    private final ExecutionSlot slot;
-
-    TimeLimitResolver(ExecutionSlot slot) {
-        this.slot = slot;
-    }
 
     /// @param notes receives a sentence if the limit is a guess
     Duration of(KattisSession session, List<String> notes) throws IOException, InterruptedException {

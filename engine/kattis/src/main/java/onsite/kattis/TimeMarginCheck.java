@@ -11,13 +11,7 @@ import onsite.workshop.language.Compilation;
 /// Checks the safety margins of a package's stated time limit: a multiple above the slowest accepted submission, and a
 /// multiple below the fastest too-slow one (2025-09, Problem timing; the draft says the same). `legacy` states no
 /// limits. A violation is only a note, because the margins may hold on another machine.
-final class TimeMarginCheck {
-    private final KattisSession session;
-
-    TimeMarginCheck(KattisSession session) {
-        this.session = session;
-    }
-
+record TimeMarginCheck(KattisSession session) {
     /// @param walk a run of all tests
     /// @return a note about the submission, if it violates a margin
     Optional<String> remark(KattisSubmission submission, Language language, TestGroupRunner walk)
@@ -63,11 +57,8 @@ final class TimeMarginCheck {
         if (slow.isEmpty() || exceeds(times(stated, factor), submission, language, slow)) {
             return Optional.empty();
         }
-        return Optional.of("has to exceed the time limit of "
-                + RunFailure.shown(stated)
-                + " "
-                + DecimalNumbers.shown(factor)
-                + " times over, and takes less on every test");
+        return Optional.of("has to exceed the time limit of %s %s times over, and takes less on every test"
+                .formatted(RunFailure.shown(stated), DecimalNumbers.shown(factor)));
     }
 
     private static Duration times(Duration duration, double factor) {

@@ -39,7 +39,7 @@ record YamlSettings(String file, Map<String, YamlValue> values, PackageDiagnosti
 
     /// Blocks on unknown keys, whose author expects grading that wouldn't happen here.
     void requireKnown(Set<String> keys, String of) {
-        unknown(keys).forEach((key, value) -> refuse(key, value, of));
+        unknown(keys).keySet().forEach(key -> refuse(key, of));
     }
 
     /// For files in which most keys don't affect verdicts: blocks only on unknown keys that resemble a `deciding`
@@ -47,7 +47,7 @@ record YamlSettings(String file, Map<String, YamlValue> values, PackageDiagnosti
     void requireKnown(Set<String> keys, String of, Set<String> deciding) {
         unknown(keys).forEach((key, value) -> {
             if (deciding.stream().anyMatch(each -> ErrorText.isTypoOf(key, each))) {
-                refuse(key, value, of);
+                refuse(key, of);
             } else {
                 findings.fault(value, file, key + " is not a key of " + of + ": leave it out");
             }
@@ -60,15 +60,19 @@ record YamlSettings(String file, Map<String, YamlValue> values, PackageDiagnosti
         return unknown;
     }
 
-    private void refuse(String key, YamlValue value, String of) {
-        findings.block(
-                file,
-                value.line(),
+    private void refuse(String key, String of) {
+        block(
+                key,
                 key
                         + " is not a key of "
                         + of
                         + " in this version of the format, and could change a verdict: correct it or"
                         + " leave it out");
+    }
+
+    /// Records an error that prevents judging, at the line of a key.
+    void block(String key, String sentence) {
+        findings.block(file, get(key).map(YamlValue::line).orElse(0), sentence);
     }
 
     boolean has(String key) {
@@ -117,10 +121,7 @@ record YamlSettings(String file, Map<String, YamlValue> values, PackageDiagnosti
         }
         Optional<Double> number = DecimalNumbers.parse(text.get());
         if (number.isEmpty() || number.get() < min || number.get() > 1e12) {
-            findings.block(
-                    file,
-                    get(key).map(YamlValue::line).orElse(0),
-                    key + " is '" + text.get() + "': write a number of at least " + DecimalNumbers.shown(min));
+            block(key, key + " is '" + text.get() + "': write a number of at least " + DecimalNumbers.shown(min));
             return fallback;
         }
         return number.get();

@@ -232,7 +232,7 @@ class KattisFaultsTest {
                 .write("data/invalid_input/sub/b.in", ""));
 
         assertThat(contents.invalidInputs())
-                .extracting(input -> input.test().name() + input.test().inputArguments("any"))
+                .extracting(input -> input.name() + input.inputArguments("any"))
                 .containsExactly("invalid_input/a[strict]", "invalid_input/sub/b[loose]");
     }
 

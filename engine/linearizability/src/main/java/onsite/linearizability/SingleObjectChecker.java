@@ -6,15 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Checks the operations on one object.
-final class SingleObjectChecker<S> {
-    private final SequentialModel<S> model;
-    private final SearchBudget budget;
-
-    SingleObjectChecker(SequentialModel<S> model, SearchBudget budget) {
-        this.model = model;
-        this.budget = budget;
-    }
-
+record SingleObjectChecker<S>(SequentialModel<S> model, SearchBudget budget) {
     /// @param all the object's whole history
     LinearizabilityResult check(List<Operation> all) {
         SequentialModel.Projections projections = model.projections(all);

@@ -97,11 +97,8 @@ public record ObjectDesignCheck(StageScenarioRunner check, ExecutionSlot slot, C
         } else {
             Failure failure = result.failure().get();
             if (failure.scenario().stage() != stage.number()) {
-                complaints.add(what
-                        + " already fails in a scenario of stage "
-                        + failure.scenario().stage()
-                        + ". "
-                        + why(result));
+                complaints.add("%s already fails in a scenario of stage %s. %s"
+                        .formatted(what, failure.scenario().stage(), why(result)));
             }
         }
     }

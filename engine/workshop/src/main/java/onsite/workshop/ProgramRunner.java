@@ -86,9 +86,9 @@ public final class ProgramRunner implements AutoCloseable {
         var libraries = new SharedLibraries(settings.toolchains());
         List<String> warnings = Collections.synchronizedList(new ArrayList<>());
         Sandbox sandbox = SandboxSelector.open(settings.toolchains(), libraries, warnings);
-        var programRunner = new ProgramRunner(settings, sandbox, libraries, warnings);
-        programRunner.warm(settings.only());
-        return programRunner;
+        var runner = new ProgramRunner(settings, sandbox, libraries, warnings);
+        runner.warm(settings.only());
+        return runner;
     }
 
     private void warm(Optional<Language> only) {

@@ -21,7 +21,7 @@ import onsite.systems.chat.Protocol.Send;
 import org.jspecify.annotations.Nullable;
 
 /// Creates conversations, and handles their members' requests.
-final class Conversations {
+record Conversations(MessageStore store, MessageRouter switchboard) {
     record NewConversation(@Nullable List<String> members) {}
 
     record Created(String id) {}
@@ -30,14 +30,6 @@ final class Conversations {
 
     private static final int MEMBERS_MAX = 1_000;
     private static final int TEXT_LENGTH_MAX = 4_000;
-
-    private final MessageStore store;
-    private final MessageRouter switchboard;
-
-    Conversations(MessageStore store, MessageRouter switchboard) {
-        this.store = store;
-        this.switchboard = switchboard;
-    }
 
     Response create(NewConversation request) {
         var members = request.members;

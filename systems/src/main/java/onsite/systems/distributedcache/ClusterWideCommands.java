@@ -17,7 +17,7 @@ import onsite.systems.blocks.redis.Scripts;
 import onsite.systems.blocks.redis.Store;
 
 /// Commands that need every node, such as `KEYS`. Each node replies at its own moment.
-final class ClusterWideCommands {
+record ClusterWideCommands(Node node, Router router) {
     /// Each command's arity; -2 means two or more words.
     static final Map<String, Integer> COMMANDS = Map.of(
             "DBSIZE", 1,
@@ -27,14 +27,6 @@ final class ClusterWideCommands {
             "FLUSHALL", -1,
             "FLUSHDB", -1,
             "SCRIPT", -2);
-
-    private final Node node;
-    private final Router router;
-
-    ClusterWideCommands(Node node, Router router) {
-        this.node = node;
-        this.router = router;
-    }
 
     String run(List<String> words, boolean resp3) {
         List<String> arguments = words.subList(1, words.size());

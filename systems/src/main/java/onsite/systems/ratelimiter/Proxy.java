@@ -23,7 +23,10 @@ import onsite.systems.blocks.http.Response;
 
 /// Forwards requests to the upstream server. It's non-blocking, so a slow upstream doesn't slow down our other
 /// requests.
-final class Proxy {
+///
+/// @param upstream the server behind us, such as `http://localhost:3000`. Without one, we reply ourselves, so
+///     that you can try out the limits.
+record Proxy(Optional<String> upstream) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// Hop-by-hop headers (RFC 9110, section 7.6.1), and those that we set ourselves.
@@ -43,14 +46,6 @@ final class Proxy {
     private static final class Shared {
         static final HttpClient CLIENT =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    }
-
-    private final Optional<String> upstream;
-
-    /// @param upstream the server behind us, such as `http://localhost:3000`. Without one, we reply ourselves, so
-    ///     that you can try out the limits.
-    Proxy(Optional<String> upstream) {
-        this.upstream = upstream;
     }
 
     /// @param waitMillis how long to hold the request back

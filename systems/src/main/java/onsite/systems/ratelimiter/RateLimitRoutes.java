@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The two entry points: services call `POST /check` before they do something expensive, and all other requests are
 /// proxied to the upstream server.
-final class RateLimitRoutes {
+record RateLimitRoutes(Rules rules, RateLimitDecider gate, Proxy proxy) {
     /// @param key the client, such as a user, an address or an API key
     /// @param path the requested path; the rules may depend on it
     record Question(@Nullable String key, @Nullable String path) {}
@@ -18,16 +18,6 @@ final class RateLimitRoutes {
     record Answer(boolean allowed, long remaining, long retryAfterMillis, long waitMillis) {}
 
     private static final int KEY_LENGTH_MAX = 200;
-
-    private final Rules rules;
-    private final RateLimitDecider gate;
-    private final Proxy proxy;
-
-    RateLimitRoutes(Rules rules, RateLimitDecider gate, Proxy proxy) {
-        this.rules = rules;
-        this.gate = gate;
-        this.proxy = proxy;
-    }
 
     void check(Context http) {
         var question = JsonServer.read(http, Question.class);

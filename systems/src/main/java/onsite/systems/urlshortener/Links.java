@@ -9,7 +9,7 @@ import onsite.systems.blocks.ids.ShortCodeGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Creates short links and reports their clicks.
-final class Links {
+record Links(LinkStore store, ShortCodeGenerator codes, BatchedCounter clicks, Clock clock) {
     /// The request body. Everything but the URL is optional.
     ///
     /// @param expiresIn in seconds
@@ -24,18 +24,6 @@ final class Links {
 
     /// A redirect sends the URL in a header, and those have limits.
     private static final int URL_LENGTH_MAX = 2_000;
-
-    private final LinkStore store;
-    private final ShortCodeGenerator codes;
-    private final BatchedCounter clicks;
-    private final Clock clock;
-
-    Links(LinkStore store, ShortCodeGenerator codes, BatchedCounter clicks, Clock clock) {
-        this.store = store;
-        this.codes = codes;
-        this.clicks = clicks;
-        this.clock = clock;
-    }
 
     /// @param origin the address that the caller used, such as `http://localhost:8081`
     Response create(Request request, String origin) {

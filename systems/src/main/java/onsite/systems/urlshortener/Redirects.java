@@ -8,19 +8,7 @@ import onsite.systems.blocks.http.Response;
 
 /// Sends a visitor from a short code to the link behind it. This is the hot path: people click
 /// links far more often than they create them.
-final class Redirects {
-    private final Cache<String, Link> cache;
-    private final LinkStore store;
-    private final BatchedCounter clicks;
-    private final Clock clock;
-
-    Redirects(Cache<String, Link> cache, LinkStore store, BatchedCounter clicks, Clock clock) {
-        this.cache = cache;
-        this.store = store;
-        this.clicks = clicks;
-        this.clock = clock;
-    }
-
+record Redirects(Cache<String, Link> cache, LinkStore store, BatchedCounter clicks, Clock clock) {
     Response redirect(String code) {
         Optional<Link> link = cache.get(code, store::find);
         if (link.isEmpty()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Multipart uploads, so that a broken connection costs one part and not the whole upload. Parts may come in any order,
 /// in parallel, and twice.
-final class Uploads {
+record Uploads(VideoFolders folders, VideoStore store, JobQueue queue) {
     record Request(@Nullable String name, long size) {}
 
     record Created(String id, int partSize) {}
@@ -25,16 +25,6 @@ final class Uploads {
     private static final long SIZE_MAX = 500L * PART_SIZE;
     private static final int PARTS_MAX = 1_000;
     private static final Response UNKNOWN = Response.error(404, "There is no such video.");
-
-    private final VideoFolders folders;
-    private final VideoStore store;
-    private final JobQueue queue;
-
-    Uploads(VideoFolders folders, VideoStore store, JobQueue queue) {
-        this.folders = folders;
-        this.store = store;
-        this.queue = queue;
-    }
 
     Response create(Request request) {
         if (request.name == null || request.name.isBlank()) {

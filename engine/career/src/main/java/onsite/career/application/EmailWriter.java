@@ -120,11 +120,8 @@ public record EmailWriter(ApplicationBoard board, String sender) {
                 .filter(date -> date.isAfter(board.today()))
                 .findFirst();
         if (planned.isPresent()) {
-            return "I'm looking forward to the "
-                    + stage
-                    + " "
-                    + DateLabels.in(planned.get(), board.today())
-                    + ". Could you tell me who I'll be meeting, and what to expect?";
+            return "I'm looking forward to the %s %s. Could you tell me who I'll be meeting, and what to expect?"
+                    .formatted(stage, DateLabels.in(planned.get(), board.today()));
         }
         if (about.isInterviewed(board.today())) {
             return "Thank you again for the "

@@ -38,11 +38,8 @@ final class InterviewFiles {
         IntRange sum = frame.minutesOfStages();
         if (sum.least() > frame.minutes().most() || sum.most() < frame.minutes().least()) {
             lines.of(frame, "minutes")
-                    .mistake("the round has "
-                            + frame.minutes()
-                            + " minutes, but its stages take "
-                            + sum
-                            + ": change one of them");
+                    .mistake("the round has %s minutes, but its stages take %s: change one of them"
+                            .formatted(frame.minutes(), sum));
         }
     }
 
@@ -76,11 +73,8 @@ final class InterviewFiles {
             lines.requireKnown(step, "stage", List.of(step.stage()), stages, "stage");
             if (step.count() > before) {
                 lines.of(step, "count")
-                        .mistake("the count can't grow from "
-                                + before
-                                + " to "
-                                + step.count()
-                                + ": fewer people reach each step of a funnel");
+                        .mistake("the count can't grow from %s to %s: fewer people reach each step of a funnel"
+                                .formatted(before, step.count()));
             }
             before = step.count();
         }

@@ -51,11 +51,8 @@ public final class YamlFile {
         if (text.length() > CHARACTERS_MAX) {
             mistakes.at(
                     0,
-                    "the file has "
-                            + text.length()
-                            + " characters, and at most "
-                            + CHARACTERS_MAX
-                            + " are allowed: shorten it");
+                    "the file has %s characters, and at most %s are allowed: shorten it"
+                            .formatted(text.length(), CHARACTERS_MAX));
             return Optional.empty();
         }
         try {

@@ -46,11 +46,8 @@ public final class InterviewTargetValidator {
                     + " checklists on the Interview day page.");
         }
         if (ChronoUnit.DAYS.between(today, date) > DAYS_MOST) {
-            return Optional.of("The interview on "
-                    + date
-                    + " is more than two years away. Choose a date before "
-                    + today.plusDays(DAYS_MOST + 1)
-                    + ".");
+            return Optional.of("The interview on %s is more than two years away. Choose a date before %s."
+                    .formatted(date, today.plusDays(DAYS_MOST + 1)));
         }
         if (today.datesUntil(date).allMatch(target::isOff)) {
             return Optional.of(

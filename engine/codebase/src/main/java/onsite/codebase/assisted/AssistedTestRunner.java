@@ -14,6 +14,7 @@ import onsite.codebase.Crash;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
@@ -203,6 +204,6 @@ public record AssistedTestRunner(AssistedExercise exercise, ExecutionSlot slot) 
     }
 
     private static String shown(String text) {
-        return text.length() <= SHOWN_CHARACTERS_MAX ? text : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
+        return HumanFormat.truncate(text, SHOWN_CHARACTERS_MAX);
     }
 }

@@ -1,14 +1,10 @@
 package onsite.codebase.assisted;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import onsite.catalog.file.TextResource;
 import onsite.exercise.Language;
 
 /// A language's test conventions.
@@ -52,11 +48,7 @@ public record TestConventions(
     }
 
     String runnerSource() {
-        try (InputStream in = TestConventions.class.getResourceAsStream(language.id() + ".txt")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TextResource.read(TestConventions.class, language.id() + ".txt");
     }
 
     /// The names of the tests in a file, in order.

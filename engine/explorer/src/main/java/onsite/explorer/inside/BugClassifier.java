@@ -12,17 +12,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a run shows a bug, and classifies it.
-final class BugClassifier {
-    private final SequentialSpecification specification;
-    private final @Nullable Pattern prints;
-
-    /// @param prints the required output, if the program specifies one; then calls only have to return, and their
-    ///     results aren't checked
-    BugClassifier(SequentialSpecification specification, @Nullable Pattern prints) {
-        this.specification = specification;
-        this.prints = prints;
-    }
-
+///
+/// @param prints the required output, if the program specifies one; then calls only have to return, and their
+///     results aren't checked
+record BugClassifier(
+        SequentialSpecification specification, @Nullable Pattern prints) {
     /// Whether a run shows a bug. Much faster than [#explain(TestProgram.Run)].
     boolean isWrong(TestProgram.Run run) {
         return run.all().stream().anyMatch(call -> call.rule)

@@ -1,6 +1,7 @@
 package onsite.tests.variants;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -29,11 +30,10 @@ final class Edges {
     }
 
     private static int least(int[][] edges) {
-        int least = Integer.MAX_VALUE;
-        for (int[] edge : edges) {
-            least = Math.min(least, Math.min(edge[0], edge[1]));
-        }
-        return least;
+        return Arrays.stream(edges)
+                .mapToInt(edge -> Math.min(edge[0], edge[1]))
+                .min()
+                .orElse(Integer.MAX_VALUE);
     }
 
     /// The number of nodes from the smallest label to the largest.
@@ -102,7 +102,7 @@ final class Edges {
     }
 
     private static int[][] backwards(int[][] edges) {
-        Collections.reverse(java.util.Arrays.asList(edges));
+        Collections.reverse(Arrays.asList(edges));
         return edges;
     }
 

@@ -145,13 +145,8 @@ public final class Magnitudes {
                 UnaryOperator<Long> by = change.apply(place);
                 yield Arrays.stream(numbers).map(by::apply).toArray();
             }
-            case int[][] rows -> {
-                int[][] changed = new int[rows.length][];
-                for (int i = 0; i < rows.length; i++) {
-                    changed[i] = row(rows[i], place, change);
-                }
-                yield changed;
-            }
+            case int[][] rows ->
+                Arrays.stream(rows).map(row -> row(row, place, change)).toArray(int[][]::new);
             case ListValue(int[] values, int cycle) -> new ListValue(changed(values, change.apply(place)), cycle);
             case TreeValue tree -> {
                 UnaryOperator<Long> by = change.apply(place);
@@ -185,9 +180,8 @@ public final class Magnitudes {
             return changed(row, change.apply(place));
         }
         int[] changed = new int[row.length];
-        for (int i = 0; i < row.length; i++) {
-            changed[i] = Math.toIntExact(change.apply(place + " " + i).apply((long) row[i]));
-        }
+        Arrays.setAll(
+                changed, i -> Math.toIntExact(change.apply(place + " " + i).apply((long) row[i])));
         return changed;
     }
 

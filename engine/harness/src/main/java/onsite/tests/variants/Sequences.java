@@ -46,9 +46,7 @@ final class Sequences {
 
     private static long[] reversed(long[] values) {
         long[] reversed = new long[values.length];
-        for (int i = 0; i < values.length; i++) {
-            reversed[i] = values[values.length - 1 - i];
-        }
+        Arrays.setAll(reversed, i -> values[values.length - 1 - i]);
         return reversed;
     }
 
@@ -82,9 +80,7 @@ final class Sequences {
         long[] hill = hill(values);
         int peak = (hill.length + 1) / 2;
         long[] valley = new long[hill.length];
-        for (int i = 0; i < hill.length; i++) {
-            valley[i] = hill[(i + peak) % hill.length];
-        }
+        Arrays.setAll(valley, i -> hill[(i + peak) % hill.length]);
         return valley;
     }
 
@@ -132,9 +128,7 @@ final class Sequences {
     private static long[] alternating(long[] values) {
         long[] sorted = rising(values);
         long[] turns = new long[sorted.length];
-        for (int i = 0; i < turns.length; i++) {
-            turns[i] = i % 2 == 0 ? sorted[i / 2] : sorted[sorted.length - 1 - i / 2];
-        }
+        Arrays.setAll(turns, i -> i % 2 == 0 ? sorted[i / 2] : sorted[sorted.length - 1 - i / 2]);
         return turns;
     }
 }

@@ -149,13 +149,7 @@ public final class Variants {
 
     private static String[] rows(long[][] cells) {
         return Arrays.stream(cells)
-                .map(row -> {
-                    var text = new StringBuilder();
-                    for (long cell : row) {
-                        text.append((char) cell);
-                    }
-                    return text.toString();
-                })
+                .map(row -> new String(ints(row), 0, row.length))
                 .toArray(String[]::new);
     }
 }

@@ -29,9 +29,7 @@ final class Words {
     }
 
     private static String[] equal(String[] words) {
-        String[] equal = words.clone();
-        Arrays.fill(equal, words[words.length / 2]);
-        return equal;
+        return Collections.nCopies(words.length, words[words.length / 2]).toArray(String[]::new);
     }
 
     /// Gives all words the longest word's prefix, keeping their last four characters.

@@ -1,5 +1,10 @@
 package onsite.incident.drill;
 
+import static onsite.incident.drill.ShopService.CATALOG;
+import static onsite.incident.drill.ShopService.MAILER;
+import static onsite.incident.drill.ShopService.ORDERS;
+import static onsite.incident.drill.ShopService.PAYMENTS;
+
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -44,24 +49,14 @@ public enum ShopSetting {
     public Map<ShopService, Integer> defaults() {
         return new EnumMap<>(
                 switch (this) {
-                    case THREADS -> Map.of(ShopService.CATALOG, 24, ShopService.ORDERS, 24, ShopService.PAYMENTS, 24);
-                    case CONNECTIONS -> Map.of(ShopService.CATALOG, 8, ShopService.ORDERS, 8, ShopService.PAYMENTS, 8);
-                    case TIMEOUT ->
-                        Map.of(ShopService.CATALOG, 300, ShopService.ORDERS, 4_000, ShopService.PAYMENTS, 3_000);
-                    case RETRIES -> Map.of(ShopService.ORDERS, 0, ShopService.PAYMENTS, 0);
-                    case MEMORY ->
-                        Map.of(
-                                ShopService.CATALOG,
-                                48,
-                                ShopService.ORDERS,
-                                48,
-                                ShopService.PAYMENTS,
-                                48,
-                                ShopService.MAILER,
-                                48);
-                    case CACHE -> Map.of(ShopService.CATALOG, 0);
-                    case KEY -> Map.of(ShopService.ORDERS, 7);
-                    case OLDEST_KEY -> Map.of(ShopService.PAYMENTS, 7);
+                    case THREADS -> Map.of(CATALOG, 24, ORDERS, 24, PAYMENTS, 24);
+                    case CONNECTIONS -> Map.of(CATALOG, 8, ORDERS, 8, PAYMENTS, 8);
+                    case TIMEOUT -> Map.of(CATALOG, 300, ORDERS, 4_000, PAYMENTS, 3_000);
+                    case RETRIES -> Map.of(ORDERS, 0, PAYMENTS, 0);
+                    case MEMORY -> Map.of(CATALOG, 48, ORDERS, 48, PAYMENTS, 48, MAILER, 48);
+                    case CACHE -> Map.of(CATALOG, 0);
+                    case KEY -> Map.of(ORDERS, 7);
+                    case OLDEST_KEY -> Map.of(PAYMENTS, 7);
                 });
     }
 }

@@ -14,21 +14,9 @@ import onsite.incident.drill.ShopService;
 import onsite.incident.drill.ShopSetting;
 
 /// Executes operator actions, and returns a confirmation message for each.
-final class ActionExecutor {
+record ActionExecutor(
+        SupervisorClient supervisor, ServerFleet fleet, ShopConfiguration configuration, ReleaseSources releases) {
     private static final String OLDEST = "(SELECT min(id) FROM outbox WHERE state = 'waiting')";
-
-    private final SupervisorClient supervisor;
-    private final ServerFleet fleet;
-    private final ShopConfiguration configuration;
-    private final ReleaseSources releases;
-
-    ActionExecutor(
-            SupervisorClient supervisor, ServerFleet fleet, ShopConfiguration configuration, ReleaseSources releases) {
-        this.supervisor = supervisor;
-        this.fleet = fleet;
-        this.configuration = configuration;
-        this.releases = releases;
-    }
 
     String act(OperatorAction action) throws InterruptedException {
         String target = action.target();

@@ -1,6 +1,5 @@
 package onsite.incident.live;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URI;
@@ -19,11 +18,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import onsite.exercise.JudgingListener;
 import onsite.incident.drill.ReleaseSources;
 import onsite.workshop.ProgramRunner;
+import onsite.workshop.language.Jars;
 import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
@@ -47,11 +45,11 @@ final class ShopCompiler {
             }
             """;
 
-    private final ProgramRunner programRunner;
+    private final ProgramRunner runner;
     private boolean hasTrained;
 
-    ShopCompiler(ProgramRunner programRunner) {
-        this.programRunner = programRunner;
+    ShopCompiler(ProgramRunner runner) {
+        this.runner = runner;
     }
 
     Path supervisor() throws IOException, InterruptedException {
@@ -108,14 +106,18 @@ final class ShopCompiler {
     }
 
     private Path folder() {
-        return programRunner.toolchains().toAbsolutePath().resolve("shops");
+        return runner.toolchains().toAbsolutePath().resolve("shops");
     }
 
     /// @param name for error messages
     /// @throws ShopException if it doesn't compile
     Path jar(String name, SortedMap<String, String> sources) throws IOException, InterruptedException {
         Path jar = folder().resolve(digest(sources) + ".jar");
-        CacheFile.makeOnce(jar, () -> CacheFile.write(jar, zipped(compiled(name, sources))));
+        CacheFile.makeOnce(jar, () -> {
+            var classes = new TreeMap<>(compiled(name, sources));
+            classes.keySet().removeIf(type -> type.startsWith("org.sqlite."));
+            CacheFile.write(jar, Jars.packClasses(classes));
+        });
         return jar;
     }
 
@@ -123,8 +125,8 @@ final class ShopCompiler {
             throws IOException, InterruptedException {
         var all = new TreeMap<>(sources);
         all.put("ProgressHandler.java", SQLITE);
-        try (var _ = programRunner.acquire(JudgingListener.NONE)) {
-            return switch (programRunner.compiler().compile(JavacProcessPool.Mode.PLAIN, all)) {
+        try (var _ = runner.acquire(JudgingListener.NONE)) {
+            return switch (runner.compiler().compile(JavacProcessPool.Mode.PLAIN, all)) {
                 case JavacProcessPool.Compiled(Map<String, byte[]> classes) -> classes;
                 case JavacProcessPool.Rejected(var messages) -> {
                     var first = messages.stream()
@@ -142,19 +144,6 @@ final class ShopCompiler {
                 }
             };
         }
-    }
-
-    private static byte[] zipped(Map<String, byte[]> classes) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var zip = new ZipOutputStream(bytes)) {
-            for (var type : classes.entrySet()) {
-                if (!type.getKey().startsWith("org.sqlite.")) {
-                    zip.putNextEntry(new ZipEntry(type.getKey().replace('.', '/') + ".class"));
-                    zip.write(type.getValue());
-                }
-            }
-        }
-        return bytes.toByteArray();
     }
 
     private static String digest(SortedMap<String, String> sources) {

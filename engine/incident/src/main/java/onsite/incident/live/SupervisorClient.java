@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.workshop.run.ProgramGroup;
 import onsite.workshop.run.RunningProgram;
 
 /// The client for the supervisor process in the sandbox. A command is a line with an id and URL-encoded arguments; all
@@ -25,7 +26,7 @@ final class SupervisorClient implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 60;
     private static final int LINE_BYTES_MAX = 2 << 20;
 
-    private final onsite.workshop.run.ProgramGroup job;
+    private final ProgramGroup job;
     private final RunningProgram program;
     private final Map<Long, CompletableFuture<JsonNode>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong commands = new AtomicLong();
@@ -36,7 +37,7 @@ final class SupervisorClient implements AutoCloseable {
         void heard(TelemetryLine line, String text) throws IOException;
     }
 
-    SupervisorClient(onsite.workshop.run.ProgramGroup job, RunningProgram program) {
+    SupervisorClient(ProgramGroup job, RunningProgram program) {
         this.job = job;
         this.program = program;
     }

@@ -117,7 +117,13 @@ public final class DrillVerifier {
                     for (List<AuthoredActionOutcome> run : first ? all.subList(0, 1) : all.subList(1, all.size())) {
                         awaitPlace();
                         runs.computeIfAbsent(drill.slug(), _ -> new ArrayList<>())
-                                .add(threads.submit(() -> proveInPlace(drill, run, looks)));
+                                .add(threads.submit(() -> {
+                                    try {
+                                        return prove(drill, run, looks);
+                                    } finally {
+                                        places.release();
+                                    }
+                                }));
                     }
                 }
             }
@@ -166,15 +172,6 @@ public final class DrillVerifier {
             runs.add(run);
         }
         return runs;
-    }
-
-    private List<Result> proveInPlace(Drill drill, List<AuthoredActionOutcome> remedies, boolean looks)
-            throws InterruptedException, IOException {
-        try {
-            return prove(drill, remedies, looks);
-        } finally {
-            places.release();
-        }
     }
 
     private List<Result> prove(Drill drill, List<AuthoredActionOutcome> remedies, boolean looks)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.AlertRule;
@@ -120,7 +121,7 @@ final class VerificationRun {
                         .formatted(
                                 clue.kind().word(),
                                 seen.second(),
-                                shortened(seen.fact().text()),
+                                HumanFormat.truncate(seen.fact().text().replaceAll("\\s+", " "), 160),
                                 amount(seen.fact())))
                 .orElse("no " + clue.kind().word() + " ever showed " + ErrorText.quoted(clue.text()));
         return new Finding(signal.line(), subject, shop.sighting(clue).isPresent(), what, Optional.empty());
@@ -128,11 +129,6 @@ final class VerificationRun {
 
     private static String amount(Evidence.Fact fact) {
         return Math.round(fact.amount()) + (fact.millis() > 0 ? ", " + Math.round(fact.millis()) + " ms" : "");
-    }
-
-    private static String shortened(String text) {
-        String line = text.replaceAll("\\s+", " ");
-        return line.length() > 160 ? line.substring(0, 160) + "…" : line;
     }
 
     /// Requests on-demand evidence for a clue, such as a thread dump or a query.

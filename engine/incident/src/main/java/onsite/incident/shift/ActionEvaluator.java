@@ -10,6 +10,8 @@ import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
+import onsite.incident.shift.EvaluatedAction.Outcome;
+import onsite.incident.shift.OnCallShift.CompletedAction;
 
 /// Determines each action's outcome. Measurements come first: the author's explanation is added only where the shop
 /// behaved as it says.
@@ -32,7 +34,7 @@ final class ActionEvaluator {
     private final OnCallShift shift;
     private final Drill drill;
     private final CustomerImpact impact;
-    private final List<OnCallShift.CompletedAction> completed;
+    private final List<CompletedAction> completed;
     private final List<OperatorAction> actions;
     private final boolean fixed;
 
@@ -45,7 +47,7 @@ final class ActionEvaluator {
         drill = shift.drill();
         impact = shift.impact();
         completed = shift.completedActions();
-        actions = completed.stream().map(OnCallShift.CompletedAction::action).toList();
+        actions = completed.stream().map(CompletedAction::action).toList();
         measures = new ActionErrorRates(shift);
     }
 
@@ -80,7 +82,7 @@ final class ActionEvaluator {
         Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
         if (damage.isPresent()) {
-            return measured(index, EvaluatedAction.Outcome.HARMED, damage.get());
+            return measured(index, Outcome.HARMED, damage.get());
         }
         boolean recommended = isRecommended(index);
         if (fixes(index)) {
@@ -93,12 +95,11 @@ final class ActionEvaluator {
     private EvaluatedAction fixing(int index, Optional<AuthoredActionOutcome> remedy) {
         boolean stayed = IntStream.rangeClosed(index + 1, actions.size()).allMatch(this::wasFixedBefore);
         if (fixed && stayed) {
-            return measured(
-                    index, EvaluatedAction.Outcome.FIXED, "That removed the cause." + says(remedy, ActionEffect.FIXES));
+            return measured(index, Outcome.FIXED, "That removed the cause." + says(remedy, ActionEffect.FIXES));
         }
         return measured(
                 index,
-                EvaluatedAction.Outcome.TIDIED,
+                Outcome.TIDIED,
                 stayed
                         ? "That addressed the cause, but the shop hadn't been healthy for long enough when the drill ended."
                         : "That addressed the cause, but you undid it later.");
@@ -124,20 +125,16 @@ final class ActionEvaluator {
                 && after.isPresent()
                 && measures.dipped(index, before)) {
             return measured(
-                    index,
-                    EvaluatedAction.Outcome.RETURNED,
-                    "It only helped for a few seconds." + says(known, ActionEffect.RETURNS));
+                    index, Outcome.RETURNED, "It only helped for a few seconds." + says(known, ActionEffect.RETURNS));
         }
         if (EvaluatedAction.undoes(action, actions.subList(0, index))) {
-            return measured(index, EvaluatedAction.Outcome.TIDIED, "That replaced one of your earlier changes.");
+            return measured(index, Outcome.TIDIED, "That replaced one of your earlier changes.");
         }
         if (recommended || completes || isBetweenOutAndBack(index)) {
             return measured(
-                    index,
-                    EvaluatedAction.Outcome.TIDIED,
-                    better && !own ? "Your earlier action was still taking effect." : "");
+                    index, Outcome.TIDIED, better && !own ? "Your earlier action was still taking effect." : "");
         }
-        return measured(index, EvaluatedAction.Outcome.NOTHING, useless(index, hurting, better, known));
+        return measured(index, Outcome.NOTHING, useless(index, hurting, better, known));
     }
 
     private String useless(int index, boolean hurting, boolean better, Optional<AuthoredActionOutcome> known) {
@@ -179,21 +176,21 @@ final class ActionEvaluator {
                     back.get() - OnCallShift.WINDOW / 2 - completed.get(index).ended();
             return measured(
                     index,
-                    EvaluatedAction.Outcome.RETURNED,
+                    Outcome.RETURNED,
                     "It helped for about " + DebriefPhrases.duration(lasted) + "." + says(known, ActionEffect.RETURNS));
         }
         boolean buysTime =
                 known.filter(it -> it.effect() == ActionEffect.RETURNS).isPresent();
         return measured(
                 index,
-                EvaluatedAction.Outcome.HELPED,
+                Outcome.HELPED,
                 buysTime
                         ? "That bought time, but it didn't remove the cause."
                         : "That helped." + says(known, ActionEffect.HELPS));
     }
 
     private Optional<EvaluatedAction> harm(int index, Optional<AuthoredActionOutcome> remedy) {
-        OnCallShift.CompletedAction current = completed.get(index);
+        CompletedAction current = completed.get(index);
         boolean expected =
                 remedy.filter(it -> it.effect() == ActionEffect.HURTS).isPresent();
         if (!expected && !RISKY.contains(current.action().verb())) {
@@ -212,7 +209,7 @@ final class ActionEvaluator {
                 String note = "It made things worse: " + DebriefPhrases.share(journey, during) + ".";
                 return Optional.of(new EvaluatedAction(
                         current,
-                        EvaluatedAction.Outcome.HARMED,
+                        Outcome.HARMED,
                         journey,
                         percent(before),
                         percent(during),
@@ -232,7 +229,7 @@ final class ActionEvaluator {
         return Optional.of(count.percent()).filter(_ -> count.all() > 0);
     }
 
-    private EvaluatedAction measured(int index, EvaluatedAction.Outcome outcome, String note) {
+    private EvaluatedAction measured(int index, Outcome outcome, String note) {
         return new EvaluatedAction(
                 completed.get(index),
                 outcome,
@@ -244,7 +241,7 @@ final class ActionEvaluator {
 
     /// Describes the failures during a fix, or during another action that raised the error rate.
     private String cost(int index) {
-        OnCallShift.CompletedAction current = completed.get(index);
+        CompletedAction current = completed.get(index);
         var text = new StringBuilder();
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
             CustomerImpact.Count during = impact.of(journey, current.began(), current.ended());

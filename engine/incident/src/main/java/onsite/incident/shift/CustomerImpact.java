@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.PerSecondTraffic;
@@ -121,6 +122,14 @@ public record CustomerImpact(List<Map<UserJourney, Count>> seconds) {
         return UserJourney.OF_CUSTOMERS.stream()
                 .mapToInt(each -> of(each, from, to).bad())
                 .sum();
+    }
+
+    /// Returns the seconds in which a customer request failed or was slow.
+    List<Integer> badSeconds() {
+        return IntStream.range(0, length())
+                .filter(at -> suffered(at, at + 1) > 0)
+                .boxed()
+                .toList();
     }
 
     /// Returns the affected customer journeys, worst first.

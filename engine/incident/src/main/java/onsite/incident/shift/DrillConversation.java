@@ -16,6 +16,7 @@ import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
+import onsite.incident.shift.EvaluatedAction.Outcome;
 
 /// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
 /// from the drill's file. The interviewer's lines are derived from the stored events.
@@ -40,7 +41,7 @@ public final class DrillConversation implements SessionState {
     private final List<Line> lines = new ArrayList<>();
     private final List<IncidentSignal> heard = new ArrayList<>();
     private final List<OperatorAction> actions = new ArrayList<>();
-    private final List<EvaluatedAction.Outcome> outcomes = new ArrayList<>();
+    private final List<Outcome> outcomes = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
     private Optional<ShiftEvent.Cause> cause = Optional.empty();
     private boolean askedBeforeFix;
@@ -82,7 +83,7 @@ public final class DrillConversation implements SessionState {
         List<String> maybe = event.maybe().orElse("").lines().toList();
         if (signal.isPresent()) {
             heard.add(signal.get());
-            askedBeforeFix |= signal.get().decides() && !outcomes.contains(EvaluatedAction.Outcome.FIXED);
+            askedBeforeFix |= signal.get().decides() && !outcomes.contains(Outcome.FIXED);
             reply((drill.isFixedBy(actions) ? "This is how it looked before your fix. " : "")
                     + signal.get().says());
         } else if (!maybe.isEmpty()) {
@@ -103,43 +104,39 @@ public final class DrillConversation implements SessionState {
         Optional<String> damage = EvaluatedAction.damage(drill, action);
         if (damage.isPresent()) {
             outcome(
-                    EvaluatedAction.Outcome.HARMED,
+                    Outcome.HARMED,
                     remedy.filter(_ -> !gone).map(AuthoredActionOutcome::says).orElse(damage.get()));
         } else if (!gone && drill.isFixedBy(actions)) {
             outcome(
-                    EvaluatedAction.Outcome.FIXED,
+                    Outcome.FIXED,
                     remedy.filter(it -> it.effect() == ActionEffect.FIXES)
                             .map(AuthoredActionOutcome::says)
                             .orElse("That works."));
         } else if (gone && !drill.isFixedBy(actions)) {
-            outcome(EvaluatedAction.Outcome.HARMED, "Now the problem is back.");
+            outcome(Outcome.HARMED, "Now the problem is back.");
         } else if (gone) {
             boolean sound = undoes
                     || !again
                             && effect.filter(it -> it == ActionEffect.FIXES || it == ActionEffect.HELPS)
                                     .isPresent();
-            outcome(
-                    sound ? EvaluatedAction.Outcome.TIDIED : EvaluatedAction.Outcome.NOTHING,
-                    "Done. You had already dealt with the cause.");
+            outcome(sound ? Outcome.TIDIED : Outcome.NOTHING, "Done. You had already dealt with the cause.");
         } else if (remedy.isPresent()) {
             outcome(outcome(remedy.get().effect()), remedy.get().says());
         } else {
-            outcome(
-                    undoes ? EvaluatedAction.Outcome.TIDIED : EvaluatedAction.Outcome.NOTHING,
-                    "Done, but that doesn't remove the cause. What else?");
+            outcome(undoes ? Outcome.TIDIED : Outcome.NOTHING, "Done, but that doesn't remove the cause. What else?");
         }
     }
 
-    private static EvaluatedAction.Outcome outcome(ActionEffect effect) {
+    private static Outcome outcome(ActionEffect effect) {
         return switch (effect) {
-            case FIXES, HELPS -> EvaluatedAction.Outcome.HELPED;
-            case RETURNS -> EvaluatedAction.Outcome.RETURNED;
-            case NOTHING -> EvaluatedAction.Outcome.NOTHING;
-            case HURTS -> EvaluatedAction.Outcome.HARMED;
+            case FIXES, HELPS -> Outcome.HELPED;
+            case RETURNS -> Outcome.RETURNED;
+            case NOTHING -> Outcome.NOTHING;
+            case HURTS -> Outcome.HARMED;
         };
     }
 
-    private void outcome(EvaluatedAction.Outcome outcome, String says) {
+    private void outcome(Outcome outcome, String says) {
         outcomes.add(outcome);
         reply(says);
     }
@@ -246,7 +243,7 @@ public final class DrillConversation implements SessionState {
     public DrillRating rating() {
         boolean fixed = drill.isFixedBy(actions);
         boolean helped = IntStream.range(0, actions.size())
-                .anyMatch(at -> outcomes.get(at) == EvaluatedAction.Outcome.HELPED
+                .anyMatch(at -> outcomes.get(at) == Outcome.HELPED
                         && actions.subList(at + 1, actions.size()).stream()
                                 .noneMatch(later -> EvaluatedAction.undoes(later, List.of(actions.get(at)))));
         return new DrillRating(
@@ -254,7 +251,7 @@ public final class DrillConversation implements SessionState {
                 fixed,
                 diagnosis().isRight(),
                 !decisive(true).isEmpty(),
-                Collections.frequency(outcomes, EvaluatedAction.Outcome.HARMED),
+                Collections.frequency(outcomes, Outcome.HARMED),
                 wasted().size(),
                 false,
                 askedBeforeFix || decisive(true).isEmpty() ? 0 : EvaluatedAction.tries(outcomes));

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.incident.drill.UserJourney;
 
@@ -65,13 +64,8 @@ public final class PostmortemFactCheck {
         if (at <= shift.now() || at > shift.now() + NEARBY || promised) {
             return Optional.empty();
         }
-        return Optional.of("The record has nothing at "
-                + found.group(1)
-                + ". Your shift ran from "
-                + shift.minute(0)
-                + " to "
-                + shift.minute(shift.now())
-                + ".");
+        return Optional.of("The record has nothing at %s. Your shift ran from %s to %s."
+                .formatted(found.group(1), shift.minute(0), shift.minute(shift.now())));
     }
 
     private Optional<String> victims(MatchResult found) {
@@ -102,10 +96,7 @@ public final class PostmortemFactCheck {
             default -> 3600;
         };
         int claimed = unit * Integer.parseInt(found.group(2));
-        List<Integer> bad = IntStream.range(0, shift.now())
-                .filter(at -> shift.impact().suffered(at, at + 1) > 0)
-                .boxed()
-                .toList();
+        List<Integer> bad = shift.impact().badSeconds();
         int longest = bad.isEmpty() ? 0 : bad.getLast() + 1 - bad.getFirst();
         // A shorter time may be about a part of the incident.
         return claimed <= longest || isAbout(claimed, longest, unit)

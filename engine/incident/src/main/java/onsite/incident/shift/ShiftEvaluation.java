@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
@@ -212,10 +211,7 @@ public final class ShiftEvaluation {
         if (impact.hit().isEmpty()) {
             return "No customer was affected.";
         }
-        List<Integer> bad = IntStream.range(0, shift.now())
-                .filter(at -> impact.suffered(at, at + 1) > 0)
-                .boxed()
-                .toList();
+        List<Integer> bad = impact.badSeconds();
         List<String> parts = new ArrayList<>();
         for (UserJourney journey : impact.hit()) {
             CustomerImpact.Count count = impact.of(journey, bad.getFirst(), bad.getLast() + 1);
@@ -227,13 +223,8 @@ public final class ShiftEvaluation {
                     + " "
                     + DebriefPhrases.fate(journey, count));
         }
-        return "From "
-                + shift.clock(bad.getFirst())
-                + " to "
-                + shift.clock(bad.getLast() + 1)
-                + ", "
-                + HumanFormat.list(parts)
-                + ".";
+        return "From %s to %s, %s."
+                .formatted(shift.clock(bad.getFirst()), shift.clock(bad.getLast() + 1), HumanFormat.list(parts));
     }
 
     /// Signals that point to the cause, and that no pin shows.

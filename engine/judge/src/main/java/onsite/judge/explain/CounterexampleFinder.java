@@ -28,18 +28,20 @@ import onsite.workshop.run.RunLog;
 ///
 /// The reference solution and the submission each run in one process for the whole search, and a fresh process confirms
 /// the result. So state that leaks between calls may mislead the search, but never the candidate.
-public final class CounterexampleFinder {
+///
+/// @param budget wall time for one search; a quarter of it while other submissions are queued
+/// @param othersWait whether other submissions are queued
+public record CounterexampleFinder(
+        TestSuitePool suites,
+        AnswerChecker checker,
+        FunctionSubmissionRunner runner,
+        References references,
+        Duration budget,
+        BooleanSupplier othersWait) {
     private static final Duration CPU_PER_GUESS = Duration.ofMillis(500);
     private static final int COMPARED_MAX = 32;
     private static final int STARTS_MAX = 8;
     private static final int CONFIRMATIONS_MAX = 3;
-
-    private final TestSuitePool suites;
-    private final AnswerChecker checker;
-    private final FunctionSubmissionRunner runner;
-    private final References references;
-    private final Duration budget;
-    private final BooleanSupplier othersWait;
 
     /// Provides a package's reference solution.
     public interface References {
@@ -58,23 +60,6 @@ public final class CounterexampleFinder {
     ///     or randomness, not a single input
     /// @param smallest simpler than the first failing test
     public record Finding(boolean passesAlone, Optional<Counterexample> smallest) {}
-
-    /// @param budget wall time for one search; a quarter of it while other submissions are queued
-    /// @param othersWait whether other submissions are queued
-    public CounterexampleFinder(
-            TestSuitePool suites,
-            AnswerChecker checker,
-            FunctionSubmissionRunner runner,
-            References references,
-            Duration budget,
-            BooleanSupplier othersWait) {
-        this.suites = suites;
-        this.checker = checker;
-        this.runner = runner;
-        this.references = references;
-        this.budget = budget;
-        this.othersWait = othersWait;
-    }
 
     /// Searches only within the problem's standard version, or within the follow-up that the failed tests belong
     /// to.

@@ -14,7 +14,7 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Measures the bytes that a submission allocates beyond an in-place reference solution. Both counts include the input,
 /// so the difference is the submission's own. Thread-safe.
-public final class ExtraMemoryMeter {
+public record ExtraMemoryMeter(FunctionSubmissionRunner runner) {
     private static final int REHEARSALS = 3;
 
     /// The threshold is less than a bit set needs, and more than one row of a square matrix.
@@ -22,12 +22,6 @@ public final class ExtraMemoryMeter {
 
     /// Above the runtime's own occasional allocations.
     private static final int BYTES_MIN = 8 << 10;
-
-    private final FunctionSubmissionRunner runner;
-
-    public ExtraMemoryMeter(FunctionSubmissionRunner runner) {
-        this.runner = runner;
-    }
 
     /// @param size n
     public record Excess(int size, long bytes) {}

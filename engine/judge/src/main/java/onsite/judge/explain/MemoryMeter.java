@@ -29,7 +29,9 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 ///
 /// Byte counts have no noise, so small sizes tell as much as large ones and cost less. The package generates some below
 /// its usual sizes.
-public final class MemoryMeter {
+///
+/// @param budget CPU time
+public record MemoryMeter(ReducedSizeInputs smaller, FunctionSubmissionRunner runner, Duration budget) {
     private static final int SMALLER_SIZES = 6;
     private static final int SIZES_MIN = 2;
     private static final int REHEARSALS = 3;
@@ -38,17 +40,6 @@ public final class MemoryMeter {
     private static final int INPUT_PER_EXTRA_BYTE = 8;
     private static final int SIZES_LOOKED_AT = 5;
     private static final long BYTES_TO_LOOK_AT = 64 << 10;
-
-    private final FunctionSubmissionRunner runner;
-    private final ReducedSizeInputs smaller;
-    private final Duration budget;
-
-    /// @param budget CPU time
-    public MemoryMeter(ReducedSizeInputs smaller, FunctionSubmissionRunner runner, Duration budget) {
-        this.runner = runner;
-        this.smaller = smaller;
-        this.budget = budget;
-    }
 
     /// The submission being measured, with its warm-up tests.
     private record Subject(Problem problem, Program program, List<TestCase> rehearsals) {}

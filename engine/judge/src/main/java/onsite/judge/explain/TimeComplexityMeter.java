@@ -23,20 +23,13 @@ import onsite.workshop.run.RunLog;
 /// The verdict's own run is enough if it's conclusive, as is usual in Go and Python. Java warms up during that run, so
 /// the families are rerun several times in a fresh process, keeping the minimum per size. Reporting a worse class or
 /// refuting a claim requires two processes to agree.
-public final class TimeComplexityMeter {
+///
+/// @param budget CPU time
+public record TimeComplexityMeter(FunctionSubmissionRunner runner, Duration budget) {
     private static final int ROUNDS_MIN = 2;
     private static final int OVERDRAFT = 2;
     private static final int ROUNDS_MAX = 12;
     private static final long TIMEABLE_MICROS = 5_000;
-
-    private final FunctionSubmissionRunner runner;
-    private final Duration budget;
-
-    /// @param budget CPU time
-    public TimeComplexityMeter(FunctionSubmissionRunner runner, Duration budget) {
-        this.runner = runner;
-        this.budget = budget;
-    }
 
     /// Estimates the complexity from the verdict's own run, without running anything more.
     ///

@@ -21,24 +21,15 @@ import onsite.workshop.run.RunLog;
 
 /// Measures the time complexity of a submission that was too slow, at the sizes that it completed and at smaller ones
 /// generated on demand. Thread-safe.
-public final class TimedOutComplexityMeter {
+///
+/// @param budget CPU time
+public record TimedOutComplexityMeter(ReducedSizeInputs smaller, FunctionSubmissionRunner runner, Duration budget) {
     private static final int SMALLER_SIZES = 6;
     private static final int PASSES = 4;
     private static final long ENOUGH_MICROS = 100_000;
     private static final int TAIL_SAMPLES_MIN = 5;
     private static final long TAIL_MAX = 300;
     private static final Duration CPU_PER_TEST = Duration.ofSeconds(1);
-
-    private final ReducedSizeInputs smaller;
-    private final FunctionSubmissionRunner runner;
-    private final Duration budget;
-
-    /// @param budget CPU time
-    public TimedOutComplexityMeter(ReducedSizeInputs smaller, FunctionSubmissionRunner runner, Duration budget) {
-        this.smaller = smaller;
-        this.runner = runner;
-        this.budget = budget;
-    }
 
     /// @param stated the candidate's claim
     /// @param failed the first test that took too long

@@ -19,15 +19,7 @@ import onsite.judge.ReferenceSolutionRunner;
 
 /// Checks the time complexity in `problem.yaml` against the accepted solutions. Their verdict runs are usually enough;
 /// a doubtful one is measured at more sizes, and reported only if it contradicts the claim twice.
-final class DeclaredComplexityCheck {
-    private final Judge judge;
-    private final ReferenceSolutionRunner solutions;
-
-    DeclaredComplexityCheck(Judge judge, ReferenceSolutionRunner solutions) {
-        this.judge = judge;
-        this.solutions = solutions;
-    }
-
+record DeclaredComplexityCheck(Judge judge, ReferenceSolutionRunner solutions) {
     /// @param accepted solutions with the verdicts' own runs
     /// @return a sentence for each solution that contradicts the claim
     List<String> contradictions(Problem problem, Map<ExampleSubmission, Judgement> accepted)

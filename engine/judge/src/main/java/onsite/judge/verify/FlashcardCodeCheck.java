@@ -23,17 +23,11 @@ import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.StdioRun;
 
 /// Runs the code on flashcards, and reports any whose output differs from what the card claims. Thread-safe.
-public final class FlashcardCodeCheck {
+public record FlashcardCodeCheck(ProgramRunner runner) {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final RunLimits ALLOWANCE =
             new RunLimits(Duration.ofSeconds(10), Duration.ofSeconds(60), MEMORY_BYTES, 1 << 16, 64);
     private static final int SHOWN_CHARACTERS = 400;
-
-    private final ProgramRunner programRunner;
-
-    public FlashcardCodeCheck(ProgramRunner programRunner) {
-        this.programRunner = programRunner;
-    }
 
     /// Describes the problem with a card's code; empty if it's correct or the card has none.
     ///
@@ -42,7 +36,7 @@ public final class FlashcardCodeCheck {
         if (card.code().isEmpty()) {
             return Optional.empty();
         }
-        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = runner.acquire(JudgingListener.NONE)) {
             return fault(slot, card.code().get());
         }
     }

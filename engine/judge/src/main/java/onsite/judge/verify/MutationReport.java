@@ -14,14 +14,8 @@ public record MutationReport(int made, int killed, int declared, List<Mutant> su
     public MutationReport {
         survivors = List.copyOf(survivors);
         if (made != killed + declared + survivors.size()) {
-            throw new IllegalArgumentException(made
-                    + " mutants were not made of "
-                    + killed
-                    + " killed, "
-                    + declared
-                    + " declared and "
-                    + survivors.size()
-                    + " survivors");
+            throw new IllegalArgumentException("%s mutants were not made of %s killed, %s declared and %s survivors"
+                    .formatted(made, killed, declared, survivors.size()));
         }
     }
 }

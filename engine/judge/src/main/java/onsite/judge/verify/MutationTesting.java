@@ -27,21 +27,9 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 /// A [MutantRunner] first runs all mutants on the small tests, which kills nearly all of them. The rest are judged like
 /// any submission, on all tests in their own process. A mutant survives only if the judge accepts it and it passes the
 /// follow-up tests.
-final class MutationTesting {
+record MutationTesting(Judge judge, JavaSupport java, FunctionSubmissionRunner runner, AnswerChecker checker) {
     /// Five times the count for the longest existing solutions. A reference with more is too long to read.
     private static final int MUTANTS_MAX = 1_000;
-
-    private final Judge judge;
-    private final JavaSupport java;
-    private final FunctionSubmissionRunner runner;
-    private final AnswerChecker checker;
-
-    MutationTesting(Judge judge, JavaSupport java, FunctionSubmissionRunner runner, AnswerChecker checker) {
-        this.judge = judge;
-        this.java = java;
-        this.runner = runner;
-        this.checker = checker;
-    }
 
     private record Compiled(Mutant mutant, JavaProgram program) {}
 
@@ -86,11 +74,9 @@ final class MutationTesting {
         try {
             List<Mutant> mutants = Mutator.mutants(source);
             if (mutants.size() > MUTANTS_MAX) {
-                throw new BrokenPackageException("the reference makes "
-                        + mutants.size()
-                        + " mutants, and at most "
-                        + MUTANTS_MAX
-                        + " are tried: write a shorter one");
+                throw new BrokenPackageException(
+                        "the reference makes %s mutants, and at most %s are tried: write a shorter one"
+                                .formatted(mutants.size(), MUTANTS_MAX));
             }
             return mutants;
         } catch (IOException e) {

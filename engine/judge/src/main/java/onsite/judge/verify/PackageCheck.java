@@ -194,12 +194,8 @@ public final class PackageCheck {
             TestCase test = small.get(i);
             Optional<String> mismatch = checker.mismatch(problem, test.input(), test.expected(), answers.get(i));
             if (mismatch.isPresent()) {
-                faults.add("the brute force answers "
-                        + shortened(answers.get(i))
-                        + " to test '"
-                        + test.name()
-                        + "', the reference "
-                        + shortened(test.expected()));
+                faults.add("the brute force answers %s to test '%s', the reference %s"
+                        .formatted(shortened(answers.get(i)), test.name(), shortened(test.expected())));
                 return; // one is enough to begin with
             }
         }
@@ -318,11 +314,8 @@ public final class PackageCheck {
             }
         }
         if (wrong < WRONG_ANSWERS_MIN) {
-            faults.add("submissions/wrong_answer has "
-                    + wrong
-                    + " files; at least "
-                    + WRONG_ANSWERS_MIN
-                    + " are asked for");
+            faults.add("submissions/wrong_answer has %s files; at least %s are asked for"
+                    .formatted(wrong, WRONG_ANSWERS_MIN));
         }
         if (slow == 0) {
             faults.add("submissions/time_limit_exceeded is empty: show what is too slow");

@@ -17,14 +17,14 @@ public final class MaelstromRunner {
     /// @param progress gets a short description of each phase
     /// @throws IOException if our own infrastructure failed
     public static RunReport run(
-            ProgramRunner programRunner,
+            ProgramRunner runner,
             NodeLaunchSpec command,
             RunSettings settings,
             Random random,
             Consumer<String> progress)
             throws IOException, InterruptedException {
-        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE);
-                StdioProgram program = NodeSandboxMounts.program(command, programRunner);
+        try (ExecutionSlot slot = runner.acquire(JudgingListener.NONE);
+                StdioProgram program = NodeSandboxMounts.program(command, runner);
                 ProgramGroup job = slot.runner().job();
                 var run = new MaelstromRun(settings, random, progress)) {
             return run.play(job, program);

@@ -38,19 +38,19 @@ final class NodeSandboxMounts {
     private static final int ENTRIES_MAX = 200;
     private static final Path USER_HOME = Path.of(System.getProperty("user.home"));
 
-    private final ProgramRunner programRunner;
+    private final ProgramRunner runner;
     private final TreeSet<Path> visible = new TreeSet<>();
     private final Set<String> path = new LinkedHashSet<>();
     private final List<Mount> mounts = new ArrayList<>();
     private final List<String> libraryPath = new ArrayList<>();
 
-    private NodeSandboxMounts(ProgramRunner programRunner) {
-        this.programRunner = programRunner;
+    private NodeSandboxMounts(ProgramRunner runner) {
+        this.runner = runner;
     }
 
     /// The caller must close the result.
-    static StdioProgram program(NodeLaunchSpec command, ProgramRunner programRunner) throws IOException {
-        var files = new NodeSandboxMounts(programRunner);
+    static StdioProgram program(NodeLaunchSpec command, ProgramRunner runner) throws IOException {
+        var files = new NodeSandboxMounts(runner);
         files.addSystem();
         var words = new ArrayList<>(List.of(files.addProgram(command.program()).toString()));
         for (String argument : command.arguments()) {
@@ -64,7 +64,7 @@ final class NodeSandboxMounts {
             }
         }
         files.path.addAll(List.of("/usr/local/bin", "/usr/bin", "/bin"));
-        Path empty = Files.createTempDirectory(programRunner.cache(), "node");
+        Path empty = Files.createTempDirectory(runner.cache(), "node");
         files.mountAll(command.folder(), empty);
         return new StdioProgram(
                 NodeProcess.wrapped(words, String.join(":", files.path)),
@@ -134,7 +134,7 @@ final class NodeSandboxMounts {
     /// @return the interpreter, or the real Python behind a version manager's shim
     private Path addInterpreter(Path found) throws IOException {
         Path interpreter = found.endsWith("shims/python3") || found.endsWith("shims/python")
-                ? programRunner.toolchain(Language.PYTHON).home().orElse(found).toAbsolutePath()
+                ? runner.toolchain(Language.PYTHON).home().orElse(found).toAbsolutePath()
                 : found.toAbsolutePath();
         if (SYSTEM.stream().noneMatch(interpreter::startsWith)) {
             path.add(folderOf(interpreter).toString());
@@ -194,7 +194,7 @@ final class NodeSandboxMounts {
         List<Path> tools = Stream.of("setpriv", "prlimit")
                 .flatMap(it -> ExecutableFinder.find(it).stream())
                 .toList();
-        List<Path> links = new SharedLibraries(programRunner.cache())
+        List<Path> links = new SharedLibraries(runner.cache())
                 .mounts(tools).stream()
                         .map(Mount::target)
                         .filter(Files::isSymbolicLink)

@@ -41,12 +41,8 @@ final class AnemicClassRule implements DesignReviewRule {
                 type,
                 type.tree(),
                 DesignPrinciple.BEHAVIOR,
-                type.name()
-                        + " only holds data, and "
-                        + other.name()
-                        + " changes it. Move the code that does so to methods of "
-                        + type.name()
-                        + ".");
+                "%s only holds data, and %s changes it. Move the code that does so to methods of %s."
+                        .formatted(type.name(), other.name(), type.name()));
     }
 
     private static boolean isAccessor(MethodTree method) {

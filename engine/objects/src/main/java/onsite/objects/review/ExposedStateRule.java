@@ -171,13 +171,8 @@ final class ExposedStateRule implements DesignReviewRule {
                 type,
                 tree,
                 DesignPrinciple.ENCAPSULATION,
-                "Whoever calls "
-                        + method.getName()
-                        + "() can change what "
-                        + type.name()
-                        + " stores. Return "
-                        + copy
-                        + ".");
+                "Whoever calls %s() can change what %s stores. Return %s."
+                        .formatted(method.getName(), type.name(), copy));
     }
 
     /// Flags a constructor that keeps a caller's collection. Only for the class that the interviewer creates:

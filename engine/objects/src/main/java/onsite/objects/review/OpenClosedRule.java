@@ -87,13 +87,8 @@ final class OpenClosedRule implements DesignReviewRule {
                 first.type,
                 first.checks.first.orElseThrow(),
                 DesignPrinciple.OPEN_CLOSED,
-                "A new "
-                        + choice.name()
-                        + " changes "
-                        + HumanFormat.list(names)
-                        + ". Move what depends on the "
-                        + choice.name()
-                        + " into one class.");
+                "A new %s changes %s. Move what depends on the %s into one class."
+                        .formatted(choice.name(), HumanFormat.list(names), choice.name()));
     }
 
     /// Flags a method that branches on the subtypes of an unsealed type.

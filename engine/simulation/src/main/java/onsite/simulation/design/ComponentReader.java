@@ -8,22 +8,15 @@ import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
 
 /// Reads one component.
-final class ComponentReader {
+///
+/// @param isSketch whether the caller supplies speeds and hit rates
+record ComponentReader(CallReader calls, boolean isSketch) {
     private static final String KEYS =
             "kind servers machines slots service queue blocking shed errors hits keys capacity skew"
                     + " expires coalesce misses calls choose balance price";
     private static final String SETTINGS = "hits servers machines service queue errors";
     private static final int SERVERS_MAX = 1_000_000;
     private static final int KEYS_MAX = 1_000_000;
-
-    private final CallReader calls;
-    private final boolean isSketch;
-
-    /// @param isSketch whether the caller supplies speeds and hit rates
-    ComponentReader(CallReader calls, boolean isSketch) {
-        this.calls = calls;
-        this.isSketch = isSketch;
-    }
 
     Component read(String name, YamlValue value) {
         YamlMapping keys = YamlMapping.of(value, KEYS);

@@ -8,24 +8,13 @@ import java.util.Set;
 import onsite.catalog.yaml.YamlValue;
 
 /// Parses a run's scheduled events.
-final class EventReader {
+///
+/// @param components the valid ones
+/// @param names of all components
+record EventReader(SequencedMap<String, Component> components, Set<String> names, Set<String> kinds, double duration) {
     private static final List<String> ACTIONS = List.of("set", "add", "load", "flush");
     private static final String KEYS = "at lasts component for " + String.join(" ", ACTIONS);
     private static final int JOBS_MAX = 500_000;
-
-    private final SequencedMap<String, Component> components;
-    private final Set<String> names;
-    private final Set<String> kinds;
-    private final double duration;
-
-    /// @param components the valid ones
-    /// @param names of all components
-    EventReader(SequencedMap<String, Component> components, Set<String> names, Set<String> kinds, double duration) {
-        this.names = names;
-        this.components = components;
-        this.kinds = kinds;
-        this.duration = duration;
-    }
 
     List<ScheduledChange> read(YamlValue value) {
         YamlMapping keys = YamlMapping.of(value, KEYS);

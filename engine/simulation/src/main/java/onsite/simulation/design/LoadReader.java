@@ -10,25 +10,14 @@ import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
 
 /// Parses the load and the objectives.
-final class LoadReader {
+///
+/// @param entry for kinds that don't have their own
+/// @param usual the objective for kinds that don't have their own
+record LoadReader(CallReader calls, Set<String> components, Optional<YamlValue> entry, Objective usual) {
     private static final String KEYS =
             "rate arrivals peak period burst users think entry objective " + CallReader.PATIENCE;
     private static final Pattern PERCENTILE = Pattern.compile("p([0-9]{2})\\.?([0-9]{0,3})");
     private static final int USERS_MAX = 500_000;
-
-    private final CallReader calls;
-    private final Optional<YamlValue> entry;
-    private final Set<String> components;
-    private final Objective usual;
-
-    /// @param entry for kinds that don't have their own
-    /// @param usual the objective for kinds that don't have their own
-    LoadReader(CallReader calls, Set<String> components, Optional<YamlValue> entry, Objective usual) {
-        this.calls = calls;
-        this.components = components;
-        this.entry = entry;
-        this.usual = usual;
-    }
 
     Optional<RequestKind> read(String name, YamlValue value) {
         YamlMapping keys = YamlMapping.of(value, KEYS);

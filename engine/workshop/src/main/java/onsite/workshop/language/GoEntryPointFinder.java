@@ -9,13 +9,7 @@ import onsite.harness.Identifiers;
 import onsite.workshop.language.GoDeclarationParser.Function;
 
 /// Finds the functions and types that a signature requires in Go source, by our name or their well-known name.
-final class GoEntryPointFinder {
-    private final GoDeclarationParser declared;
-
-    GoEntryPointFinder(GoDeclarationParser declared) {
-        this.declared = declared;
-    }
-
+record GoEntryPointFinder(GoDeclarationParser declared) {
     /// A function, or a method of any type.
     Optional<Function> function(Signature.Method asked) {
         return method(Identifiers.ADAPTER, asked)

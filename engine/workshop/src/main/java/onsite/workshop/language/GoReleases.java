@@ -36,13 +36,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
     }
 
     static Optional<GoRelease> newest(List<GoRelease> found) {
-        GoRelease newest = null;
-        for (GoRelease each : found) {
-            if (each.isUsable() && (newest == null || each.compareTo(newest) > 0)) {
-                newest = each;
-            }
-        }
-        return Optional.ofNullable(newest);
+        return found.stream().filter(GoRelease::isUsable).max(GoRelease::compareTo);
     }
 
     private static Path program(Path named) {

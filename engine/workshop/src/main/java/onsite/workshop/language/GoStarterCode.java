@@ -79,9 +79,7 @@ final class GoStarterCode {
                     case BOOLEAN -> "false";
                     case STRING -> "\"\"";
                 };
-            case Type.ArrayOf array -> "nil";
-            case Type.ListOf list -> "nil";
-            case Type.Linked linked -> "nil";
+            case Type.ArrayOf _, Type.ListOf _, Type.Linked _ -> "nil";
             case Type.Nothing nothing -> "";
         };
     }

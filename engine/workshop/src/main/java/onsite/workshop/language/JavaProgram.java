@@ -68,9 +68,4 @@ public final class JavaProgram implements Program {
                 && classes.entrySet().stream()
                         .allMatch(type -> Arrays.equals(type.getValue(), other.classes.get(type.getKey())));
     }
-
-    @Override
-    public void close() {
-        // classes live in memory
-    }
 }

@@ -17,7 +17,7 @@ public interface Program extends AutoCloseable {
     /// The lines that come before the tests, each ended by a newline.
     String header(String nonce);
 
-    /// Deletes the build output.
+    /// Deletes the build output, if there is any on disk.
     @Override
-    void close();
+    default void close() {}
 }

@@ -235,10 +235,5 @@ public final class PythonSupport implements LanguageSupport {
                 throw new IllegalStateException(e);
             }
         }
-
-        @Override
-        public void close() {
-            // nothing was written
-        }
     }
 }

@@ -21,24 +21,15 @@ import onsite.workshop.sandbox.SharedLibraries;
 import onsite.workshop.sandbox.ShellQuoting;
 
 /// Runs a native compiler in the sandbox, with a time limit.
-final class SandboxedCompiler {
+///
+/// @param builds the folder for compiled programs
+record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path builds) {
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path PROGRAM = Path.of("/judge/program");
     private static final Path HOME = Path.of("/judge/files");
     private static final int SAID_MAX = 256 << 10;
     private static final int ATTEMPTS_MAX = 3;
     private static final long PROGRAM_BYTES_MAX = 64L << 20;
-
-    private final Sandbox sandbox;
-    private final SharedLibraries libraries;
-    private final Path builds;
-
-    /// @param builds the folder for compiled programs
-    SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path builds) {
-        this.sandbox = sandbox;
-        this.libraries = libraries;
-        this.builds = builds;
-    }
 
     /// @param sources by name, written to `src/`
     /// @param script a shell script that builds `out/program` from `src/`

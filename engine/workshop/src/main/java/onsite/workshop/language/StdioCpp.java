@@ -91,13 +91,7 @@ final class StdioCpp implements StdioLanguage {
     }
 
     private String command(Path tool, String standard, String sources) {
-        return tool
-                + " -x "
-                + dialect.language
-                + " -O2 -std="
-                + standard
-                + " -w -static -Isrc -o out/program "
-                + sources
-                + " -lm";
+        return "%s -x %s -O2 -std=%s -w -static -Isrc -o out/program %s -lm"
+                .formatted(tool, dialect.language, standard, sources);
     }
 }

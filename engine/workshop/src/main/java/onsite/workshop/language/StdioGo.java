@@ -6,16 +6,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /// Builds Go programs of `package main`, compiled and linked in the sandbox against the precompiled standard library.
-final class StdioGo implements StdioLanguage {
+record StdioGo(GoSupport support, SandboxedCompiler compiler) implements StdioLanguage {
     private static final long OVERHEAD_BYTES = 64L << 20;
-
-    private final GoSupport support;
-    private final SandboxedCompiler compiler;
-
-    StdioGo(GoSupport support, SandboxedCompiler compiler) {
-        this.support = support;
-        this.compiler = compiler;
-    }
 
     @Override
     public Optional<String> missing() {

@@ -1,6 +1,5 @@
 package onsite.workshop.language;
 
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.AccessFlags;
@@ -14,8 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 
 /// Builds Java programs with their own `main`: compiled by the warm javac, then run in a fresh JVM for each test.
@@ -23,22 +20,12 @@ import onsite.workshop.sandbox.SandboxSpec.Mount;
 /// A prestarted JVM would hide the startup (about 90 ms of CPU time with the JDK's own CDS archive) but not save it,
 /// and would break the format's contract. `System.exit`, exit status 1 on an uncaught exception, shutdown hooks and
 /// standard input all belong to the program, so it needs a process of its own.
-final class StdioJava implements StdioLanguage {
+record StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) implements StdioLanguage {
     private static final Path INSIDE = Path.of("/judge/program.jar");
     private static final Path HOME = Path.of("/judge/files");
     private static final long STACK_BYTES = 128L << 20;
     private static final long OVERHEAD_BYTES = 512L << 20;
     private static final int THREADS = 40;
-
-    private final JavaToolchain jdk;
-    private final JavacProcessPool compiler;
-    private final Path builds;
-
-    StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) {
-        this.jdk = jdk;
-        this.compiler = compiler;
-        this.builds = builds;
-    }
 
     @Override
     public Optional<String> missing() {
@@ -64,20 +51,24 @@ final class StdioJava implements StdioLanguage {
             Optional<String> entry,
             long memoryBytes)
             throws IOException {
-        List<String> starting = withMain(classes);
+        List<String> starting = classes.entrySet().stream()
+                .filter(type -> hasMain(type.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
         Optional<String> main = entry.filter(classes::containsKey).or(() -> mainClass(sources, starting));
         if (main.isEmpty()) {
             return Compilation.Rejected.because(
                     sources.firstKey(),
                     starting.isEmpty()
-                            ? "no class has a main method: write public static void main(String[]" + " args)"
+                            ? "no class has a main method: write public static void main(String[] args)"
                             : "several classes have a main method ("
                                     + String.join(", ", starting)
                                     + "): call the one to start Main");
         }
         Path folder = Files.createTempDirectory(builds, "java");
         folder.toFile().setExecutable(true, false);
-        Path jar = Files.write(folder.resolve("program.jar"), jar(classes));
+        // In a jar, no class name can become a path on the host.
+        Path jar = Files.write(folder.resolve("program.jar"), Jars.packClasses(classes));
         jar.toFile().setReadable(true, false);
         Path beside = Files.createDirectory(folder.resolve("files"));
         SandboxedCompiler.fill(beside, files);
@@ -115,16 +106,6 @@ final class StdioJava implements StdioLanguage {
         return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
-    private static List<String> withMain(Map<String, byte[]> classes) {
-        var found = new ArrayList<String>();
-        classes.forEach((name, bytes) -> {
-            if (hasMain(bytes)) {
-                found.add(name);
-            }
-        });
-        return found;
-    }
-
     private static boolean hasMain(byte[] bytes) {
         try {
             return ClassFile.of().parse(bytes).methods().stream()
@@ -138,19 +119,5 @@ final class StdioJava implements StdioLanguage {
     private static boolean isEntry(String type, AccessFlags flags) {
         boolean startable = type.equals("([Ljava/lang/String;)V") || type.equals("()V");
         return startable && !flags.has(AccessFlag.PRIVATE) && !flags.has(AccessFlag.ABSTRACT);
-    }
-
-    /// Packs the classes into a jar, so that no class name can become a path on the host.
-    private static byte[] jar(Map<String, byte[]> classes) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new ZipOutputStream(bytes)) {
-            out.setLevel(1);
-            for (var type : classes.entrySet()) {
-                out.putNextEntry(new ZipEntry(type.getKey().replace('.', '/') + ".class"));
-                out.write(type.getValue());
-                out.closeEntry();
-            }
-        }
-        return bytes.toByteArray();
     }
 }

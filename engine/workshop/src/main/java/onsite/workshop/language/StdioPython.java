@@ -12,18 +12,10 @@ import java.util.regex.Pattern;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 
 /// Prepares Python scripts. Nothing is compiled in advance, so a syntax error is a run-time error, as on other judges.
-final class StdioPython implements StdioLanguage {
+record StdioPython(PythonSupport python, Path builds) implements StdioLanguage {
     private static final Path INSIDE = Path.of("/judge/program");
     private static final long OVERHEAD_BYTES = 64L << 20;
     private static final Pattern PYTHON_2 = Pattern.compile("^#!.*python2");
-
-    private final PythonSupport python;
-    private final Path builds;
-
-    StdioPython(PythonSupport python, Path builds) {
-        this.python = python;
-        this.builds = builds;
-    }
 
     @Override
     public Optional<String> missing() {

@@ -119,20 +119,17 @@ final class Bubblewrap implements Sandbox {
         }
     }
 
-    private String tryOut() {
+    /// @param bytes the limit for a file, and for the temporary folder
+    private SandboxSpec shell(String script, long bytes) {
         Path shell = Path.of("/bin/sh");
-        var mounts = new ArrayList<SandboxSpec.Mount>(libraries.mounts(List.of(shell)));
+        var mounts = new ArrayList<>(libraries.mounts(List.of(shell)));
         mounts.add(SandboxSpec.Mount.same(shell));
-        var confinement = new SandboxSpec(
-                List.of("/bin/sh", "-c", "exit 7"),
-                mounts,
-                Optional.empty(),
-                Map.of(),
-                64L << 20,
-                16,
-                1 << 20,
-                1 << 20);
-        try (SandboxedProcess process = start(confinement)) {
+        List<String> command = List.of("/bin/sh", "-c", script);
+        return new SandboxSpec(command, mounts, Optional.empty(), Map.of(), 64L << 20, 16, bytes, bytes);
+    }
+
+    private String tryOut() {
+        try (SandboxedProcess process = start(shell("exit 7", 1 << 20))) {
             process.onExit().get(20, TimeUnit.SECONDS);
             String said = new String(process.errors().readAllBytes(), StandardCharsets.UTF_8).strip();
             return process.await().status() == 7 ? "" : said.isEmpty() ? "it ended with " + process.await() : said;
@@ -155,23 +152,22 @@ final class Bubblewrap implements Sandbox {
     }
 
     @Override
-    public SandboxedProcess start(SandboxSpec confinement, Optional<PrivateNetwork> network) throws IOException {
+    public SandboxedProcess start(SandboxSpec spec, Optional<PrivateNetwork> network) throws IOException {
         starting.readLock().lock();
         try {
             if (closed) {
                 throw new IOException("the judge is closing");
             }
-            return started(confinement, network.flatMap(PrivateNetwork::holder));
+            return started(spec, network.flatMap(PrivateNetwork::holder));
         } finally {
             starting.readLock().unlock();
         }
     }
 
-    private SandboxedProcess started(SandboxSpec confinement, Optional<PrivateNetwork.Holder> network)
-            throws IOException {
-        ResourceGroup group = groups.create(confinement.memoryBytes(), confinement.processes() + 2);
+    private SandboxedProcess started(SandboxSpec spec, Optional<PrivateNetwork.Holder> network) throws IOException {
+        ResourceGroup group = groups.create(spec.memoryBytes(), spec.processes() + 2);
         try {
-            List<String> command = List.of("/bin/sh", "-c", script.of(confinement, group, network));
+            List<String> command = List.of("/bin/sh", "-c", script.of(spec, group, network));
             Process process = spawner.start(command, Map.of("PATH", "/usr/bin:/bin"));
             group.started(process.toHandle());
             var started = new SandboxedProcess(process, group, running::remove);
@@ -185,19 +181,7 @@ final class Bubblewrap implements Sandbox {
 
     @Override
     public PrivateNetwork network() throws IOException {
-        Path shell = Path.of("/bin/sh");
-        var mounts = new ArrayList<SandboxSpec.Mount>(libraries.mounts(List.of(shell)));
-        mounts.add(SandboxSpec.Mount.same(shell));
-        var waiting = new SandboxSpec(
-                List.of("/bin/sh", "-c", "echo; read -r line"),
-                mounts,
-                Optional.empty(),
-                Map.of(),
-                64L << 20,
-                16,
-                0,
-                0);
-        SandboxedProcess process = start(waiting);
+        SandboxedProcess process = start(shell("echo; read -r line", 0));
         Optional<Long> inside = Optional.empty();
         try {
             if (process.output().read() >= 0) {

@@ -47,8 +47,7 @@ final class BubblewrapScript {
     }
 
     /// @param network that the process joins
-    String of(SandboxSpec confinement, ResourceGroup group, Optional<PrivateNetwork.Holder> network)
-            throws IOException {
+    String of(SandboxSpec spec, ResourceGroup group, Optional<PrivateNetwork.Holder> network) throws IOException {
         // Ctrl+C in the terminal ends the server, which stops judging. It must not look as if the
         // submission had failed.
         var script = new StringBuilder("set -e; trap '' INT HUP; ");
@@ -58,17 +57,17 @@ final class BubblewrapScript {
                     .append("; ");
         }
         script.append("ulimit -c 0; ulimit -n 256; ulimit -f ")
-                .append(confinement.fileBytes() / 512)
+                .append(spec.fileBytes() / 512)
                 .append("; ");
         if (boundsProcesses && setpriv.isPresent()) {
-            script.append("ulimit -u ").append(confinement.processes()).append(" 2>/dev/null || true; ");
+            script.append("ulimit -u ").append(spec.processes()).append(" 2>/dev/null || true; ");
         }
-        script.append(confinement.redirection()).append("exec ");
-        SandboxSpec seen = confinement;
+        script.append(spec.redirection()).append("exec ");
+        SandboxSpec seen = spec;
         Optional<Path> filter = filters.alone();
         if (network.isPresent()) {
             script.append(ShellQuoting.quote(joining(network.get()))).append(' ');
-            seen = confinement.with(new SandboxSpec.Mount(hosts, Path.of("/etc/hosts")));
+            seen = spec.with(new SandboxSpec.Mount(hosts, Path.of("/etc/hosts")));
             filter = filters.networked();
         }
         script.append(ShellQuoting.quote(bwrapCommand(seen, network)));
@@ -90,7 +89,7 @@ final class BubblewrapScript {
         return command;
     }
 
-    private List<String> bwrapCommand(SandboxSpec confinement, Optional<PrivateNetwork.Holder> network) {
+    private List<String> bwrapCommand(SandboxSpec spec, Optional<PrivateNetwork.Holder> network) {
         var command = new ArrayList<String>();
         command.add(bwrap.program().toString());
         command.addAll(List.of("--unshare-pid", "--unshare-ipc", "--unshare-uts", "--unshare-cgroup-try"));
@@ -104,19 +103,17 @@ final class BubblewrapScript {
         command.addAll(List.of("--cap-drop", "ALL"));
         command.addAll(List.of("--proc", "/proc"));
         addDevices(command);
-        if (confinement.scratchBytes() > 0) {
+        if (spec.scratchBytes() > 0) {
             command.addAll(List.of("--perms", "1777"));
             if (bwrap.limitsScratch()) {
-                command.addAll(List.of("--size", "" + confinement.scratchBytes()));
+                command.addAll(List.of("--size", "" + spec.scratchBytes()));
             }
             command.addAll(List.of("--tmpfs", "/tmp"));
         }
-        addFolders(command, confinement);
-        confinement.mounts().forEach(mount -> addMount(command, mount));
-        confinement
-                .writable()
-                .ifPresent(folder -> command.addAll(List.of("--bind", folder.toString(), folder.toString())));
-        confinement.environment().forEach((name, value) -> command.addAll(List.of("--setenv", name, value)));
+        addFolders(command, spec);
+        spec.mounts().forEach(mount -> addMount(command, mount));
+        spec.writable().ifPresent(folder -> command.addAll(List.of("--bind", folder.toString(), folder.toString())));
+        spec.environment().forEach((name, value) -> command.addAll(List.of("--setenv", name, value)));
         setpriv.ifPresent(path -> addSetpriv(command, path));
         prlimit.ifPresent(path -> addProgram(command, path));
         command.addAll(List.of("--remount-ro", "/"));
@@ -125,9 +122,9 @@ final class BubblewrapScript {
         String user = network.map(PrivateNetwork.Holder::user).orElseGet(this::nextUser);
         setpriv.ifPresent(path -> command.addAll(privilegesDropped(path, user)));
         // set inside, where the kernel counts the processes of this user namespace alone
-        prlimit.ifPresent(path ->
-                command.addAll(List.of(path.toString(), "--nproc=" + confinement.processes(), "--core=0", "--")));
-        command.addAll(confinement.command());
+        prlimit.ifPresent(
+                path -> command.addAll(List.of(path.toString(), "--nproc=" + spec.processes(), "--core=0", "--")));
+        command.addAll(spec.command());
         return command;
     }
 
@@ -142,14 +139,14 @@ final class BubblewrapScript {
 
     /// Creates the parent folders of the mounts. By default, bubblewrap would make them accessible only to its own
     /// user, not to the sandboxed process.
-    private void addFolders(List<String> command, SandboxSpec confinement) {
+    private void addFolders(List<String> command, SandboxSpec spec) {
         var folders = new TreeSet<Path>();
-        Stream<Path> targets = confinement.mounts().stream().map(SandboxSpec.Mount::target);
+        Stream<Path> targets = spec.mounts().stream().map(SandboxSpec.Mount::target);
         Stream<Path> programs = Stream.concat(setpriv.stream(), prlimit.stream())
                 .flatMap(program -> Stream.concat(
                         Stream.of(program),
                         libraries.mounts(List.of(program)).stream().map(SandboxSpec.Mount::target)));
-        Stream.concat(Stream.concat(targets, confinement.writable().stream()), programs)
+        Stream.concat(Stream.concat(targets, spec.writable().stream()), programs)
                 .forEach(target -> {
                     for (Path above = target.getParent();
                             above != null && above.getNameCount() > 0;

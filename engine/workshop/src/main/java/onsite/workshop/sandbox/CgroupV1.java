@@ -123,11 +123,6 @@ final class CgroupV1 implements ResourceGroupFactory {
         }
 
         @Override
-        public void started(ProcessHandle process) {
-            // the process joins the group itself
-        }
-
-        @Override
         public long cpuNanos() {
             return CgroupFile.readLong(folders.cpuacct().resolve("cpuacct.usage"));
         }

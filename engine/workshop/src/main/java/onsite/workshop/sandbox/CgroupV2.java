@@ -99,11 +99,6 @@ final class CgroupV2 implements ResourceGroupFactory {
         }
 
         @Override
-        public void started(ProcessHandle process) {
-            // the process joins the group itself
-        }
-
-        @Override
         public long cpuNanos() {
             return 1_000 * CgroupFile.readField(folder.resolve("cpu.stat"), "usage_usec");
         }

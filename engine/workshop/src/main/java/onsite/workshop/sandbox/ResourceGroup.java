@@ -10,8 +10,8 @@ interface ResourceGroup extends AutoCloseable {
     /// The files to which the process must write its id before it does anything else.
     List<Path> membership();
 
-    /// Called once the process has started.
-    void started(ProcessHandle process);
+    /// Called once the process has started. A cgroup ignores this, because the process joins it by itself.
+    default void started(ProcessHandle process) {}
 
     long cpuNanos();
 

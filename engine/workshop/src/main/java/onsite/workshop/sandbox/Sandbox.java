@@ -7,12 +7,12 @@ import java.util.Optional;
 public interface Sandbox extends AutoCloseable {
 
     /// Starts a process without network access.
-    default SandboxedProcess start(SandboxSpec confinement) throws IOException {
-        return start(confinement, Optional.empty());
+    default SandboxedProcess start(SandboxSpec spec) throws IOException {
+        return start(spec, Optional.empty());
     }
 
     /// @param network that the process joins
-    SandboxedProcess start(SandboxSpec confinement, Optional<PrivateNetwork> network) throws IOException;
+    SandboxedProcess start(SandboxSpec spec, Optional<PrivateNetwork> network) throws IOException;
 
     /// Creates a private network for this sandbox's processes.
     ///

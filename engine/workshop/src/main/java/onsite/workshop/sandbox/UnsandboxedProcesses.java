@@ -14,23 +14,23 @@ final class UnsandboxedProcesses implements Sandbox {
     private final SingleThreadProcessSpawner spawner = new SingleThreadProcessSpawner();
 
     @Override
-    public SandboxedProcess start(SandboxSpec confinement, Optional<PrivateNetwork> network) throws IOException {
+    public SandboxedProcess start(SandboxSpec spec, Optional<PrivateNetwork> network) throws IOException {
         var command = new ArrayList<String>();
-        for (String word : confinement.command()) {
-            command.add(onHost(word, confinement));
+        for (String word : spec.command()) {
+            command.add(onHost(word, spec));
         }
         var environment = new HashMap<String, String>();
-        confinement.environment().forEach((name, value) -> environment.put(name, onHost(value, confinement)));
+        spec.environment().forEach((name, value) -> environment.put(name, onHost(value, spec)));
         List<String> limited = List.of(
                 "/bin/sh",
                 "-c",
                 "ulimit -c 0; ulimit -f "
-                        + confinement.fileBytes() / 512
+                        + spec.fileBytes() / 512
                         + "; "
-                        + confinement.redirection()
+                        + spec.redirection()
                         + "exec "
                         + ShellQuoting.quote(command));
-        ResourceGroup group = groups.create(confinement.memoryBytes(), confinement.processes());
+        ResourceGroup group = groups.create(spec.memoryBytes(), spec.processes());
         Process process = spawner.start(limited, environment);
         group.started(process.toHandle());
         return new SandboxedProcess(process, group, closed -> {});
@@ -42,9 +42,9 @@ final class UnsandboxedProcesses implements Sandbox {
     }
 
     /// Translates paths inside the sandbox to host paths, since nothing is mounted here.
-    private static String onHost(String word, SandboxSpec confinement) {
+    private static String onHost(String word, SandboxSpec spec) {
         String translated = word;
-        for (SandboxSpec.Mount mount : confinement.mounts()) {
+        for (SandboxSpec.Mount mount : spec.mounts()) {
             Path target = mount.target();
             if (!target.equals(mount.source()) && translated.contains(target.toString())) {
                 translated =

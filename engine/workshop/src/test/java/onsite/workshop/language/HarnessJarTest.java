@@ -31,8 +31,8 @@ class HarnessJarTest {
         Class<?> type = new NoCodeSource().loadClass(RunWorker.class.getName());
 
         assertThat(type.getProtectionDomain().getCodeSource().getLocation()).isNull();
-        assertThat(HarnessJar.origin(type))
-                .isEqualTo(HarnessJar.origin(RunWorker.class))
+        assertThat(Jars.origin(type))
+                .isEqualTo(Jars.origin(RunWorker.class))
                 .satisfies(origin -> assertThat(Files.exists(origin)).isTrue());
     }
 

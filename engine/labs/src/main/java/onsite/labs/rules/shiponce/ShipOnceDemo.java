@@ -21,7 +21,10 @@ import onsite.labs.world.Story;
 ///
 /// A dry run finds when the program publishes and acknowledges, so that the crashes hit those moments. The servers'
 /// clocks and disks are simulated, and wait for the queue.
-public final class ShipOnceDemo {
+///
+/// @param broker its display name, such as `RabbitMQ`
+/// @param queues an empty one for each scene
+public record ShipOnceDemo(LabProcess program, String broker, Supplier<OrderQueue> queues) {
     public static final String LAB = "ship-once";
 
     /// The stage that guarantees exactly one shipment.
@@ -42,18 +45,6 @@ public final class ShipOnceDemo {
             lines = List.copyOf(lines);
             shipments = List.copyOf(shipments);
         }
-    }
-
-    private final LabProcess program;
-    private final String broker;
-    private final Supplier<OrderQueue> queues;
-
-    /// @param broker its display name, such as `RabbitMQ`
-    /// @param queues an empty one for each scene
-    public ShipOnceDemo(LabProcess program, String broker, Supplier<OrderQueue> queues) {
-        this.program = program;
-        this.broker = broker;
-        this.queues = queues;
     }
 
     /// Plays the scenes, skipping a crash if the program never reaches its moment.

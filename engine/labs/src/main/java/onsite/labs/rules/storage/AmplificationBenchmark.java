@@ -1,13 +1,9 @@
 package onsite.labs.rules.storage;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import onsite.catalog.file.TextResource;
 import onsite.labs.world.BaselineResult;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.JsonValues;
@@ -40,12 +36,7 @@ final class AmplificationBenchmark {
     private AmplificationBenchmark() {}
 
     private static Real real() {
-        try (InputStream in =
-                Objects.requireNonNull(AmplificationBenchmark.class.getResourceAsStream("amplification.json"))) {
-            return JsonValues.read(new String(in.readAllBytes(), StandardCharsets.UTF_8), Real.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonValues.read(TextResource.read(AmplificationBenchmark.class, "amplification.json"), Real.class);
     }
 
     static List<Measurement> all() {

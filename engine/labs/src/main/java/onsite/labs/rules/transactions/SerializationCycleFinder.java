@@ -14,14 +14,9 @@ import onsite.labs.world.RuleViolation;
 
 /// Finds a cycle in the serialization graph of the committed transactions, which means that they aren't serializable
 /// (Adya, "Weak Consistency", 1999).
-final class SerializationCycleFinder {
-    private final List<Transaction> committed;
-
-    /// @param committed in commit order; there was no cycle without the last one
-    SerializationCycleFinder(List<Transaction> committed) {
-        this.committed = committed;
-    }
-
+///
+/// @param committed in commit order; there was no cycle without the last one
+record SerializationCycleFinder(List<Transaction> committed) {
     Optional<RuleViolation> shortest() {
         Transaction last = committed.getLast();
         var paths = new ArrayDeque<>(List.of(List.of(last)));
