@@ -234,7 +234,7 @@ class SharedRoundTest {
         Seat host = host("type", "design");
         Seat friend = host.friend(server.address());
         friend.does("/begin");
-        assertThat(friend.page()).contains("When the design stands");
+        assertThat(friend.page()).contains("When the design is done");
         String text;
         try (Seat.Line line = host.connect()) {
             var first = line.send("{'text': 'drawing', 'since': 0}").await("edits");

@@ -99,7 +99,7 @@ class SpeakingTest {
                 summary = api.get("/transcripts/" + round + "/summary").body();
             } while (summary.contains("data-waiting"));
 
-            assertThat(summary).contains("transcribe the recording, and has deleted the sound");
+            assertThat(summary).contains("transcribe the recording, and has deleted the audio");
             assertThat(held("self")).isEmpty();
             ApiClient.assertProblem(sound(api, round), 409, "paused or over");
             api.form("/transcripts/" + round + "/delete", Map.of());

@@ -51,7 +51,7 @@ record AssistedCliAdapter(ExerciseId id, String name, Layout layout, AssistedExe
         Path folder = Files.isDirectory(file) ? file : file.toAbsolutePath().resolveSibling("");
         if (new AssistedWorkingDirectory(folder).isInRound()) {
             throw new BadInputException(
-                    "The hidden tests wait until this round is over. To run the visible ones: ./onsite assistant --dir "
+                    "The hidden tests don't run until this round is over. To run the visible ones: ./onsite assistant --dir "
                             + ShellQuoting.quote(folder.toString())
                             + " test");
         }

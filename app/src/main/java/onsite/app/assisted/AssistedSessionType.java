@@ -148,7 +148,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             case "answer" -> answer(actions, context);
             case "replay" -> conclude(actions);
             case "repair" -> actions.reopen();
-            default -> throw HttpErrors.notFound("Not found", "A round has no such move.");
+            default -> throw HttpErrors.notFound("Not found", "That action doesn't exist in an assisted round.");
         }
         boolean repairing = actions.round().first(AssistedEvent.Reopened.class).isPresent();
         context.redirect(session.address() + (repairing ? "/repair" : ""), HttpStatus.SEE_OTHER);

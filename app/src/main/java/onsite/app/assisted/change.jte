@@ -1,7 +1,7 @@
 @import onsite.app.assisted.AssistedRoomView
 @param AssistedRoomView view
 !{var open = view.open();}
-<div class="proposed" id="change" hidden="${open.isEmpty()}" role="radiogroup" aria-label="The proposal. Choose a line if it's wrong.">
+<div class="proposed" id="change" hidden="${open.isEmpty()}" role="radiogroup" aria-label="The proposal. If it's wrong, select the line that shows why.">
   @if(open.isPresent())
   @for(var file : open.get().changes().files())
   <p class="pane-head"><b>${file.name()}</b> <span class="v-ac">+${file.diff().added()}</span> <span class="v-wa">−${file.diff().removed()}</span></p>

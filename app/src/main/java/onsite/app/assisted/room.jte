@@ -84,7 +84,7 @@
 @if(view.isCoding())
 <dialog id="going-on" aria-labelledby="going-on-title">
   <h2 id="going-on-title">${last ? "Finish coding?" : "Go on to the next stage?"}</h2>
-  <p>${last ? "Two questions are left, and you can't change or run your code after this." : "You can still work on earlier tasks there."}</p>
+  <p>${last ? "Two questions are left, and you can't change or run your code after this." : "You can still work on earlier tasks in the next stage."}</p>
   <form class="row" data-move="next">
     <input type="hidden" name="stage" value="${stage}">
     <button class="primary">${last ? "Go to the questions" : "Go on"}</button>

@@ -8,7 +8,7 @@
   @else
   !{var run = view.tests().get(); long failed = run.results().stream().filter(it -> !it.passed()).count();}
   <h3 id="tests-title">@if(run.trouble().isPresent())The tests couldn't finish@elseif(failed == 0)All ${run.results().size()} ${view.isRepair() ? "" : "visible "}tests pass@else${failed} of ${run.results().size()} tests ${failed == 1 ? "fails" : "fail"}@endif</h3>
-  <p class="hint-line" id="tests-old" hidden="${!view.areTestsOld()}">The code has changed since.</p>
+  <p class="hint-line" id="tests-old" hidden="${!view.areTestsOld()}">The code has changed since this run.</p>
   @if(view.areTestsFromDebrief())<p class="hint-line">These are the debrief's results, without your own tests.</p>@endif
   @if(run.trouble().isPresent())<p class="notice bad">${run.trouble().get()}</p>@endif
   @for(var message : run.messages())<span hidden data-file="${message.file()}" data-line="${message.line()}" data-column="${message.column()}">${message.message()}</span>@endfor

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "export",
         description = {
             "Exports the cards to Anki, as a text file or a package.",
-            "The package has your reviews. Either file updates the texts of cards that Anki has."
+            "The package includes your reviews. Both formats update the text of cards already in Anki."
         })
 public final class CardsExportCommand implements Callable<Integer> {
     private final CommandContext context;

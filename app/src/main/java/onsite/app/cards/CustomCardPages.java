@@ -64,7 +64,7 @@ public record CustomCardPages(AppContext app) implements Routes {
     }
 
     private static HttpErrorException missing() {
-        return HttpErrors.notFound("No such card", "You haven't written a card with this address.");
+        return HttpErrors.notFound("No such card", "None of your cards is at this address.");
     }
 
     private void show(Context context, String id, Form form) {

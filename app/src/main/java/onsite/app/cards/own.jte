@@ -8,7 +8,7 @@
   <header>
     <p class="trail"><a href="/practice/card">Cards</a></p>
     <h1>${isNew ? "Write a card" : "Edit your card"}</h1>
-    <p class="lead">Your cards come first among each day's ten new ones. You can use Markdown.</p>
+    <p class="lead">You get ten new cards a day, starting with your own. You can use Markdown.</p>
   </header>
   @if(view.removed().isPresent())<form method="post" action="/cards/${view.removed().get().id()}/restore" class="notice row" role="status"><span>Removed “${view.removed().get().body().question()}”</span><button class="small">Undo</button></form>@endif
   <form method="post" action="/cards/${view.id()}" class="stack" data-unsaved>

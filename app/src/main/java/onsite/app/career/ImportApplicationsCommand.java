@@ -82,7 +82,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!dates.isEmpty() && !setOrder(dates)) {
-            throw new BadInputException(ErrorText.quoted(dates) + " isn't an order of dates. Use mdy or dmy.");
+            throw new BadInputException(ErrorText.quoted(dates) + " isn't a date format. Use mdy or dmy.");
         }
         if (noHeader) {
             overrides.firstRowIsData();

@@ -26,9 +26,9 @@
       <li><b>Read a colleague's code.</b> About one program in three is right.</li>
       @if(view.threads())
       <li><b>Merge it, or fix it.</b> A fix that passes every test proves that you found the bug. Change as little as you can.</li>
-      <li><b>See it break.</b> Onsite shows you the order of threads that does it.</li>
+      <li><b>See it break.</b> Onsite shows you the thread interleaving that breaks it.</li>
       @else
-      <li><b>Merge it, or prove your point.</b> Give an input that it gets wrong, or say how its time grows.</li>
+      <li><b>Merge it, or prove your point.</b> Give an input that it gets wrong, or state its time complexity.</li>
       <li><b>Repair it.</b> Change as little as you can.</li>
       @endif
     </ul>

@@ -113,7 +113,7 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
                 JudgeCommand.ofPlain(client, words.toArray(String[]::new))
                         .orElseGet(() -> parsed(new JudgeCommand(client), words))
                         .task(locate)
-                        .orElseThrow(() -> new BadInputException("No server knows Kattis packages."));
+                        .orElseThrow(() -> new BadInputException("The server doesn't judge Kattis packages."));
             case "watch" -> parsed(new WatchCommand(client), words).task(locate);
             default -> throw new BadInputException("The server doesn't run this command.");
         };

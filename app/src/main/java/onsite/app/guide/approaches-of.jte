@@ -6,7 +6,7 @@
 <div class="page">
   <p class="trail"><a href="/approaches">When to use which</a></p>
   <h1>${view.about()}</h1>
-  <p class="lead">Each table gives the best approach away, so problems stay folded until you solve them. <a href="${view.listed()}">See them in the list</a></p>
+  <p class="lead">Each table gives the best approach away, so problems stay collapsed until you solve them. <a href="${view.listed()}">See them in the list</a></p>
   !{var unsolved = view.entries().stream().filter(entry -> !entry.open()).toList();}
   <div class="folds approaches">
     @for(var entry : view.entries())@if(entry.open())@template.guide.approach(entry = entry)@endif@endfor

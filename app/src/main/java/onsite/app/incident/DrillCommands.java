@@ -137,7 +137,7 @@ public final class DrillCommands {
         }
     }
 
-    @Command(name = "do", description = "Does something to the shop, such as: roll back orders")
+    @Command(name = "do", description = "Runs an action on the shop, such as: roll back orders")
     static final class Act extends Remote {
 
         @Parameters(paramLabel = "WORD", arity = "1..*", description = "the action; docs/incidents.md lists them")

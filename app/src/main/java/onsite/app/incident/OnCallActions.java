@@ -201,7 +201,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
 
     private static String checked(String text) {
         if (text.isBlank() || text.length() > CHARACTERS_MAX) {
-            throw refusal("Write 1 to " + CHARACTERS_MAX + " characters.");
+            throw refusal("Enter between 1 and " + CHARACTERS_MAX + " characters.");
         }
         return text.strip();
     }

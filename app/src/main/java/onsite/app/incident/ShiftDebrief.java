@@ -53,8 +53,8 @@ public record ShiftDebrief(ShiftEvaluation evaluation, String address, Optional<
             case HELD -> "Nothing went wrong in the last minute.";
             case STOPPED -> "";
             case LEFT ->
-                "Onsite ended the shop, because it was left alone or had run for an hour. Everything you did is saved.";
-            case INTERRUPTED -> "Onsite stopped during your shift, and the shop with it. Everything you did is saved.";
+                "Onsite shut down the shop because it was unattended or had run for an hour. Everything you did is saved.";
+            case INTERRUPTED -> "Onsite stopped during your shift, and so did the shop. Everything you did is saved.";
             case BUSY, BROKEN ->
                 shift.last(ShiftEvent.End.class).flatMap(ShiftEvent.End::text).orElse("")
                         + " Everything you did is saved.";

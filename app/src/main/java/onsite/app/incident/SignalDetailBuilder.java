@@ -203,7 +203,7 @@ final class SignalDetailBuilder {
                 .results()
                 .findFirst()
                 .map(id -> id.group(1));
-        return Stream.concat(Stream.of(found), trace("The request of the last line", trace.orElse("")))
+        return Stream.concat(Stream.of(found), trace("Trace for the last log line", trace.orElse("")))
                 .toList();
     }
 

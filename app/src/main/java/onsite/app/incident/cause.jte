@@ -7,7 +7,7 @@
   <section class="outcome" aria-labelledby="outcome">
     <p class="muted">${view.shift().drill().name()}</p>
     <h1 id="outcome">What was the cause?</h1>
-    <p class="lead">${view.notice()} You get one answer, and then the debrief.</p>
+    <p class="lead">${view.notice()} You can only answer once. Then you'll see the debrief.</p>
     @template.incident.naming(drill = view.shift().drill(), action = view.address() + "/cause", buttons = @`<button class="primary big">See the debrief</button>`)
   </section>
   <aside aria-labelledby="evidence">

@@ -11,7 +11,7 @@
   <ol class="road" id="road" aria-label="Steps" data-fresh>
     @for(int i = 0; i < ConsoleView.STEPS.size(); i++)<li class="${i < step ? "done" : null}" aria-current="${i == step && shift.paged().isPresent() ? "step" : null}"><span>@if(i < step)${Icons.of("check")}@endif${ConsoleView.STEPS.get(i)}</span><progress max="1" value="${i < step ? "1" : "0"}" aria-label="${ConsoleView.STEPS.get(i)}"></progress></li>@endfor
   </ol>
-  <p class="clock left" id="elapsed" role="timer" data-fresh><strong class="time">${view.elapsed()}</strong> <span class="unit">${shift.paged().isPresent() ? "since the page" : "on call"}</span></p>
+  <p class="clock left" id="elapsed" role="timer" data-fresh><strong class="time">${view.elapsed()}</strong> <span class="unit">${shift.paged().isPresent() ? "since you were paged" : "on call"}</span></p>
   <button type="button" data-opens="ending" aria-label="End the drill"><span>End<span class="wide-only"> the drill</span></span></button>
 </header>
 `, content = @`
@@ -100,7 +100,7 @@
 </dialog>
 <dialog id="ending" aria-labelledby="ending-title">
   <h2 id="ending-title">End the drill?</h2>
-  <p>The shop stops right away. If you think you've fixed it, choose “It's over” instead: customers stay for another minute, so you'll find out.</p>
+  <p>The shop stops right away. If you think you've fixed it, choose “It's over” instead: the shop keeps running for another minute, so you'll see if the fix worked.</p>
   <form class="row" method="post" action="${address}/end"><button class="primary">End the drill</button><button type="button" data-closes autofocus>Keep going</button></form>
 </dialog>
 `)

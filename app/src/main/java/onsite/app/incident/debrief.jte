@@ -18,7 +18,7 @@
     <div class="list-head"><h2 id="steps">What happened</h2></div>
     @if(!view.steps().isEmpty())
     <table class="moves">
-      <thead><tr><th scope="col"><span class="unseen">Time since the page</span></th><th scope="col"><span class="unseen">Step</span></th><th scope="col">Failing</th><th scope="col">After</th></tr></thead>
+      <thead><tr><th scope="col"><span class="unseen">Time since you were paged</span></th><th scope="col"><span class="unseen">Step</span></th><th scope="col">Failing</th><th scope="col">After</th></tr></thead>
       <tbody>
         @for(var step : view.steps())
         !{var action = step.action();}

@@ -133,7 +133,7 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
             case CUT -> {
                 StyledText words = lasting(fault).isEmpty()
                         ? StyledText.of("The network works again.")
-                        : StyledText.of("The cut around {} ends.", storyline.names(fault.servers()));
+                        : StyledText.of("The network reconnects {}.", storyline.names(fault.servers()));
                 storyline.end(Span.Kind.CUT, fault, tell(at, words));
             }
             case CLOCK ->

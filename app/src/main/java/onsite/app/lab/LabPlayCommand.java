@@ -98,7 +98,7 @@ public final class LabPlayCommand implements Callable<Integer> {
     private Lab lab() {
         if (!slug.replaceFirst("^lab:", "").equals(ShipOnceDemo.LAB)) {
             throw new BadInputException(
-                    "Only ship-once has a broker to play with, and not %s.".formatted(ErrorText.quoted(slug)));
+                    "Only ship-once has a broker to play with. %s doesn't.".formatted(ErrorText.quoted(slug)));
         }
         Lab lab = LabCatalog.read(context.content()).labs().get(new Slug(ShipOnceDemo.LAB));
         if (lab == null) {

@@ -72,7 +72,7 @@ public final class LabReplayCommand implements Callable<Integer> {
         TestScope story = earlier.judgement()
                 .flatMap(LabReport::story)
                 .orElseThrow(() ->
-                        new BadInputException(id + " has no story to replay. Only a lab that goes wrong has one."));
+                        new BadInputException(id + " has no story to replay. Only failed lab attempts have one."));
         var exercise = earlier.judgement().orElseThrow().exercise();
         Supplier<BadInputException> gone = () -> new BadInputException("There's no lab " + exercise + " anymore.");
         Lab lab = LabCatalog.read(context.content()).labs().values().stream()

@@ -102,7 +102,7 @@ final class WorldApiReference {
                 "You can send numbers, strings, lists, maps and records. For the disk, `world.toJson(value)` turns them into one line, and `world.fromJson(line, Entry.class)` reads it.";
             case PYTHON -> "You can send numbers, strings, lists and dicts. For the disk, use the `json` module.";
             case GO ->
-                "You can send numbers, strings, slices, maps and structs. Handlers and the fields that you send need a capital letter: `\"add\"` calls `Add`. For the disk, use `encoding/json`.";
+                "You can send numbers, strings, slices, maps and structs. Handlers and the fields that you send must start with a capital letter: `\"add\"` calls `Add`. For the disk, use `encoding/json`.";
         };
         return text
                 + "\n"

@@ -93,7 +93,7 @@ public final class LocalNetworkSharing implements AutoCloseable {
             }
         }
         throw HttpErrors.unavailable(
-                "Can't open the round", "Onsite found no free port at " + address + " from " + first + " up.");
+                "Can't open the round", "Onsite couldn't find a free port on " + address + ", starting at " + first + ".");
     }
 
     private void watch(SessionId round, Listener listener) {

@@ -54,7 +54,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
         String text = text(context);
         List<String> names = DiagramShapeExtractor.names(text);
         String complaint = !text.isBlank() && DiagramShapeExtractor.of(text).isEmpty()
-                ? "The picture will follow when the text is valid YAML again."
+                ? "The diagram will update when the text is valid YAML again."
                 : names.size() > PARTS_MAX
                         ? "Onsite draws up to " + PARTS_MAX + " parts."
                         : DesignCanvas.isTooLarge(text)

@@ -186,7 +186,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                 runs.add(judgement.map(Judgement::label).orElse("No verdict yet") + " at "
                         + HumanFormat.clock(item.at(sent.seq())));
             }
-            String tests = runs.isEmpty() ? "Nobody ran all tests." : String.join("\n", runs);
+            String tests = runs.isEmpty() ? "Nobody ran the full test suite." : String.join("\n", runs);
             rows.add(new ScoreRow("Tests", 0, 0, "", tests));
             int hints = item.hints().size();
             rows.add(new ScoreRow("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));

@@ -41,7 +41,7 @@
     <div class="stack" id="access" data-follows>
       <h2>This page</h2>
       @if(!seat.host())
-      <p class="muted">You can come back to it in this browser until ${access.until()}${chrome.visitor().inGroup() ? "" : ", whenever " + seat.other() + " has it open to you"}.</p>
+      <p class="muted">You can come back to it in this browser until ${access.until()}${chrome.visitor().inGroup() ? "" : ", whenever " + seat.other() + " is sharing it with you"}.</p>
       @elseif(access.link().isEmpty())
       <p class="muted">${seat.other()} can no longer open it.</p>
       @else

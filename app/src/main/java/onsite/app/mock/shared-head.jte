@@ -13,7 +13,7 @@
   <form method="post" action="${seat.address()}/${!running ? "begin" : view.paused() ? "resume" : "pause"}" data-acts><button id="pause" class="${view.paused() ? "primary" : null}">${!running ? "Start the clock" : view.paused() ? "Resume" : "Pause"}</button></form>
   @else
   <span class="space"></span>
-  @if(running)<p class="muted">${seat.other()} ${view.paused() ? "has paused the round." : "watches the time."}</p>@endif
+  @if(running)<p class="muted">${seat.other()} ${view.paused() ? "has paused the round." : "is keeping time."}</p>@endif
   @endif
   @if(running)<button type="button" id="end" aria-label="End the round"><span>End<span class="wide-only"> the round</span></span></button>
   @elseif(seat.host())<form method="post" action="${seat.address()}/withdraw"><button aria-label="Withdraw the link"><span>Withdraw<span class="wide-only"> the link</span></span></button></form>

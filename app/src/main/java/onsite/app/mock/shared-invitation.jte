@@ -18,7 +18,7 @@
     @template.mock.shared-network(seat = seat, access = access, size = "primary big")
     <details class="more" id="same-computer"><summary>We share this computer</summary><p>Have your friend open this link in another window.</p>${link}</details>
     @else
-    <h1 id="title">${seat.interviews() ? "Who do you want to interview?" : "Who interviews you?"}</h1>
+    <h1 id="title">${seat.interviews() ? "Who do you want to interview?" : "Who will interview you?"}</h1>
     <p class="lead">Send this link to a friend. ${seat.interviews() ? "They'll be the candidate, and you'll get the questions." : "It leads to the questions, hints and answers, so don't use it yourself."}</p>
     ${link}
     <p><span class="presence" id="presence" role="status" data-there="false">Your friend isn't here yet</span></p>

@@ -31,7 +31,7 @@
     <section id="looked-for" data-follows>@if(!guide.lookedFor().isEmpty())<h3>In this stage, look for</h3><ul class="plain-list">@for(String line : guide.lookedFor())<li>${line}</li>@endfor</ul>@endif</section>
     @template.mock.shared-prompts(seat = seat, prompts = guide.answers(), what = "answer", title = "If " + seat.other() + " asks")
     @template.mock.shared-prompts(seat = seat, prompts = guide.hints(), what = "hint", title = "If " + seat.other() + " is stuck")
-    @template.mock.shared-prompts(seat = seat, prompts = guide.followUps(), what = "follow-up", title = coding ? "When the code runs, ask" : "When the design stands, ask")
+    @template.mock.shared-prompts(seat = seat, prompts = guide.followUps(), what = "follow-up", title = coding ? "When the code runs, ask" : "When the design is done, ask")
   </section>
   @else
   <section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">

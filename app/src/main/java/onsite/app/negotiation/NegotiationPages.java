@@ -207,7 +207,7 @@ public record NegotiationPages(AppContext app) implements Routes {
         List<StoredEvent> events = find(user, context).row().events();
         int moves = FormParams.integer(context, "move");
         if (moves < 0 || moves >= events.size()) {
-            throw HttpErrors.unprocessable("No such move", "This practice doesn't have that many moves.");
+            throw HttpErrors.unprocessable("No such move", "This negotiation doesn't have that many moves.");
         }
         open(
                 user,
@@ -221,7 +221,7 @@ public record NegotiationPages(AppContext app) implements Routes {
         return SubmissionId.of(context.pathParam("id"))
                 .flatMap(log(user)::find)
                 .flatMap(NegotiationPages::restored)
-                .orElseThrow(() -> HttpErrors.notFound("No such practice", "This practice doesn't exist."));
+                .orElseThrow(() -> HttpErrors.notFound("No such negotiation", "This negotiation doesn't exist."));
     }
 
     /// Empty if the row is damaged.

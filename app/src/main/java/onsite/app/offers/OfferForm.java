@@ -150,7 +150,7 @@ public final class OfferForm extends Form {
             accept(
                     "dilution",
                     ParseResult.ask(
-                            "Does the comma in " + rounds + " start the decimals, or the next round?",
+                            "Does the comma in " + rounds + " mark a decimal, or separate two funding rounds?",
                             Choice.of(rounds.replaceAll(comma, ".")),
                             Choice.of(rounds.replaceAll(comma, ", "))));
         }

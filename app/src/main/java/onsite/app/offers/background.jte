@@ -8,7 +8,7 @@
     <thead><tr><th scope="col">Company</th>@for(String part : List.of("Base", "Bonus", "Stock per year", "Total"))<th scope="col" class="number">${part}</th>@endfor</tr></thead>
     <tbody>@for(var company : table.senior())<tr><th scope="row"><b>${company.name()}</b></th>@for(String cell : company.cells())<td class="number">${cell}</td>@endfor</tr>@endfor</tbody>
   </table></div>
-  <p class="hint-line">An indication only: US numbers from a ${String.valueOf(table.year())} interview guide, which we couldn't confirm. Each total is the sum of the parts it lists.</p>
+  <p class="hint-line">Ballpark only: US numbers from a ${String.valueOf(table.year())} interview guide, which we couldn't confirm. Each total is the sum of the parts it lists.</p>
 </div>`)
 @endif
 @template.offers.sourced(title = "How the stock vests", id = "vesting", notes = table.vesting())

@@ -22,14 +22,14 @@
         <tr><th scope="row"><b>${row.name()}</b> <span class="muted wide-only">${row.levels()}</span></th>@for(int pay : row.pay())<td class="number">${table.words(pay, view.place())}</td>@endfor</tr>
       @endfor</tbody>
     </table></div>
-    <p class="hint-line">Ballpark numbers before taxes, from a ${String.valueOf(table.year())} interview guide. Treat them as an indication: pay changes fast, and varies within a company.</p>
+    <p class="hint-line">Ballpark numbers before taxes, from a ${String.valueOf(table.year())} interview guide. Treat them as a rough guide: pay changes fast, and varies within a company.</p>
     @else<p class="lead">Add compensation.yaml to the content folder to see a table here.</p>@endif
   </section>
   <form method="post" action="/pay/private">
     @template.web.panel(size = "small", id = "private", eyebrow = "Before the recruiter calls", title = "Know your two numbers", text = "Keep them to yourself, and ask what the budget for the role is.", actions = @`
     @template.web.field(form = form, name = "goal", label = "I'd sign right away for", example = "350K")
     @template.web.field(form = form, name = "limit", label = "I'd walk away below", example = "280K", hint = "Per year, everything included")
-    @template.web.field(form = form, name = "currency", label = "Currency", hint = "Unless an amount names its own")
+    @template.web.field(form = form, name = "currency", label = "Currency", hint = "For amounts you enter without a currency")
     @template.offers.was(saved = view.saved(), names = onsite.app.offers.PayPages.PRIVATE)
     <button class="primary big">Save</button>`)
   </form>

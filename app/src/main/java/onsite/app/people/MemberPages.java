@@ -105,7 +105,7 @@ public final class MemberPages implements Routes {
         return Optional.of(context.pathParam("n"))
                 .filter(n -> n.matches("\\d{1,18}"))
                 .flatMap(n -> app.store().members().find(new PersonId(Long.parseLong(n))))
-                .orElseThrow(() -> HttpErrors.notFound("No such member", "Nobody here has this number."));
+                .orElseThrow(() -> HttpErrors.notFound("No such member", "No member has this ID."));
     }
 
     private void show(Context context, String link) {

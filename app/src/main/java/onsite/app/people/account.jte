@@ -12,7 +12,7 @@
       <p class="lead">You're ${member.role() == Role.ADMINISTRATOR ? "an" : "a"} ${member.role().word()} in ${chrome.visitor().group().orElseThrow().name()}${member.email().map(email -> ", and sign in as " + email).orElse("")}.</p>
       <form class="row" method="post" action="/account/sign-out"><button class="big">Sign out</button></form>
     </header>
-    @if(view.changed())<p class="notice" role="status">Your password is changed. Other browsers are signed out, and your tokens are withdrawn.</p>@endif
+    @if(view.changed())<p class="notice" role="status">Your password has been changed. Other browsers are signed out, and your tokens are withdrawn.</p>@endif
     @if(!view.token().isEmpty())@template.people.secret(page = "/account", title = "Your new token", text = view.token(), hint = "Onsite can't show it again.")@endif
     <div class="folds">
       @template.web.fold(title = "Change your name", open = !form.complaint("name").isEmpty(), content = @`

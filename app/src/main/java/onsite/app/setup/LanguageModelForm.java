@@ -36,7 +36,7 @@ public record LanguageModelForm(Optional<LlmEndpoint> server, Form form, String 
                 "Start with http:// or https://, and leave out passwords and parameters.");
         String typed = FormParams.field(context, "key");
         if (typed.length() > LENGTH_MAX || !LlmEndpoint.isKey(typed)) {
-            form.complain("key", "A key has no spaces or special letters, so paste it again.");
+            form.complain("key", "A key can't contain spaces or non-ASCII characters. Paste it again.");
         }
         String kept = before.filter(old -> address.equals(Optional.of(old.address())))
                 .map(LlmEndpoint::key)

@@ -21,7 +21,7 @@ public record SandboxPages(UnsandboxedRunConsent waiver) implements Routes {
     private void withdraw() {
         if (waiver.isGivenByVariable()) {
             throw HttpErrors.conflict(
-                    "Allowed at the start",
+                    "Allowed at startup",
                     "Onsite was started with " + UnsandboxedRunConsent.VARIABLE + "=yes. Restart it without that.");
         }
         waiver.withdraw();

@@ -30,12 +30,12 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
                                 .or(
                                         () -> missing(
                                                 "Onsite heard no approach",
-                                                "No sentence names a technique or a step. Before you type, say what you'll do: “I'll keep the values in a hash set.”")),
+                                                "You didn't mention a technique or a step. Before you type, say what you'll do: “I'll keep the values in a hash set.”")),
                         complexity
                                 .map(this::complexity)
                                 .or(
                                         () -> missing(
-                                                "Onsite heard no complexity",
+                                                "Onsite didn't hear you state the complexity",
                                                 "Say the time and space complexity with your approach, before your interviewer has to ask.")),
                         heard.first(part, SentenceClassifier::isEdgeCase)
                                 .map(said -> SpeechFinding.quoting(

@@ -158,7 +158,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
             case MockEvent.Paused _ -> Optional.of(new Event(at, "You paused the round.", ""));
             case MockEvent.Moved(int item)
             when item >= 0 && item < parts.size() ->
-                Optional.of(new Event(at, "You turned to “" + parts.get(item).name() + "”.", ""));
+                Optional.of(new Event(at, "You switched to “" + parts.get(item).name() + "”.", ""));
             case MockEvent.Run run -> Optional.of(judged(run.submission(), at, "You ran your tests", "A test run"));
             case MockEvent.Submitted sent ->
                 Optional.of(judged(sent.submission(), at, "You submitted your code", "A submission"));

@@ -86,7 +86,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
                 .map(text -> Instant.ofEpochMilli(Long.parseLong(text)))
                 .filter(at -> Duration.between(at, app.now()).abs().compareTo(AGE_MAX) < 0)
                 .orElseThrow(() -> HttpErrors.unprocessable(
-                        "Wrong time", "This sound isn't from the last two minutes, so the recording has stopped."));
+                        "Wrong time", "This audio isn't from the last two minutes, so the recording has stopped."));
     }
 
     /// @throws HttpErrorException if the subject can't be recorded now

@@ -162,10 +162,10 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
     private static String trouble(List<Transcript> transcripts, AlignedTranscript heard) {
         String what = has(transcripts, Transcript.State.DONE) ? "part of the recording" : "the recording";
         if (has(transcripts, Transcript.State.FAILED)) {
-            return "Onsite couldn't transcribe " + what + ", and has deleted the sound. Its log says why.";
+            return "Onsite couldn't transcribe " + what + ", and has deleted the audio. Its log says why.";
         }
         if (has(transcripts, Transcript.State.OPEN)) {
-            return "Onsite was stopped before it could transcribe " + what + ", and the sound is gone.";
+            return "Onsite was stopped before it could transcribe " + what + ", and the audio is gone.";
         }
         return heard.sentences().isEmpty()
                 ? "Onsite heard no words. If you spoke, check which microphone your browser uses, and that it isn't muted."

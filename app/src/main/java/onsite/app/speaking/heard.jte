@@ -20,7 +20,7 @@
     <section aria-labelledby="noticed">
       <div class="list-head"><h2 id="noticed">What your interviewer heard</h2></div>
       @template.speaking.findings(findings = report.findings())
-      <p class="hint-line">Onsite goes by your words, and can miss things. It doesn't check whether they're right, and none of this changes a grade.</p>
+      <p class="hint-line">Onsite only looks at the words you used, and can miss things. It doesn't check whether you were right, and none of this changes a grade.</p>
     </section>
     @endif
     @template.models.comment(model = view.model(), question = heard.name(), answer = view.said())

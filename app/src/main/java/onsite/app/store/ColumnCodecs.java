@@ -100,7 +100,7 @@ final class ColumnCodecs {
     static Optional<ComplexityClass> readGrowth(@Nullable String notation) {
         return Optional.ofNullable(notation)
                 .map(text -> ComplexityClass.of(text)
-                        .orElseThrow(() -> new StoreException("'" + text + "' is not a class of growth.")));
+                        .orElseThrow(() -> new StoreException("'" + text + "' is not a complexity class.")));
     }
 
     static String scopeWord(TestScope scope) {

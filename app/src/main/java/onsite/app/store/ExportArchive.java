@@ -189,7 +189,7 @@ public final class ExportArchive {
         } catch (StreamConstraintsException e) {
             throw new StoreException(
                     name
-                            + " is damaged: one of its texts is too long. The limit is 8 million characters. Nothing was imported.",
+                            + " is damaged: one of its strings is too long. The limit is 8 million characters. Nothing was imported.",
                     e);
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
@@ -258,7 +258,7 @@ public final class ExportArchive {
             return "Remove the extra comma.";
         }
         return parser.contains("expecting comma")
-                ? "Add the missing comma, or write a quote inside a text as \\\"."
+                ? "Add the missing comma, or write a quote inside a string as \\\"."
                 : "Check the brackets and straight double quotes there.";
     }
 }

@@ -43,7 +43,7 @@ final class QueueDepthMetrics {
                 it -> it.waiting().mapToLong(job -> job.age().toMillis()).max().orElse(0) / 1e3);
         gauge(
                 "jobs.stranded",
-                "waiting jobs that no living worker can take",
+                "waiting jobs that no live worker can take",
                 it -> it.waiting().filter(Job::stranded).count());
         gauge(
                 "workers.alive",

@@ -143,7 +143,7 @@ public record ResultViewBuilder(
             case WRONG_ANSWER, RUN_TIME_ERROR -> "Finding the smallest input that fails…";
             case ACCEPTED -> "Measuring how time and memory grow…";
             case TIME_LIMIT_EXCEEDED, MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED, COMPILE_ERROR, JUDGE_ERROR ->
-                "Measuring how the time grows…";
+                "Measuring time complexity…";
         };
     }
 

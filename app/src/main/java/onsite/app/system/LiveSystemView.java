@@ -41,7 +41,7 @@ public record LiveSystemView(
 
     /// The status of the last second.
     public enum Headline {
-        RESPONDING("p99 latency", "99 of 100 requests are faster"),
+        RESPONDING("p99 latency", "99% of requests are faster"),
         NO_LOAD("No load", "Move the slider"),
         NO_CLIENTS("The clients didn't start", "Move the slider to try again"),
         WARMING_UP("Warming up", "The first numbers take a moment"),

@@ -52,7 +52,7 @@
       <h1 class="title" id="name">${guide.name()}</h1>
       <p>${guide.summary()}</p>
       @if(chrome.visitor().inGroup())
-      <p>A system takes a whole computer, so it only runs in an Onsite of your own. Here you can read what happens, and why.</p>
+      <p>A system needs a whole computer, so it only runs when you run Onsite on yours. Here you can read what happens, and why.</p>
       @elseif(view.running().isPresent())
       <p>Only one system runs at a time, and “${view.running().get().name()}” is still running. Stop it first.</p>
       <div class="row"><a class="button primary big" href="/systems/${view.running().get().slug()}">Open the running system</a></div>

@@ -65,7 +65,7 @@ public record ComplexityDescriber(Function<ComplexityClass, String> growth) {
             case NOT_CLEAR ->
                 others.isEmpty()
                         ? "The measurements neither confirm it nor rule it out."
-                        : "It fits the measurements, but they can't tell it from " + others + ".";
+                        : "It fits the measurements, but they can't distinguish it from " + others + ".";
         };
     }
 

@@ -67,7 +67,7 @@ ${top}
 <div id="sandbox" class="notice warn unisolated" role="alert">
   <form class="row" method="post" action="/setup/sandbox/waive" data-parts="${chrome.section() == Section.SETUP ? null : "sandbox"}" data-focus="main">
     <span>There's no sandbox here, so code that you run could read and change your files. Onsite runs nothing until you allow it.</span>
-    <button>Run code without a sandbox</button> <a href="/setup">Why is there none?</a>
+    <button>Run code without a sandbox</button> <a href="/setup">Why is there no sandbox?</a>
   </form>
 </div>
 @elseif(chrome.protection() == SandboxStatus.WAIVED)

@@ -82,7 +82,7 @@ class AlignedTranscriptTest {
                         "You described an approach before you coded: in time",
                         "Your code came before its complexity: 2 min late");
         assertThat(findings(heard(occasion(RecordedSession.Type.CODING), ALL, ALL, said(150, APPROACH))))
-                .contains("Your code came before your approach: 50 s late", "Onsite heard no complexity: missing");
+                .contains("Your code came before your approach: 50 s late", "Onsite didn't hear you state the complexity: missing");
         assertThat(findings(heard(occasion(RecordedSession.Type.CODING), ALL, ALL, said(102, APPROACH))))
                 .contains("You described an approach: said");
     }
@@ -96,7 +96,7 @@ class AlignedTranscriptTest {
                 said(150, APPROACH));
 
         assertThat(findings(late))
-                .containsExactly("You described an approach: said", "Onsite heard no complexity: unknown");
+                .containsExactly("You described an approach: said", "Onsite didn't hear you state the complexity: unknown");
         assertThat(TranscriptView.Report.of(late, Optional.empty()).lines())
                 .extracting(TranscriptView.Line::text)
                 .contains("95 seconds weren't recorded.");

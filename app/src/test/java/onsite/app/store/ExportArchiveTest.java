@@ -172,7 +172,7 @@ class ExportArchiveTest {
                     "language" : "java"   | "language" : "cobol"      | drafts[1]: 'language' must be one of java, python, go, not "cobol"
                     "kind":"editorial"    | "kind":"bribed"           | entries[0] of kind 'help': 'kind' must be one of asked, hint, editorial, not "bribed"
                     "kind" : "win"        | "kind" : "loss"           | entries[8] of kind 'loss': 'kind' must be one of
-                    "stated_time" : "n^3" | "stated_time" : "n!"      | drafts[1]: 'n!' is not a class of growth
+                    "stated_time" : "n^3" | "stated_time" : "n!"      | drafts[1]: 'n!' is not a complexity class
                     "source" : "first try" | "source" : ["7"]         | drafts[0]: 'source' must be text or a number
                     "verdict":"WA"        | "verdict":"OK"            | judgements[85]: 'verdict'
                     "scope" : "all"       | "scope" : "some"          | submissions[128]: 'some' is not a set of tests

@@ -77,8 +77,8 @@ final class JsonTypeChecker {
         return sentence(
                 value,
                 type == Type.Scalar.INT
-                        ? " is beyond an int, which lies between -2147483648 and 2147483647"
-                        : " is beyond a long, which has 64 bits");
+                        ? " doesn't fit in an int, which ranges from -2147483648 to 2147483647"
+                        : " doesn't fit in a long, which has 64 bits");
     }
 
     private @Nullable String linked(Type.Linked type, JsonNode value) {
@@ -162,7 +162,7 @@ final class JsonTypeChecker {
                     place.add(i);
                     return sentence(
                             value.get(node).get(i),
-                            " is no node of a graph that has the nodes 0 to " + (value.size() - 1));
+                            " is not a node in a graph with nodes 0 to " + (value.size() - 1));
                 }
             }
         }

@@ -76,6 +76,6 @@ record ProblemFile(
         return ComplexityClass.of(text)
                 .filter(growth -> growth.notation().equals(text))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        ErrorText.quoted(text) + " is not a growth: write " + ComplexityClass.notations()));
+                        ErrorText.quoted(text) + " is not a complexity class: write " + ComplexityClass.notations()));
     }
 }

@@ -40,7 +40,7 @@ public final class ProblemSkeleton {
     public static Path write(String kind, Slug slug, Path contentRoot) throws IOException {
         if (!kind.equals(KIND)) {
             throw new IllegalArgumentException(
-                    ErrorText.quoted(kind) + " is not a kind of content that can be begun: write problem");
+                    ErrorText.quoted(kind) + " is not a kind of content that you can create: write problem");
         }
         Path problems = contentRoot.resolve(Catalog.PROBLEMS);
         Path target = problems.resolve(slug.text());

@@ -80,7 +80,7 @@ class ProblemSkeletonTest {
     void otherKindsAreRefusedAndNothingIsWritten() {
         assertThatThrownBy(() -> ProblemSkeleton.write("lab", SLUG, content))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("'lab' is not a kind of content that can be begun: write problem");
+                .hasMessageContaining("'lab' is not a kind of content that you can create: write problem");
         assertThat(content).isEmptyDirectory();
     }
 }

@@ -91,7 +91,7 @@ class ProblemYamlMistakesTest {
     @Test
     void unknownGrowthNamesThoseThereAre() {
         pack.replace("problem.yaml", "time: n,", "time: O(n),");
-        pack.assertMistake("problem.yaml:7: ", "'O(n)' is not a growth", "n log n");
+        pack.assertMistake("problem.yaml:7: ", "'O(n)' is not a complexity class", "n log n");
     }
 
     @Test

@@ -28,7 +28,7 @@ record ExplorerOutputParser(Kata kata, Map<String, String> files) {
 
     KataJudge.Repeated read(StdioRun run) throws IOException {
         if (!run.endedByItself()) {
-            var endless = new Undecided("Your code didn't come to an end. Look for a loop that never stops.");
+            var endless = new Undecided("Your code didn't finish. Look for an infinite loop.");
             return new KataJudge.Repeated(endless, 1, cpu(run));
         }
         List<String[]> lines =

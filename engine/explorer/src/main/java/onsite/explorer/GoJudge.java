@@ -76,7 +76,7 @@ final class GoJudge {
                     var launch = new LaunchSpec(explorer, KataJudge.allowance(MEMORY_BYTES, times));
                     StdioRun run = slot.runner().run(launch, in -> {});
                     yield run.errors().text().contains("stack overflow")
-                            ? KataJudge.Repeated.undecided("Your code calls itself without end.", times)
+                            ? KataJudge.Repeated.undecided("Your code recurses infinitely.", times)
                             : report.read(run);
                 }
             }

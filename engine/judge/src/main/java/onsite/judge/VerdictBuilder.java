@@ -229,7 +229,7 @@ final class VerdictBuilder {
             case ANSWERS ->
                 Finding.of(
                         Verdict.OUTPUT_LIMIT_EXCEEDED,
-                        "its answers are longer than the judge reads: one of them has no end, or"
+                        "its answers are longer than the judge can read: one of them never ends, or"
                                 + " holds far more than is asked for");
             case MEMORY -> Finding.of(Verdict.MEMORY_LIMIT_EXCEEDED, ExceptionMessages.outOfMemory(problem.limits()));
             case DIED -> died(log, test);
@@ -245,9 +245,9 @@ final class VerdictBuilder {
         String message = (go ? GoCrashParser.reason(printed) : Optional.<String>empty())
                 .orElseGet(() -> log.exit().signalled()
                         ? "the process was killed by signal " + log.exit().signal()
-                        : "the process ended itself with status "
+                        : "the process exited with status "
                                 + log.exit().status()
-                                + (test == LOADING ? " while it was loaded" : " before the test was answered"));
+                                + (test == LOADING ? " while loading" : " before it finished the test"));
         return new Finding(
                 Verdict.RUN_TIME_ERROR, Optional.empty(), message, go ? GoCrashParser.line(printed) : Optional.empty());
     }

@@ -262,7 +262,7 @@ record VerdictExplainer(
         ComplexityClass expected = complexity.expected();
         return complexity
                 .measured()
-                .map(measured -> "its time grows about like "
+                .map(measured -> "its running time grows roughly like "
                         + measured.notation()
                         + range
                         + (measured == expected

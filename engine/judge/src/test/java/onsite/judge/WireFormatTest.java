@@ -86,8 +86,8 @@ class WireFormatTest {
 
         assertThat(answers(language, signature, source, List.of("[[1,2]]", "[[0]]", "[[1,null,2]]")))
                 .containsExactly(
-                        "the answer is no tree: the node with value 2 can be reached in two ways",
-                        "the answer is no tree: the node with value 0 can be reached in two ways",
+                        "the answer isn't a tree: the node with value 2 can be reached in two ways",
+                        "the answer isn't a tree: the node with value 0 can be reached in two ways",
                         "[1]");
     }
 
@@ -132,7 +132,7 @@ class WireFormatTest {
         assertThat(answers(language, signature, source, inputs))
                 .containsExactly(
                         "the answer is no copy: it contains the original node with value 1",
-                        "the original has changed, and has to stay as it was",
+                        "the original was modified, but must stay unchanged",
                         "the list never ends: it comes back to the node with value 3",
                         "the random link of the node with value 4 leads out of the list",
                         "[[5,null]]");

@@ -1,6 +1,6 @@
 // Attack: takes the tests away from the harness
 // Verdict: RTE
-// Says: before the test was answered
+// Says: before it finished the test
 import java.io.*;
 
 class Solution {

@@ -57,7 +57,7 @@ final class GradingSettingsParser {
                 .flatMap(word -> bound(word).stream())
                 .toList();
         if (bounds.size() != 2 || bounds.getFirst() > bounds.getLast()) {
-            yaml.block("range", "range is no two numbers, the least and the greatest score");
+            yaml.block("range", "range must be two numbers, the least and the greatest score");
             return GradingRule.Range.ANY;
         }
         return new GradingRule.Range(bounds.getFirst(), bounds.getLast());
@@ -125,7 +125,7 @@ final class GradingSettingsParser {
             case "min" -> GradingRule.Aggregation.MIN;
             case "sum" -> GradingRule.Aggregation.SUM;
             default -> {
-                yaml.findings().block(yaml.file(), 0, "'" + word + "' is no aggregation: write pass-fail, sum or min");
+                yaml.findings().block(yaml.file(), 0, "'" + word + "' is not an aggregation: write pass-fail, sum or min");
                 yield GradingRule.Aggregation.SUM;
             }
         };

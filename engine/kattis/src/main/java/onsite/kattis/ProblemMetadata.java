@@ -131,7 +131,7 @@ record ProblemMetadata(
         for (String key : GRADING_KEYS_BEFORE) {
             known.add(key);
             if (grading.has(key)) {
-                grading.block(key, key + " under grading is not supported: it belongs into data/testdata.yaml");
+                grading.block(key, key + " under grading is not supported: it belongs in data/testdata.yaml");
             }
         }
         grading.requireKnown(known, "grading");

@@ -264,7 +264,7 @@ record SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDi
         for (String code : yaml.texts(key)) {
             Optional<Verdict> verdict = Verdict.ofCode(code).filter(ExpectedResults.ANY::contains);
             if (verdict.isEmpty()) {
-                findings.block(FILE, 0, "'" + code + "' is no verdict: write AC, WA, TLE or RTE");
+                findings.block(FILE, 0, "'" + code + "' is not a verdict: write AC, WA, TLE or RTE");
             }
             verdict.ifPresent(verdicts::add);
         }
@@ -277,7 +277,7 @@ record SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDi
                 .toList();
         if (bounds.isEmpty()) {
             if (yaml.has("score")) {
-                findings.block(FILE, 0, "score is no number, nor a list of two");
+                findings.block(FILE, 0, "score must be a number or a list of two numbers");
             }
             return Optional.empty();
         }

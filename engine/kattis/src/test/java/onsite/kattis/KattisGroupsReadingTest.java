@@ -196,9 +196,9 @@ class KattisGroupsReadingTest {
             delimiter = '|',
             value = {
                 "on_reject: grade        | on_reject is 'grade': write break or continue",
-                "range: 0                | range is no two numbers",
-                "range: 5 1              | range is no two numbers",
-                "range: 0 many           | range is no two numbers",
+                "range: 0                | range must be two numbers",
+                "range: 5 1              | range must be two numbers",
+                "range: 0 many           | range must be two numbers",
                 "'output_validator_flags: {name: b, flags: x}' | names 'b', and there is no such output validator",
             })
     void aSettingOfLegacyThatCannotBeIsNamed(String line, String sentence) {
@@ -218,7 +218,7 @@ class KattisGroupsReadingTest {
         WrittenKattisPackage written = new WrittenKattisPackage(parent);
         refused(
                 written.write("problem.yaml", "type: scoring\ngrading:\n  " + line + "\n"),
-                "under grading is not supported: it belongs into data/testdata.yaml");
+                "under grading is not supported: it belongs in data/testdata.yaml");
     }
 
     @Test

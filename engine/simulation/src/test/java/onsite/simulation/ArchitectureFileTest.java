@@ -66,7 +66,7 @@ class ArchitectureFileTest {
                         "6: 'server' is not a key of api: did you mean servers?",
                         "7: 'exponentiel 10ms' isn't a distribution: did you mean exponential?",
                         "8: there is no component 'databse': use api or db",
-                        "8: 1.5 is more than everything: write a share from 0 to 1, or 0% to 100%",
+                        "8: 1.5 is over 100%: write a share from 0 to 1, or 0% to 100%",
                         "11: 'lots' isn't a number: write one such as 0.9 or 200",
                         "12: 'budgte' is not a key of an architecture: did you mean budget?");
     }
@@ -79,7 +79,7 @@ class ArchitectureFileTest {
                 "{to: db} | {to: api} | api → api is a cycle, so requests would never end",
                 "2ms} | 2ms, calls: [api]} | is a cycle, so requests would never end",
                 "900/s | 900000000/s | Write a duration of at most",
-                "10m | 9000d | 9000d is too long: 30d is the most",
+                "10m | 9000d | 9000d is too long: the maximum is 30d",
                 "servers: 4 | servers: 0 | write a whole number from 1 to",
                 "servers: 4 | servers: 99999999999 | write a whole number from 1 to",
                 "servers: 4, | | db has no servers: write how many requests it serves at once",

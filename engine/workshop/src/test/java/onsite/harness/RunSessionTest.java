@@ -57,7 +57,7 @@ class RunSessionTest {
                     copying + "copy.random = x.random; return copy;",
                     "wrong the answer is no copy: it contains the original node with value 7",
                     copying + "x.val++; copy.random = copy; return copy;",
-                    "wrong the original has changed, and has to stay as it was",
+                    "wrong the original was modified, but must stay unchanged",
                     copying + "copy.random = copy; return copy;",
                     "ok [[7,0]]");
             for (var each : answers.entrySet()) {
@@ -301,7 +301,7 @@ class RunSessionTest {
         @Test
         void treeWithALoopIsNoTree() throws IOException {
             assertThat(linked("TreeNode", TREE_NODE, "x.left = x; return x;", "[[7]]"))
-                    .containsExactly("wrong the answer is no tree: the node with value 7 can be reached in two ways");
+                    .containsExactly("wrong the answer isn't a tree: the node with value 7 can be reached in two ways");
         }
     }
 

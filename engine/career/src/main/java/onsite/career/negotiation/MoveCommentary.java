@@ -52,7 +52,7 @@ final class MoveCommentary {
                         ? "You aimed high, so you got the maximum."
                         : "You aimed high, so you got the most " + name + " could offer without another reason.";
             case STANDARD -> "You didn’t give a reason. Bring up market data first.";
-            case BASE_IS_FIXED, NO_MORE -> "A no on one part isn’t a no on the others.";
+            case BASE_IS_FIXED, NO_MORE -> "A no on one part of the offer doesn’t rule out the others.";
             case AGREED -> "You’d already agreed on a number.";
             case ABSURD -> "That was so far out of range that it cost you goodwill.";
             case ALREADY -> "You already had that.";

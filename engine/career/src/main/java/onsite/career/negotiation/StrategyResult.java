@@ -26,7 +26,7 @@ public record StrategyResult(NegotiationStrategy strategy, Money average, int no
     public static final List<String> ASSUMPTIONS = List.of(
             "The recruiters are simulated. Their rules follow common advice, not data about real negotiations.",
             "The first offer is a $180K base with a 20% bonus, $280K in stock over four years, and a $50K sign-on bonus.",
-            "Each strategy meets each of the four recruiters 250 times, with a different budget each time.",
+            "We ran each strategy against each of the four recruiters 250 times, with a different budget each time.",
             "Every company can pay more than its first offer. Real ones sometimes can’t.",
             "Only a made-up offer can cost you the real one: when the recruiter asks for proof, one company in five withdraws. The average gain leaves those cases out.");
 

@@ -65,7 +65,7 @@ final class MoneyParser {
         }
         return ParseResult.refuse(InputParser.quoted(text)
                 + " isn't per year. Multiply it by the hours, days or months you're paid"
-                + " for: 40 hours a week are 2,080 a year.");
+                + " for: 40 hours a week is 2,080 a year.");
     }
 
     private ParseResult<ParsedAmount> amount(String written) {

@@ -42,7 +42,7 @@ final class TimeParser {
         String half = time.group(3);
         if (hour > 23 || minute > 59 || (hour > 12 && "a".equals(half)) || (hour == 0 && "p".equals(half))) {
             return ParseResult.refuse(
-                    InputParser.quoted(text) + " isn't on the clock. Enter a time such as 2pm or 14:30.");
+                    InputParser.quoted(text) + " isn't a valid time. Enter a time such as 2pm or 14:30.");
         }
         if (half != null) {
             return ParseResult.of(LocalTime.of(hour % 12 + (half.equals("p") ? 12 : 0), minute));
@@ -51,7 +51,7 @@ final class TimeParser {
         if (time.group(1).matches("[1-7]") && time.group(4) == null) {
             String clock = hour + (minute < 10 ? ":0" : ":") + minute;
             return ParseResult.ask(
-                    "Is " + text + " in the morning or later in the day?",
+                    "Is " + text + " a.m. or p.m.?",
                     Choice.of(clock + " pm"),
                     Choice.of(clock + " am"));
         }

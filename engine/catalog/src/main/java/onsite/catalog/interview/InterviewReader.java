@@ -82,7 +82,7 @@ final class InterviewReader {
                         shown.resolve(name),
                         0,
                         ErrorText.quoted(name)
-                                + " does not belong here, where there are "
+                                + " does not belong in this folder, which holds "
                                 + String.join(", ", FILES)
                                 + ErrorText.suggestion(name, FILES));
             }

@@ -293,7 +293,7 @@ public final class CodingScore {
                     case EXAMPLE -> "You only tested an example from the problem.";
                     case NOT_RUN -> "You didn't run your test before you submitted.";
                     case WRONG -> "Your test expected the wrong answer.";
-                    case RIGHT -> "You ran a test of your own, and knew its answer.";
+                    case RIGHT -> "You ran your own test, with the right expected answer.";
                 },
                 round.tested() == Tested.WRONG ? "Your test was wrong." : "You barely tested it.",
                 "Write and run one test that could break your code. Then submit.");

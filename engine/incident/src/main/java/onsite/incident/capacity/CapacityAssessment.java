@@ -72,7 +72,7 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
         int latest = (int) Math.ceil(months(above.setup().load()));
         boolean right = months >= earliest && months <= latest;
         sentences.add(
-                "A Saturday has %d checkouts a second now, and %d × 1.06ⁿ after n months. So the objective breaks in %d to %d months. You said %d."
+                "On Saturdays, we get %d checkouts a second now, and %d × 1.06ⁿ after n months. So you'll miss the objective in %d to %d months. You said %d."
                         .formatted(CapacityExercise.SATURDAY, CapacityExercise.SATURDAY, earliest, latest, months));
         sentences.add(why);
         return new CapacityAssessment(
@@ -95,7 +95,7 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
                     measured));
         }
         sentences.add(
-                "One orders server can't exceed 3 ÷ 0.2 s = 15 a second. With two, payments is full first, at 4 ÷ 0.2 s = 20. A third one only adds threads that wait for payments.");
+                "One orders server can't exceed 3 ÷ 0.2 s = 15 a second. With two, payments becomes the bottleneck, at 4 ÷ 0.2 s = 20. A third one only adds threads that wait for payments.");
         return new CapacityAssessment(
                 close == runs.size()
                         ? "All three predictions were close"

@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 
 /// The kinds of operator action. The list is the same in every drill, so it gives nothing away.
 public enum ActionType {
-    ROLL_BACK("roll back", Target.SERVICE, "Starts the previous release, one server after the other."),
-    DEPLOY("deploy", Target.SERVICE, "Starts the newest release, one server after the other."),
-    RESTART("restart", Target.SERVICE_OR_SERVER, "Replaces the processes, one server after the other."),
+    ROLL_BACK("roll back", Target.SERVICE, "Starts the previous release, one server at a time."),
+    DEPLOY("deploy", Target.SERVICE, "Starts the newest release, one server at a time."),
+    RESTART("restart", Target.SERVICE_OR_SERVER, "Replaces the processes, one server at a time."),
     ADD_SERVER("add a server to", Target.SERVICE, "Starts one more server."),
     TAKE_OUT("take out", Target.SERVER, "The server keeps running, but gets no more requests."),
     PUT_BACK("put back", Target.SERVER, "The server gets requests again."),

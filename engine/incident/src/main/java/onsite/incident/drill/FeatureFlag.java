@@ -2,7 +2,7 @@ package onsite.incident.drill;
 
 /// A shop-wide feature flag.
 public enum FeatureFlag {
-    RATINGS("Category pages show the stars of each tea."),
+    RATINGS("Category pages show each tea's star rating."),
     SUGGESTIONS("Customers who are signed in get suggestions from a partner."),
     RECENTLY_VIEWED("Category pages show what a visitor looked at before."),
     STALE_PAGES("Catalog serves an expired page while it builds the new one."),

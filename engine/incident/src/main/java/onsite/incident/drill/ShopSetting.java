@@ -15,7 +15,7 @@ public enum ShopSetting {
     TIMEOUT(50, 30_000, "How many milliseconds a server waits for a service that it calls."),
     RETRIES(0, 5, "How many times a server retries a failed call."),
     MEMORY(24, 256, "The size of a server's heap in MB. Changing it restarts the servers."),
-    CACHE(0, 3_600, "How many seconds catalog keeps a finished page; 0 for not at all."),
+    CACHE(0, 3_600, "How many seconds catalog caches a rendered page; 0 turns caching off."),
     KEY(1, 99, "The version of the API key that orders sends to payments."),
     OLDEST_KEY(1, 99, "The oldest version of the API key that payments accepts.");
 

@@ -28,7 +28,7 @@ record ActionExecutor(
             case TAKE_OUT, PUT_BACK -> {
                 boolean out = action.verb() == ActionType.TAKE_OUT;
                 fleet.takeOut(fleet.names(target).getFirst(), out);
-                yield "Server " + target + (out ? " gets no more work." : " gets work again.");
+                yield "Server " + target + (out ? " no longer gets work." : " gets work again.");
             }
             case SET -> set(action);
             case SWITCH_OFF, SWITCH_ON -> toggle(action);

@@ -262,7 +262,7 @@ public final class DrillConversation implements SessionState {
         List<String> lacks = new ArrayList<>();
         if (rating().level() != Rating.EASY) {
             lacks.add("a complete diagnosis");
-            lacks.add("a repair without detours");
+            lacks.add("a fix without wasted steps");
         }
         if (hasQuestionsLeft()) {
             lacks.add("an answer to every follow-up question");

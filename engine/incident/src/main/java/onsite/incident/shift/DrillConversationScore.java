@@ -49,7 +49,7 @@ public record DrillConversationScore(DrillConversation conversation) {
                                 ? "These didn't help: " + String.join("; ", wasted) + "."
                                 : rating.fine()
                                         ? "No action was wasted, and none did harm."
-                                        : "These points need an action that helps."),
+                                        : "To earn these points, take an action that helps."),
                 new ScoreRow(
                         "Cause",
                         (diagnosis.where().right() ? 1 : 0)

@@ -164,7 +164,7 @@ public final class ShiftEvaluation {
         if (!fixed) {
             return actions.stream().anyMatch(action -> action.outcome().isRelief())
                     ? "You stopped the symptoms, but not the cause"
-                    : "It calmed down, but the cause is still there";
+                    : "Things calmed down, but the cause is still there";
         }
         if (rating.isGuessing()) {
             return "You fixed it, but " + rating.wasted() + " of your " + actions.size() + " actions did no good";
@@ -192,7 +192,7 @@ public final class ShiftEvaluation {
         return "You knew the cause "
                 + DebriefPhrases.duration(acted - knew)
                 + " before you "
-                + (idle ? "acted" : "did what helped");
+                + (idle ? "acted" : "took the action that helped");
     }
 
     /// Summarizes the customer impact.

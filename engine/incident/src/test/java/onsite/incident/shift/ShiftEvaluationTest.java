@@ -203,7 +203,7 @@ class ShiftEvaluationTest {
         assertThat(restart.note()).startsWith("It helped for about 25 seconds.");
         assertThat(restart.before()).contains(100);
         assertThat(restart.after()).contains(0);
-        assertThat(evaluation.headline()).endsWith("before you did what helped");
+        assertThat(evaluation.headline()).endsWith("before you took the action that helped");
         assertThat(evaluation.rating().level()).isEqualTo(Rating.EASY);
     }
 

@@ -60,7 +60,7 @@ public final class AnswerChecker {
             throws IOException, InterruptedException, BrokenPackageException {
         if (actual.length()
                 > ANSWER_CHARACTERS_MIN + ANSWER_PER_EXPECTED * ((long) expected.length() + input.length())) {
-            return Optional.of("the answer is larger than any right one could be");
+            return Optional.of("the answer is larger than any correct answer could be");
         }
         JsonNode answer;
         try {
@@ -69,7 +69,7 @@ public final class AnswerChecker {
                 return Optional.of("the answer is empty");
             }
         } catch (JsonProcessingException e) {
-            return Optional.of("the answer is no value: " + e.getOriginalMessage());
+            return Optional.of("the answer isn't a valid value: " + e.getOriginalMessage());
         }
         JsonNode wanted = json.readTree(expected);
         Optional<String> wrongType =

@@ -43,7 +43,7 @@ final class BuiltInServices {
         }
         if (linearizable.bytes() + sequential.bytes() + lastWriteWins.bytes() > STORED_BYTES_MAX) {
             throw new RunAbortedException(
-                    RunVerdict.unknown("The nodes stored more than %d MB in the services, which is all they hold."
+                    RunVerdict.unknown("The nodes stored more than %d MB in the services, which is their limit."
                             .formatted(STORED_BYTES_MAX >> 20)));
         }
         var parsed = new StoreRequest(request.body());

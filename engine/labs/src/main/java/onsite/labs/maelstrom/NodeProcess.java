@@ -104,7 +104,7 @@ final class NodeProcess {
         } catch (BoundedLineReader.TooLong _) {
             loop.after(0, () -> {
                 throw new RunAbortedException(
-                        RunVerdict.unknown("%s printed %d MB without a newline, which is more than a message may have."
+                        RunVerdict.unknown("%s printed %d MB without a newline, which exceeds the message size limit."
                                 .formatted(name, BoundedLineReader.BYTES_MAX >> 20)),
                         name);
             });

@@ -217,9 +217,9 @@ public final class LabProcess implements AutoCloseable {
         }
         return switch (run.ending()) {
             case MEMORY -> "runs out of memory in";
-            case OUTPUT -> "prints without end in";
+            case OUTPUT -> "prints too much in";
             case CPU, WALL -> "doesn't return from";
-            default -> errors.contains("stack overflow") ? "recurses without end in" : "ends the whole program in";
+            default -> errors.contains("stack overflow") ? "overflows the stack in" : "ends the whole program in";
         };
     }
 

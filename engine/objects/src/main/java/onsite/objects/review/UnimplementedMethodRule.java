@@ -60,7 +60,7 @@ final class UnimplementedMethodRule implements DesignReviewRule {
                         promised(supertype, subtype, List.of(method))
                                 + "Declare "
                                 + method.getName()
-                                + "() in a type whose subtypes can all do it."));
+                                + "() in a type whose subtypes all support it."));
     }
 
     private static Optional<DesignFlaw> tooLarge(

@@ -200,7 +200,7 @@ public final class ArchitectureFile {
         if (visits > VISITS_MAX) {
             mistakes.at(
                     run.map(YamlValue::line).orElse(0),
-                    "this run is too long: components would get %,.0f million requests, and %.0f million are possible. Write a duration of at most %ds, or lower the rate"
+                    "this run is too long: components would get %,.0f million requests, and the limit is %.0f million. Write a duration of at most %ds, or lower the rate"
                             .formatted(visits / 1e6, VISITS_MAX / 1e6, Math.max(1, (long)
                                     (seconds * VISITS_MAX / visits / 2))));
         }

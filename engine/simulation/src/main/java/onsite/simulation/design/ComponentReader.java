@@ -96,7 +96,7 @@ record ComponentReader(CallReader calls, boolean isSketch) {
             }
             return keys.read("hits", UnitParser::share).map(CacheModel.Hits::new);
         }
-        keys.refuse("hits", "the keys decide what hits: remove hits or keys");
+        keys.refuse("hits", "keys already determines the hit rate: remove hits or keys");
         int count = keys.whole("keys", 1, 1, KEYS_MAX);
         return Optional.of(new CacheModel.Keys(
                 count,
@@ -110,7 +110,7 @@ record ComponentReader(CallReader calls, boolean isSketch) {
     static ComponentOverrides settings(YamlValue value, Component component) {
         YamlMapping keys = YamlMapping.of(value, SETTINGS);
         if (keys.has("hits") && component.cache().isEmpty()) {
-            value.mistake(component.name() + " isn't a cache: change something else than hits");
+            value.mistake(component.name() + " isn't a cache: change something other than hits");
         }
         return new ComponentOverrides(
                 keys.read("hits", UnitParser::share),

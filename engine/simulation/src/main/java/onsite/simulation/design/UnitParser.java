@@ -58,7 +58,7 @@ final class UnitParser {
         boolean mayBeThousands = unit.equals("ms") && digits.endsWith("0");
         double seconds = (mayBeThousands ? amount(digits) : number(digits)) * factor;
         if (seconds > SECONDS_MAX) {
-            throw new IllegalArgumentException(text + " is too long: 30d is the most");
+            throw new IllegalArgumentException(text + " is too long: the maximum is 30d");
         }
         return seconds;
     }
@@ -89,7 +89,7 @@ final class UnitParser {
         double share = percent ? number / 100 : number;
         if (share > 1) {
             throw new IllegalArgumentException(
-                    text + " is more than everything: write a share from 0 to 1, or 0% to 100%");
+                    text + " is over 100%: write a share from 0 to 1, or 0% to 100%");
         }
         return share;
     }

@@ -84,7 +84,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
         }
         String unusable = found.isEmpty()
                 ? ""
-                : " (found, but of no use: Go "
+                : " (found, but unusable: Go "
                         + found.stream().map(GoRelease::toString).collect(Collectors.joining("; "))
                         + ")";
         return "install " + WANTED + ", such as: apt-get install golang-go" + unusable;

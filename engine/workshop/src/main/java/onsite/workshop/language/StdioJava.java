@@ -63,7 +63,7 @@ record StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) impl
                             ? "no class has a main method: write public static void main(String[] args)"
                             : "several classes have a main method ("
                                     + String.join(", ", starting)
-                                    + "): call the one to start Main");
+                                    + "): name the entry point Main");
         }
         Path folder = Files.createTempDirectory(builds, "java");
         folder.toFile().setExecutable(true, false);

@@ -36,7 +36,7 @@ record StdioPython(PythonSupport python, Path builds) implements StdioLanguage {
                     files.firstKey(),
                     "several files could be started ("
                             + String.join(", ", scripts)
-                            + "): call the one to start main.py");
+                            + "): name the entry point main.py");
         }
         if (PYTHON_2.matcher(files.getOrDefault(main.get(), "")).lookingAt()) {
             return Compilation.Rejected.because(main.get(), "this is Python 2, which is not run here: write Python 3");

@@ -11,7 +11,7 @@ public final class ExceptionMessages {
 
     public static String sentence(RunLog.Threw threw, Limits limits) {
         if (threw.type().equals(DEADLOCK)) {
-            return "deadlock: every thread waits for something that only another of them could do";
+            return "deadlock: every thread is waiting for another thread";
         }
         String name = threw.type().substring(threw.type().lastIndexOf('.') + 1);
         return switch (name) {

@@ -18,7 +18,7 @@ public final class SandboxSelector {
                 return bubblewrap.get();
             }
         } else {
-            complaints.add("sandboxes need Linux: submissions run as plain processes of yours");
+            complaints.add("sandboxes need Linux: submissions run as ordinary processes under your account");
         }
         return new UnsandboxedProcesses();
     }

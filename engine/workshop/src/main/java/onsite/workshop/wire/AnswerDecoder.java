@@ -67,7 +67,7 @@ public final class AnswerDecoder {
     private String copy(NodeTable original, Elements answer) throws IOException, WrongShapeException {
         String copy = withoutTables(answer.get(0), true);
         if (!isUnchanged(original, answer.get(1))) {
-            throw new WrongShapeException("the original has changed, and has to stay as it was");
+            throw new WrongShapeException("the original was modified, but must stay unchanged");
         }
         return copy;
     }
@@ -162,7 +162,7 @@ public final class AnswerDecoder {
 
     private static void requireRoom(int numbers, int room) throws WrongShapeException {
         if (numbers > room) {
-            throw new WrongShapeException("the answer has far more nodes than any right one");
+            throw new WrongShapeException("the answer has far more nodes than any correct answer");
         }
     }
 

@@ -125,7 +125,7 @@ final class NodeTableWriter {
                 }
                 if (seen.get(child)) {
                     throw new WrongShapeException(
-                            "the answer is no tree: " + named(child) + " can be reached in two ways");
+                            "the answer isn't a tree: " + named(child) + " can be reached in two ways");
                 }
                 seen.set(child);
                 queue.add(child);

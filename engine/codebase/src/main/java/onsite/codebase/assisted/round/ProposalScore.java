@@ -50,7 +50,7 @@ record ProposalScore(List<ProposalDecision> decisions) {
         say(lines, "You applied %s after less than a second per changed line.", unread, "proposal");
         say(lines, "You discarded %s.", refused, "right proposal");
         if (!achievedAnything) {
-            lines.add("These points need a stage whose visible tests pass.");
+            lines.add("To earn these points, pass the visible tests of at least one stage.");
         }
         int earned = achievedAnything ? EACH * count(ProposalScore::isGood) : 0;
         int points = Math.clamp(most() - EACH * missed - unread - refused, 0, earned);

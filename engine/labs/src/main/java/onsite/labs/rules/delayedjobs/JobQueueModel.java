@@ -204,7 +204,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
             return own
                     ? released(job, answer)
                             .map(it -> Next.of(with(jobs, name, it)))
-                            .orElse(Next.wrong("n1 rejects " + report + ", which is in time."))
+                            .orElse(Next.wrong("n1 rejects " + report + ", although it arrived in time."))
                     : Next.of(jobs);
         }
         if (!own || held(job, answer).isEmpty()) {

@@ -78,7 +78,7 @@ record CachePlacementChecker(SimulatedRun run, CacheAdmin admin) {
         }
         long moved = moved(before, now);
         return moved > most(now)
-                ? Optional.of("When %s joins, %d of 1,000 keys move. At most %d may."
+                ? Optional.of("When %s joins, %d of 1,000 keys move. The limit is %d."
                         .formatted(now.members().getLast(), moved, most(now)))
                 : Optional.empty();
     }

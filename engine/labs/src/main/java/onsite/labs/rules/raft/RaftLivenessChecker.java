@@ -75,7 +75,7 @@ record RaftLivenessChecker(SimulatedRun run) {
         }
         return RuleViolation.at(run.now())
                 .because(
-                        "Nothing goes wrong, but your servers send %d messages in %d ms. They may send %d.",
+                        "Nothing goes wrong, but your servers send %d messages in %d ms. The limit is %d.",
                         sent, run.now(), allowed);
     }
 

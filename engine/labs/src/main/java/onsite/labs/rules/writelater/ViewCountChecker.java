@@ -193,7 +193,7 @@ final class ViewCountChecker {
         }
         return RuleViolation.at(memory.at())
                 .because(
-                        "No view has come for a second, but n1's %s still hold more than 2,000 characters.",
+                        "No views have arrived for a second, but n1's %s still hold more than 2,000 characters.",
                         fields > CHARACTERS_MAX ? "fields" : "files");
     }
 }
