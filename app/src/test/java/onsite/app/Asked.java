@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.mock.ClarifyingQuestions;
 import onsite.app.systemdesign.DesignMessageMatcher;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.design.DesignInterviewCatalog;
 import onsite.design.HiddenRequirement;
@@ -56,7 +56,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
         }
     }
 
-    private static Optional<Asked> of(String[] line, Catalog catalog, DesignInterviewCatalog designs) {
+    private static Optional<Asked> of(String[] line, ProblemCatalog catalog, DesignInterviewCatalog designs) {
         var slug = new Slug(line[0].replace("design:", ""));
         if (!line[0].startsWith("design:")) {
             return catalog.problem(slug).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));

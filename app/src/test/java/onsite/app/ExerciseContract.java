@@ -32,8 +32,8 @@ import onsite.app.store.SubmissionId;
 import onsite.app.toy.ToyType;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.StudyDay;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -214,7 +214,7 @@ abstract class ExerciseContract {
     }
 
     Language language(ExerciseId id) {
-        Exercise exercise = exercises.find(ExerciseStage.whole(id)).orElseThrow();
+        ExerciseInfo exercise = exercises.find(ExerciseStage.whole(id)).orElseThrow();
         return exercise.languages().getFirst();
     }
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.text.JudgementJson;
-import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemReferenceCheck;
 import onsite.exercise.Judgement;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,7 +128,7 @@ class KnownTaskTest {
         copy(directory, "first", "aliases: [LeetCode 1]");
         copy(directory, "second", "aliases: [LeetCode 1]\nfollowUpTo: third");
 
-        assertThat(ProblemReferenceCheck.mistakes(Catalog.read(directory)))
+        assertThat(ProblemReferenceCheck.mistakes(ProblemCatalog.read(directory)))
                 .extracting(Diagnostic::message)
                 .containsExactlyInAnyOrder(
                         "LeetCode 1 is also an alias of first: move one to similarTo",

@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.listening.models.Embedder;
 
 /// Maps a free-text request to a task: by embedding similarity if the model is installed, and by word overlap
@@ -41,7 +41,7 @@ final class AssistantRequestClassifier {
     /// Returns the task, [#FIX], or empty if the assistant can't handle the request at this stage.
     static Optional<String> task(String typed, AssistedExercise exercise, int stage, Optional<Embedder> embedder) {
         if (WRITE_TEST.matcher(typed).find()) {
-            return Optional.of(Proposal.TEST);
+            return Optional.of(ProposedEdit.TEST);
         }
         if (ONLY_FIX.matcher(typed.strip()).matches()) {
             return Optional.of(FIX);
@@ -53,7 +53,7 @@ final class AssistantRequestClassifier {
                 ABOUT_TESTS.matcher(typed).find() && !REPAIR.matcher(typed).find();
         var asks = new LinkedHashMap<String, List<String>>();
         var texts = new LinkedHashMap<String, String>();
-        for (Proposal each : exercise.proposals()) {
+        for (ProposedEdit each : exercise.proposals()) {
             if (each.stage() == stage && (aboutTests || !each.isTest())) {
                 List<String> ways = asks.computeIfAbsent(each.task(), _ -> new ArrayList<>());
                 each.asks().stream().filter(ask -> !ask.equals(FIX)).forEach(ways::add);
@@ -75,7 +75,7 @@ final class AssistantRequestClassifier {
                         typed,
                         String.join(" ", asks.getOrDefault(task, List.of())),
                         texts.getOrDefault(task, "")
-                                + (task.equals(Proposal.TEST)
+                                + (task.equals(ProposedEdit.TEST)
                                         ? ""
                                         : exercise.stage(stage).task()))));
     }

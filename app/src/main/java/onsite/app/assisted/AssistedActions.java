@@ -21,7 +21,7 @@ import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.assisted.round.AssistedRound;
@@ -136,7 +136,7 @@ record AssistedActions(
         add(new AssistedEvent.Asked(checked(text), ""));
         switch (reply) {
             case Reply.Words(String words) -> add(new AssistedEvent.Replied(words, ""));
-            case Reply.Change(Proposal it) -> add(new AssistedEvent.Proposed(it.id(), "", ""));
+            case Reply.Change(ProposedEdit it) -> add(new AssistedEvent.Proposed(it.id(), "", ""));
         }
     }
 
@@ -212,7 +212,7 @@ record AssistedActions(
     /// Discards the open proposal, unless the assistant has no other.
     void anotherWay(String line) {
         PresentedProposal offer = open();
-        Optional<Proposal> other = new ScriptedAssistant(round()).instead(offer.proposal());
+        Optional<ProposedEdit> other = new ScriptedAssistant(round()).instead(offer.proposal());
         if (other.isPresent()) {
             discard(line);
         }

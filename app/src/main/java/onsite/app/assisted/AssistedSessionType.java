@@ -25,11 +25,11 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.PageLayout.Section;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.assisted.round.AssistedRound;
 import onsite.codebase.assisted.round.AssistedRound.Phase;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 
 /// Starts an assisted round, shows its editor and its debrief, and handles the editor's requests.
@@ -54,7 +54,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     }
 
     @Override
-    public SessionStore.Format<AssistedEvent, AssistedRound> format(Exercise exercise) {
+    public SessionStore.Format<AssistedEvent, AssistedRound> format(ExerciseInfo exercise) {
         return AssistedActions.format(exercises.apply(exercise.id().slug()));
     }
 
@@ -73,7 +73,10 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
 
     @Override
     public Function<String, List<AssistedEvent>> begin(
-            Context request, UserContext user, Exercise exercise, SessionStore<AssistedEvent, AssistedRound> sessions) {
+            Context request,
+            UserContext user,
+            ExerciseInfo exercise,
+            SessionStore<AssistedEvent, AssistedRound> sessions) {
         return round -> AssistedActions.begin(
                 exercises.apply(exercise.id().slug()), app.random().nextLong(), round, "");
     }
@@ -210,7 +213,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
             }
             case "test" -> {
                 text = "Write a test";
-                request = it -> it.forTask(Proposal.TEST);
+                request = it -> it.forTask(ProposedEdit.TEST);
             }
             default -> {
                 text = typed;

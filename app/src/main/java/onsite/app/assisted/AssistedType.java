@@ -8,7 +8,7 @@ import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.CliAdapter;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
 import onsite.app.submissions.SharedProgramRunner;
@@ -17,7 +17,7 @@ import onsite.catalog.snapshot.LoadedContent;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedCheck;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -50,9 +50,9 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
-    public Exercise describe(AssistedExercise assisted, LoadedContent content) {
+    public ExerciseInfo describe(AssistedExercise assisted, LoadedContent content) {
         AssistedExercise.About about = assisted.about();
-        return new Exercise(
+        return new ExerciseInfo(
                         assisted.id(),
                         about.name(),
                         SEARCHED.stream()

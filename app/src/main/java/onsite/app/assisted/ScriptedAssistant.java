@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.MethodExplanation;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.round.AssistedRound;
 import onsite.listening.models.Embedder;
 
@@ -28,12 +28,12 @@ record ScriptedAssistant(AssistedRound round) {
         /// @param text Markdown
         record Words(String text) implements Reply {}
 
-        record Change(Proposal proposal) implements Reply {}
+        record Change(ProposedEdit proposal) implements Reply {}
     }
 
     /// A task's proposals, in the order in which they're offered. Depending on the seed, a correct one comes first
     /// half of the time.
-    static List<Proposal> inOrder(AssistedExercise exercise, String task, int stage, String seed) {
+    static List<ProposedEdit> inOrder(AssistedExercise exercise, String task, int stage, String seed) {
         var all = new ArrayList<>(exercise.proposals());
         all.removeIf(each -> !each.task().equals(task) || each.stage() > stage);
         var chance = new SplittableRandom(31L * seed.hashCode() + task.hashCode());
@@ -43,8 +43,8 @@ record ScriptedAssistant(AssistedRound round) {
                 .filter(each -> each.isRight() == rightFirst)
                 .findFirst()
                 .ifPresent(first -> Collections.swap(all, 0, all.indexOf(first)));
-        if (task.equals(Proposal.TEST)) {
-            all.sort(Comparator.comparingInt(Proposal::stage).reversed());
+        if (task.equals(ProposedEdit.TEST)) {
+            all.sort(Comparator.comparingInt(ProposedEdit::stage).reversed());
         }
         return all;
     }
@@ -69,14 +69,14 @@ record ScriptedAssistant(AssistedRound round) {
         if (round.isGreen()) {
             return new Reply.Words("No test fails at the moment.");
         }
-        List<Proposal> next = round.exercise().reference().stream()
+        List<ProposedEdit> next = round.exercise().reference().stream()
                 .filter(each -> each.stage() <= round.stage())
                 .filter(each -> !isKept(other -> other.task().equals(each.task())))
                 .flatMap(each -> next(each.task()).stream())
                 .filter(each -> each.stage() == round.stage() || fits(each))
                 .toList();
         return next.stream()
-                .min(Comparator.comparingInt((Proposal each) -> -each.stage())
+                .min(Comparator.comparingInt((ProposedEdit each) -> -each.stage())
                         .thenComparingLong(this::timesDecided)
                         .thenComparing(each -> !fits(each)))
                 .<Reply>map(Reply.Change::new)
@@ -88,38 +88,38 @@ record ScriptedAssistant(AssistedRound round) {
         return next(task)
                 .<Reply>map(Reply.Change::new)
                 .orElseGet(() -> new Reply.Words(
-                        task.equals(Proposal.TEST)
+                        task.equals(ProposedEdit.TEST)
                                 ? "I have no more tests for this stage. You can write your own in `%s`."
                                         .formatted(round.exercise().dialect().ownTests())
                                 : "You've already applied everything I have for that."));
     }
 
     /// Empty if there's no other proposal for the same task.
-    Optional<Proposal> instead(Proposal shown) {
+    Optional<ProposedEdit> instead(ProposedEdit shown) {
         return left(shown.task()).filter(each -> !each.equals(shown)).min(Comparator.comparingLong(this::timesDecided));
     }
 
-    private Optional<Proposal> next(String task) {
+    private Optional<ProposedEdit> next(String task) {
         return left(task).min(Comparator.comparingLong(this::timesDecided));
     }
 
-    private Stream<Proposal> left(String task) {
+    private Stream<ProposedEdit> left(String task) {
         return inOrder(round.exercise(), task, round.stage(), round.began().seed()).stream()
                 .filter(each -> !isKept(each::equals));
     }
 
-    private boolean isKept(Predicate<Proposal> which) {
+    private boolean isKept(Predicate<ProposedEdit> which) {
         return round.offers().stream().anyMatch(offer -> offer.isKept() && which.test(offer.proposal()));
     }
 
-    private long timesDecided(Proposal proposal) {
+    private long timesDecided(ProposedEdit proposal) {
         return round.offers().stream()
                 .filter(offer ->
                         offer.proposal().equals(proposal) && offer.decision().isPresent())
                 .count();
     }
 
-    private boolean fits(Proposal proposal) {
+    private boolean fits(ProposedEdit proposal) {
         return proposal.fittedTo(round.files()).isPresent();
     }
 

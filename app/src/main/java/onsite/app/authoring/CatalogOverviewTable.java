@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.CuratedProblemList;
-import onsite.catalog.Catalog;
 import onsite.catalog.ExampleSubmission;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.GuideCoverage;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Category;
@@ -22,7 +22,7 @@ import onsite.exercise.Slug;
 
 /// A Markdown overview of the catalog, for authors: problem counts by category and difficulty, coverage of the guide's
 /// algorithms, and coverage of well-known lists.
-public record CatalogOverviewTable(Catalog catalog, List<CuratedProblemList> lists) {
+public record CatalogOverviewTable(ProblemCatalog catalog, List<CuratedProblemList> lists) {
     private static final String HEAD = """
             # The catalog
 

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ContentCheckTask;
 
 /// Hashes the code that a content check runs: the class that calls the engine, and every module that it depends on
 /// transitively, with all resources.
@@ -28,8 +28,8 @@ import onsite.app.practice.ExerciseCheck;
 /// The dependencies come from the class files' constant pools, so there's no list to maintain. Not thread-safe.
 final class CheckCodeFingerprint {
     /// The classes in `app` that affect the outcome of every check.
-    private static final List<Class<?>> DECIDING =
-            List.of(ContentCheckCommand.class, ContentCheckTarget.class, ContentCheckResult.class, ExerciseCheck.class);
+    private static final List<Class<?>> DECIDING = List.of(
+            ContentCheckCommand.class, ContentCheckTarget.class, ContentCheckResult.class, ContentCheckTask.class);
 
     /// @param uses the jars or folders of other modules
     private record Module(String fingerprint, Set<Path> uses) {}

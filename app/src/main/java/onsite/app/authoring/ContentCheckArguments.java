@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.coding.ProblemFinder;
 import onsite.app.command.CommandContext;
-import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ContentCheckTask;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
@@ -26,7 +26,7 @@ final class ContentCheckArguments {
     private final ProblemChecks problems;
 
     /// Read on first use: checking one problem shouldn't wait for the other types.
-    private @Nullable List<ExerciseCheck> others;
+    private @Nullable List<ContentCheckTask> others;
 
     ContentCheckArguments(CommandContext context, SharedProgramRunner shared, boolean mutants) {
         this.context = context;
@@ -41,7 +41,7 @@ final class ContentCheckArguments {
     /// @throws BadInputException if a name matches nothing
     List<ContentCheckTarget> of(List<String> names) {
         var folders = new ArrayList<Path>(names.isEmpty() ? allProblems() : List.of());
-        var checks = new ArrayList<ExerciseCheck>(names.isEmpty() ? others() : List.of());
+        var checks = new ArrayList<ContentCheckTask>(names.isEmpty() ? others() : List.of());
         for (String name : names) {
             Optional<Path> folder = folder(name);
             if (name.equals(ALL_PROBLEMS)) {
@@ -56,7 +56,7 @@ final class ContentCheckArguments {
                 .toList();
     }
 
-    private List<ExerciseCheck> others() {
+    private List<ContentCheckTask> others() {
         if (others == null) {
             LoadedContent content = LoadedContent.read(context.content());
             others = context.features().stream()
@@ -66,7 +66,7 @@ final class ContentCheckArguments {
         return others;
     }
 
-    private Optional<ExerciseCheck> otherIn(Path folder) {
+    private Optional<ContentCheckTask> otherIn(Path folder) {
         return Files.exists(folder.resolve("problem.yaml"))
                 ? Optional.empty()
                 : others().stream()
@@ -86,14 +86,14 @@ final class ContentCheckArguments {
 
     /// Resolves a name to checks. A prefix such as `squash:` selects every exercise of that type, plus the check of
     /// its shared files.
-    private List<ExerciseCheck> named(String name) {
-        List<ExerciseCheck> type = others().stream()
+    private List<ContentCheckTask> named(String name) {
+        List<ContentCheckTask> type = others().stream()
                 .filter(each -> name.endsWith(":") && (each.name() + ":").startsWith(name))
                 .toList();
         return type.isEmpty() ? List.of(other(name)) : type;
     }
 
-    private ExerciseCheck other(String name) {
+    private ContentCheckTask other(String name) {
         return others().stream()
                 .filter(each -> each.name().equals(name) || each.name().endsWith(":" + name))
                 .findFirst()

@@ -18,8 +18,8 @@ import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
-import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemReferenceCheck;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
@@ -200,7 +200,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
     ///
     /// @return the number of files with errors
     private int showGuide() {
-        Catalog catalog = context.catalog();
+        ProblemCatalog catalog = context.catalog();
         Map<Path, List<String>> wrong = Stream.concat(
                         catalog.guideDiagnostics().stream(), ProblemReferenceCheck.mistakes(catalog).stream())
                 .collect(Collectors.groupingBy(

@@ -2,7 +2,7 @@ package onsite.app.authoring;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ContentCheckTask;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 
@@ -10,12 +10,12 @@ import onsite.exercise.ExerciseId;
 ///
 /// @param exercise the exercise whose page must load; empty if there is no page
 /// @param inputs empty if a pass can't be cached
-/// @param chosen see [ExerciseCheck#chosen]
+/// @param chosen see [ContentCheckTask#chosen]
 /// @param read only parses the files
 record ContentCheckTarget(
         String name,
         Optional<ExerciseId> exercise,
-        Optional<ExerciseCheck.Inputs> inputs,
+        Optional<ContentCheckTask.Inputs> inputs,
         Runnable chosen,
         Read read,
         Run run) {
@@ -28,7 +28,7 @@ record ContentCheckTarget(
         ContentCheckResult check(CheckDepth depth, Consumer<String> progress) throws InterruptedException;
     }
 
-    static ContentCheckTarget of(ExerciseCheck check) {
+    static ContentCheckTarget of(ContentCheckTask check) {
         Run run = (depth, progress) -> {
             progress.accept(check.name());
             return ContentCheckResult.of(check.run().check(depth));

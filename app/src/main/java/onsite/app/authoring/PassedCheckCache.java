@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.practice.ExerciseCheck.Inputs;
+import onsite.app.practice.ContentCheckTask.Inputs;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.sandbox.CacheFile;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import onsite.app.coding.Editorial;
 import onsite.app.command.CommandContext;
-import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ContentCheckTask;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.PackageReadResult;
@@ -46,7 +46,7 @@ record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean
         return new ContentCheckTarget(
                 name,
                 inCatalog(folder, name),
-                Optional.of(new ExerciseCheck.Inputs(folder, ProblemChecks.class)),
+                Optional.of(new ContentCheckTask.Inputs(folder, ProblemChecks.class)),
                 () -> {},
                 _ -> read(folder, _ -> ContentCheckResult.read()),
                 (depth, progress) -> read(folder, problem -> judge(problem, depth, steps(name, progress))));

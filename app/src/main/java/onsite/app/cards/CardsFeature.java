@@ -17,8 +17,8 @@ import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Card;
 import onsite.exercise.Deck;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// Registers flashcards as an exercise type.
 public final class CardsFeature implements Feature {
@@ -26,7 +26,7 @@ public final class CardsFeature implements Feature {
 
     @Override
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
-        List<Exercise> cards = content.decks().decks().values().stream()
+        List<ExerciseInfo> cards = content.decks().decks().values().stream()
                 .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, deck, card.topics())))
                 .toList();
         return new ExercisesOfType(
@@ -51,8 +51,8 @@ public final class CardsFeature implements Feature {
         };
     }
 
-    private static Exercise exercise(Card card, Deck deck, List<String> topics) {
-        return new Exercise(
+    private static ExerciseInfo exercise(Card card, Deck deck, List<String> topics) {
+        return new ExerciseInfo(
                 ExerciseId.card(card.id()),
                 card.question()
                         .replaceFirst("^```.*\n", "")

@@ -16,8 +16,8 @@ import onsite.app.store.Journal;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -29,13 +29,13 @@ public final class CodeReviewFeature implements Feature {
     static final String KIND = ExerciseRegistry.REVIEWS;
     private static final int MINUTES = 10;
 
-    static final Exercise THREADS = exercise(
+    static final ExerciseInfo THREADS = exercise(
             "threads",
             "Review five concurrent classes",
             "It works on one thread. Does it work on two?",
             "Five classes claim to be thread-safe. Which would you merge?");
 
-    private static final Exercise PROBLEMS = exercise(
+    private static final ExerciseInfo PROBLEMS = exercise(
             "problems",
             "Review five solutions",
             "It passes the examples. Is it done?",
@@ -46,8 +46,8 @@ public final class CodeReviewFeature implements Feature {
     private final LazyContent<SortedMap<Slug, Kata>> katas =
             new LazyContent<>(content -> KataCatalog.read(content.root()).katas());
 
-    private static Exercise exercise(String slug, String name, String question, String text) {
-        return new Exercise(
+    private static ExerciseInfo exercise(String slug, String name, String question, String text) {
+        return new ExerciseInfo(
                         new ExerciseId(KIND, new Slug(slug)),
                         name,
                         List.of("code review", "pull request", "Is it done?"),
@@ -64,7 +64,7 @@ public final class CodeReviewFeature implements Feature {
     @Override
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         // A content folder without `reviews.tsv` has nothing to review.
-        List<Exercise> rounds =
+        List<ExerciseInfo> rounds =
                 Files.exists(content.root().resolve(ReviewProgramPool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
         return new ExercisesOfType(
                 KIND, "Code reviews", () -> rounds, PracticeMenuPlacement.REVIEWS.inChapter("Code reviews"));

@@ -32,8 +32,8 @@ import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ReviewEvent;
 import onsite.codebase.review.ReviewRound;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.explorer.Kata;
@@ -51,7 +51,7 @@ record CodeReviewSessionType(
     private static final Duration FRESH = Duration.ofDays(7);
 
     @Override
-    public SessionStore.Format<ReviewEvent, ReviewRound> format(Exercise exercise) {
+    public SessionStore.Format<ReviewEvent, ReviewRound> format(ExerciseInfo exercise) {
         return new SessionStore.Format<>(
                 exercise.id(),
                 JournalEntryKind.CODE_REVIEW,
@@ -82,7 +82,7 @@ record CodeReviewSessionType(
 
     @Override
     public Function<String, List<ReviewEvent>> begin(
-            Context request, UserContext user, Exercise exercise, SessionStore<ReviewEvent, ReviewRound> sessions) {
+            Context request, UserContext user, ExerciseInfo exercise, SessionStore<ReviewEvent, ReviewRound> sessions) {
         Language language = Language.of(FormParams.field(request, "language"))
                 .or(() -> languages(user).stream().findFirst())
                 .orElse(Language.JAVA);
@@ -102,7 +102,8 @@ record CodeReviewSessionType(
                 .toList();
     }
 
-    private List<ProgramUnderReview> draw(UserContext user, Exercise exercise, Language language, Set<String> seen) {
+    private List<ProgramUnderReview> draw(
+            UserContext user, ExerciseInfo exercise, Language language, Set<String> seen) {
         PracticeSnapshot remembered = user.practice().now();
         Instant before = app.now().minus(FRESH);
         ReviewProgramPool pool = exercise.equals(CodeReviewFeature.THREADS)
@@ -119,7 +120,7 @@ record CodeReviewSessionType(
     public void showDebrief(
             Context request, UserContext user, Session<ReviewEvent, ReviewRound> session, Optional<String> onward) {
         ExerciseRegistry all = user.exercises();
-        Exercise exercise = all.find(session.store().format().exercise()).orElseThrow();
+        ExerciseInfo exercise = all.find(session.store().format().exercise()).orElseThrow();
         var debrief = ReviewDebrief.of(session.state(), exercise, all, onward, user.next(exercise.id()));
         app.show(request, "codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
     }

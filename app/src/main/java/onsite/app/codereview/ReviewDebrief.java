@@ -11,7 +11,7 @@ import onsite.coach.session.SessionResult;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramReview.Outcome;
 import onsite.codebase.review.ReviewRound;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.text.HumanFormat;
 
 /// The view model of the debrief after a code review round.
@@ -28,7 +28,7 @@ public record ReviewDebrief(
 
     static ReviewDebrief of(
             ReviewRound round,
-            Exercise exercise,
+            ExerciseInfo exercise,
             ExerciseRegistry all,
             Optional<String> onward,
             Optional<Recommendation> next) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewRound;
@@ -57,7 +57,7 @@ record ReviewProgramPool(List<ProgramUnderReview> programs) {
         return rows;
     }
 
-    static ReviewProgramPool ofProblems(Catalog catalog, Path content) {
+    static ReviewProgramPool ofProblems(ProblemCatalog catalog, Path content) {
         Map<String, String> listed = listed(content);
         List<ProgramUnderReview> all = new ArrayList<>();
         for (Problem problem : catalog.problems().values()) {

@@ -15,14 +15,14 @@ import onsite.app.store.Journal;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.TeaserReader;
 import onsite.catalog.guide.Roadmap;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.exercise.Category;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -33,13 +33,13 @@ import onsite.judge.ProblemGrader;
 public final class CodingProblemsFeature implements Feature {
     private static final PracticeMenuPlacement LISTING = PracticeMenuPlacement.CODING
             .inChapters(
-                    Exercise::group,
+                    ExerciseInfo::group,
                     PracticeMenuPlacement.CATEGORIES.stream()
                             .map(Category::label)
                             .toList())
             .linking(new Tab("Your topics", "/roadmap"), new Tab("When to use which", "/approaches"));
 
-    private final LazyContent<List<Exercise>> listed =
+    private final LazyContent<List<ExerciseInfo>> listed =
             LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
 
     @Override
@@ -47,15 +47,15 @@ public final class CodingProblemsFeature implements Feature {
         return shelf(listed.of(content));
     }
 
-    public static ExercisesOfType shelf(Catalog catalog) {
+    public static ExercisesOfType shelf(ProblemCatalog catalog) {
         return shelf(exercises(catalog));
     }
 
-    private static ExercisesOfType shelf(List<Exercise> problems) {
+    private static ExercisesOfType shelf(List<ExerciseInfo> problems) {
         return new ExercisesOfType(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
     }
 
-    private static List<Exercise> exercises(Catalog catalog) {
+    private static List<ExerciseInfo> exercises(ProblemCatalog catalog) {
         List<Roadmap.Topic> roadmap =
                 catalog.guide().roadmap().map(Roadmap::topics).orElse(List.of());
         return catalog.problems().values().stream()
@@ -77,12 +77,12 @@ public final class CodingProblemsFeature implements Feature {
         return content.catalog().problem(exercise).map(problem -> new ProblemGrader(problem, shared::judge));
     }
 
-    private static Exercise exercise(Problem problem, List<Roadmap.Topic> roadmap) {
+    private static ExerciseInfo exercise(Problem problem, List<Roadmap.Topic> roadmap) {
         SequencedSet<String> topics = new LinkedHashSet<>(problem.topics());
         roadmap.stream()
                 .filter(topic -> topic.problems().contains(problem.slug()))
                 .forEach(topic -> topics.add(topic.id()));
-        return new Exercise(
+        return new ExerciseInfo(
                 ExerciseId.problem(problem.slug()),
                 problem.name(),
                 Stream.concat(

@@ -47,7 +47,7 @@ public final class JudgeCommand implements Callable<Integer> {
     @ArgGroup
     private @Nullable Where where;
 
-    @Option(names = "--stage", paramLabel = "N", description = ExerciseArgument.STAGE_HELP)
+    @Option(names = "--stage", paramLabel = "N", description = ExerciseIdArgument.STAGE_HELP)
     private @Nullable Integer stage;
 
     @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
@@ -156,7 +156,7 @@ public final class JudgeCommand implements Callable<Integer> {
 
     /// Empty for a Kattis package.
     private Optional<CliJudgeRequest> task() {
-        Optional<ExerciseArgument> other = other();
+        Optional<ExerciseIdArgument> other = other();
         if (other.isPresent()) {
             Submission submission = new SubmittedFiles(files, language).to(other.get());
             return Optional.of(
@@ -181,12 +181,12 @@ public final class JudgeCommand implements Callable<Integer> {
         return Optional.of(new CliJudgeRequest(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
     }
 
-    private Optional<ExerciseArgument> other() {
+    private Optional<ExerciseIdArgument> other() {
         if (where != null && where.directory != null && stage == null) {
             return Optional.empty();
         }
         String name = where == null || where.problem == null ? "" : where.problem;
-        return ExerciseArgument.find(context, name, files.getFirst(), stage);
+        return ExerciseIdArgument.find(context, name, files.getFirst(), stage);
     }
 
     private Optional<ComplexityClass> stated() {

@@ -16,7 +16,7 @@ import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.CompanyTags;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Language;
@@ -33,7 +33,7 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
 
     private static ProblemView view(EditorRequest<Problem> request) {
         Problem problem = request.exercise();
-        Catalog catalog = request.app().catalog();
+        ProblemCatalog catalog = request.app().catalog();
         return new ProblemView(
                 problem,
                 ProblemStatement.of(problem),
@@ -102,7 +102,7 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
         return "editorial";
     }
 
-    private static List<ProblemView.Company> companies(Catalog catalog, Problem problem) {
+    private static List<ProblemView.Company> companies(ProblemCatalog catalog, Problem problem) {
         List<ProblemView.Company> companies = new ArrayList<>();
         for (CompanyTags company : catalog.guide().companies()) {
             if (company.names(problem.slug())) {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
-import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.PackageReadResult;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemPackage;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Problem;
@@ -23,7 +23,7 @@ public record ProblemFinder(CommandContext context) {
         if (found.isPresent()) {
             return found.get();
         }
-        Catalog catalog = context.loadContent().catalog();
+        ProblemCatalog catalog = context.loadContent().catalog();
         throw new BadInputException("There's no problem called "
                 + ErrorText.quoted(slug)
                 + ErrorText.nearest(

@@ -16,11 +16,11 @@ import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Problem;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,7 +62,7 @@ public final class ProblemsCommand implements Runnable {
             throw new BadInputException("'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
         }
         LoadedContent content = context.loadContent();
-        Catalog catalog = content.catalog();
+        ProblemCatalog catalog = content.catalog();
         SortedSet<String> topics = new TreeSet<>();
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
         if (!topic.isEmpty() && !topics.contains(topic)) {
@@ -72,7 +72,7 @@ public final class ProblemsCommand implements Runnable {
         Optional<CuratedProblemList> list =
                 CuratedProblemList.named(CuratedProblemList.of(content), String.join(" ", words));
         boolean searches = !words.isEmpty() && list.isEmpty();
-        List<Exercise> found = searches ? find(content) : List.of();
+        List<ExerciseInfo> found = searches ? find(content) : List.of();
         List<Problem> chosen = (!searches
                         ? catalog.problems().values().stream()
                                 .filter(problem ->
@@ -98,7 +98,7 @@ public final class ProblemsCommand implements Runnable {
         }
     }
 
-    private List<Exercise> find(LoadedContent content) {
+    private List<ExerciseInfo> find(LoadedContent content) {
         try (Store store = context.openStore()) {
             return ExerciseSearch.find(
                     Feature.exercises(context.features(), content, store.journal()), String.join(" ", words));
@@ -106,7 +106,7 @@ public final class ProblemsCommand implements Runnable {
     }
 
     /// Prints an exercise of another type, below the problems.
-    private void print(Exercise exercise) {
+    private void print(ExerciseInfo exercise) {
         String id = TextLayout.padded(exercise.id().text(), SLUG_WIDTH) + " ";
         context.out().println(id + TextLayout.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
     }

@@ -59,7 +59,7 @@ public final class StartCommand implements Runnable {
 
     @Override
     public void run() {
-        Optional<ExerciseArgument> other = ExerciseArgument.named(context, slug);
+        Optional<ExerciseIdArgument> other = ExerciseIdArgument.named(context, slug);
         if (other.isPresent()) {
             CliAdapter exercise = other.get().text().orElseThrow(this::unknown);
             if (stage == 1) {
@@ -134,7 +134,7 @@ public final class StartCommand implements Runnable {
         if (first.isEmpty()) {
             throw withoutHandout();
         }
-        ExerciseArgument.at(exercise, stage);
+        ExerciseIdArgument.at(exercise, stage);
         String name = exercise.id().slug().text();
         Path folder = folder(name);
         if (first.keySet().stream()

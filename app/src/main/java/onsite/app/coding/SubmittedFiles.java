@@ -31,7 +31,7 @@ record SubmittedFiles(List<Path> given, String named) {
     }
 
     /// For an exercise whose submissions can have several files.
-    Submission to(ExerciseArgument exercise) {
+    Submission to(ExerciseIdArgument exercise) {
         Set<String> extra = exercise.text().map(CliAdapter::extraFiles).orElse(Set.of());
         if (exercise.layout() == CliAdapter.Layout.PROGRAM
                 && given.size() == 1

@@ -46,7 +46,7 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(names = "--problem", paramLabel = "SLUG", description = "not needed for a file inside a package")
     private String slug = "";
 
-    @Option(names = "--stage", paramLabel = "N", description = ExerciseArgument.STAGE_HELP)
+    @Option(names = "--stage", paramLabel = "N", description = ExerciseIdArgument.STAGE_HELP)
     private @Nullable Integer stage;
 
     @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
@@ -130,7 +130,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     private Watched watched() {
-        Optional<ExerciseArgument> other = ExerciseArgument.find(context, slug, file, stage);
+        Optional<ExerciseIdArgument> other = ExerciseIdArgument.find(context, slug, file, stage);
         if (other.isPresent() && other.get().layout() != CliAdapter.Layout.FILE && Files.exists(file)) {
             var files = new SubmittedFiles(List.of(file), language);
             return new Watched(

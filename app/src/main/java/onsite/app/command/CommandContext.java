@@ -26,8 +26,8 @@ import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.UnsandboxedRunConsent;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.Terminal;
-import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.ContentSnapshot;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.ReviewScheduler;
@@ -191,9 +191,9 @@ public record CommandContext(
     /// Reads the problems from disk, bypassing the cache.
     ///
     /// @throws BadInputException if there are none
-    public Catalog catalog() {
+    public ProblemCatalog catalog() {
         requireProblems();
-        return Catalog.read(content);
+        return ProblemCatalog.read(content);
     }
 
     /// Loads all content.

@@ -32,11 +32,11 @@ import onsite.app.submissions.SubmissionService;
 import onsite.app.web.FormattedTime;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Templates;
-import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.interview.InterviewContent;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.listening.models.ModelStore;
 import onsite.listening.questions.QuestionMatcher;
@@ -103,7 +103,7 @@ public record AppContext(
     /// Adds the self-rating routes.
     ///
     /// @param path of the exercise's page
-    public void addRating(RoutesConfig routes, String path, BiFunction<UserContext, Context, Exercise> exercise) {
+    public void addRating(RoutesConfig routes, String path, BiFunction<UserContext, Context, ExerciseInfo> exercise) {
         routes.post(path + "/done", context -> {
             UserContext user = user(context);
             user.rating().done(context, exercise.apply(user, context));
@@ -124,7 +124,7 @@ public record AppContext(
         return new LlmInterviewerRemarks(ownModel, user.journal(), conversation, clock);
     }
 
-    public Catalog catalog() {
+    public ProblemCatalog catalog() {
         return content.catalog();
     }
 

@@ -3,7 +3,7 @@ package onsite.app.context;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ContentCheckTask;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExercisesOfType;
 import onsite.app.report.GradedSubmission;
@@ -53,7 +53,7 @@ public interface Feature {
     }
 
     /// The checks for `content check`. Coding problems have their own.
-    default List<ExerciseCheck> checks(LoadedContent content, SharedProgramRunner shared) {
+    default List<ContentCheckTask> checks(LoadedContent content, SharedProgramRunner shared) {
         return List.of();
     }
 }

@@ -15,7 +15,7 @@ import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.web.Html;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.PageLayout.Section;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 
 /// An [EditorView], plus the data that's the same for every exercise type.
@@ -26,7 +26,7 @@ import onsite.exercise.Language;
 /// @param history the latest submissions
 public record EditorPage(
         EditorView editor,
-        Exercise exercise,
+        ExerciseInfo exercise,
         Optional<RoundState> round,
         Optional<StoredSubmission> last,
         boolean beforeToday,
@@ -34,7 +34,7 @@ public record EditorPage(
     private static final int HISTORY = 20;
 
     /// Also warms up the judge for the language that the editor opens with.
-    static void show(AppContext app, UserContext user, Context context, Exercise exercise, EditorView editor) {
+    static void show(AppContext app, UserContext user, Context context, ExerciseInfo exercise, EditorView editor) {
         Language.of(editor.code().language())
                 .ifPresent(language -> app.submissions().prepare(editor.id(), language));
         var named = new SubmissionHistoryView.Named(editor.address(), exercise.name());

@@ -21,8 +21,8 @@ import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.Markdown;
 import onsite.app.web.Routes;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
@@ -55,7 +55,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         return ExerciseRegistry.path(kind) + "/{slug}";
     }
 
-    private Exercise listed(UserContext user, Context context) {
+    private ExerciseInfo listed(UserContext user, Context context) {
         return user.exercises().named(kind, context.pathParam("slug"));
     }
 
@@ -68,7 +68,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
 
     private EditorRequest<E> request(Context context) {
         UserContext user = app.user(context);
-        Exercise listed = listed(user, context);
+        ExerciseInfo listed = listed(user, context);
         E exercise = exercises.apply(listed.id().slug());
         StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise).size());
         int stage = attempt.asked(context);
@@ -93,7 +93,7 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         EditorRequest<E> request = request(context);
         StagedAttempt attempt = request.attempt();
         int stage = request.stage();
-        Exercise listed = listed(request.user(), context);
+        ExerciseInfo listed = listed(request.user(), context);
         HintLog.Revealed revealed = request.revealed();
         var editor = new EditorView(
                 attempt.id(stage),

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.SubmissionProgress;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.RecommendedProblemCounts;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Category;
@@ -40,7 +40,7 @@ public record SolvedProblemBars(List<Row> categories, Row total, List<Share> dif
         difficulties = List.copyOf(difficulties);
     }
 
-    public static SolvedProblemBars of(Catalog catalog, SubmissionProgress progress) {
+    public static SolvedProblemBars of(ProblemCatalog catalog, SubmissionProgress progress) {
         Map<Category, Integer> asked = catalog.guide()
                 .roadmap()
                 .map(Roadmap::targets)
@@ -66,7 +66,7 @@ public record SolvedProblemBars(List<Row> categories, Row total, List<Share> dif
         return new SolvedProblemBars(rows, total, shares, total.target > 0);
     }
 
-    private static Row category(Category category, int target, Catalog catalog, SubmissionProgress progress) {
+    private static Row category(Category category, int target, ProblemCatalog catalog, SubmissionProgress progress) {
         List<Problem> problems = catalog.problems().values().stream()
                 .filter(p -> p.category() == category)
                 .toList();
@@ -87,7 +87,8 @@ public record SolvedProblemBars(List<Row> categories, Row total, List<Share> dif
         return String.format(Locale.ROOT, "%.1f", 100.0 * part / whole);
     }
 
-    private static Share difficulty(Difficulty difficulty, int percent, Catalog catalog, SubmissionProgress progress) {
+    private static Share difficulty(
+            Difficulty difficulty, int percent, ProblemCatalog catalog, SubmissionProgress progress) {
         List<Problem> problems = catalog.problems().values().stream()
                 .filter(p -> p.difficulty() == difficulty)
                 .toList();

@@ -11,8 +11,8 @@ import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
 import onsite.incident.capacity.CapacityExercise;
@@ -25,19 +25,19 @@ public final class CapacityFeature implements Feature {
     static final String KIND = "capacity";
 
     private static final Duration EXPECTED = Duration.ofMinutes(10);
-    private static final List<Exercise> ALL =
+    private static final List<ExerciseInfo> ALL =
             Stream.of(CapacityExercise.values()).map(CapacityFeature::exercise).toList();
 
     @Override
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
-        List<Exercise> exercises = Files.isDirectory(content.root().resolve(DrillCatalog.FOLDER)) ? ALL : List.of();
+        List<ExerciseInfo> exercises = Files.isDirectory(content.root().resolve(DrillCatalog.FOLDER)) ? ALL : List.of();
         return new ExercisesOfType(
                 KIND, "Capacity", () -> exercises, PracticeMenuPlacement.INCIDENTS.inChapter("Capacity"));
     }
 
     /// Has no round type, because no real interview involves a running shop.
-    static Exercise exercise(CapacityExercise capacity) {
-        return new Exercise(
+    static ExerciseInfo exercise(CapacityExercise capacity) {
+        return new ExerciseInfo(
                         new ExerciseId(KIND, new Slug(capacity.id())),
                         capacity.title(),
                         List.of("capacity planning", "load test", "Little's law"),

@@ -14,8 +14,8 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.KebabCaseEnum;
 import onsite.incident.capacity.CapacityAssessment;
 import onsite.incident.capacity.CapacityExercise;
@@ -75,7 +75,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
     }
 
     private static CapacityExercise capacity(UserContext user, Context context) {
-        Exercise exercise = user.exercises().named(CapacityFeature.KIND, context.pathParam("slug"));
+        ExerciseInfo exercise = user.exercises().named(CapacityFeature.KIND, context.pathParam("slug"));
         return KebabCaseEnum.of(CapacityExercise.class, exercise.id().slug().text())
                 .orElseThrow();
     }
@@ -90,7 +90,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
     }
 
     private void start(UserContext user, Context context) {
-        Exercise exercise = CapacityFeature.exercise(capacity(user, context));
+        ExerciseInfo exercise = CapacityFeature.exercise(capacity(user, context));
         var view = DrillPages.start(app, user, shops, exercise, _ -> "Your runs");
         app.show(context, "incident/start", exercise.name(), Section.PRACTICE, view);
     }

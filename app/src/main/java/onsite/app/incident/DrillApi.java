@@ -20,7 +20,7 @@ import onsite.app.web.HttpErrors;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
 import onsite.catalog.text.ErrorText;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.OperatorAction;
@@ -74,7 +74,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         JsonNode body = body(context);
         Drill drill = drills.drill(body.path("drill").asText());
         if (body.path("talk").asBoolean()) {
-            Exercise exercise =
+            ExerciseInfo exercise =
                     drills.user().exercises().find(DrillType.id(drill)).orElseThrow();
             JsonResponses.send(
                     context,

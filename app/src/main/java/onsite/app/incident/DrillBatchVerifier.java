@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostic;
 import onsite.exercise.CheckDepth;

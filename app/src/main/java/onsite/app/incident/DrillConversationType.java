@@ -21,8 +21,8 @@ import onsite.app.session.SessionType;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.web.FormParams;
 import onsite.app.web.PageLayout.Section;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Slug;
 import onsite.incident.drill.ActionType;
@@ -40,7 +40,7 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
             "(?i)^(?:(?:ok|okay|first|then|now|so),? )*(?:i['’]d|i['’]ll|i would|i will|let['’]s|we should|i|we) ");
 
     @Override
-    public SessionStore.Format<ShiftEvent, DrillConversation> format(Exercise exercise) {
+    public SessionStore.Format<ShiftEvent, DrillConversation> format(ExerciseInfo exercise) {
         return new SessionStore.Format<>(
                 exercise.id(),
                 JournalEntryKind.SHIFT,
@@ -62,7 +62,7 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
     public Function<String, List<ShiftEvent>> begin(
             Context request,
             UserContext user,
-            Exercise exercise,
+            ExerciseInfo exercise,
             SessionStore<ShiftEvent, DrillConversation> sessions) {
         return round -> List.of(new ShiftEvent.Begin(0, exercise.id().text(), Optional.of("yes"), Optional.of(round)));
     }

@@ -17,7 +17,7 @@ import onsite.app.web.FormParams;
 import onsite.app.web.FormattedTime;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.KebabCaseEnum;
 import onsite.incident.capacity.CapacityExercise;
 import onsite.incident.drill.Drill;
@@ -36,7 +36,7 @@ public final class DrillPages implements Routes {
 
     /// @param running the URL of the user's shop, if one is running
     /// @param own whether that shop belongs to this exercise
-    public record DrillStartView(Exercise exercise, Optional<String> running, boolean own, List<Past> past) {
+    public record DrillStartView(ExerciseInfo exercise, Optional<String> running, boolean own, List<Past> past) {
 
         /// Whether it's a capacity exercise in which the candidate runs their own load tests.
         public boolean measures() {
@@ -82,7 +82,8 @@ public final class DrillPages implements Routes {
     private void start(Context context) {
         DrillService drills = drills(context);
         Drill drill = drills.drill(context.pathParam("slug"));
-        Exercise exercise = drills.user().exercises().find(DrillType.id(drill)).orElseThrow();
+        ExerciseInfo exercise =
+                drills.user().exercises().find(DrillType.id(drill)).orElseThrow();
         var view = start(app, drills.user(), shops, exercise, attempt -> name(drill, attempt));
         app.show(context, "incident/start", drill.name(), Section.PRACTICE, view);
     }
@@ -92,7 +93,7 @@ public final class DrillPages implements Routes {
             AppContext app,
             UserContext user,
             RunningShopRegistry shops,
-            Exercise exercise,
+            ExerciseInfo exercise,
             Function<Attempt, String> name) {
         Optional<Attempt> running = shops.of(user.person()).map(RunningShopSession::attempt);
         List<Past> past = new IncidentAttemptLog(user.journal(), app.clock())

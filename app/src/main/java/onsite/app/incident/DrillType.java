@@ -11,8 +11,8 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.incident.drill.Drill;
@@ -53,8 +53,8 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     @Override
-    public Exercise describe(Drill drill, LoadedContent content) {
-        return new Exercise(
+    public ExerciseInfo describe(Drill drill, LoadedContent content) {
+        return new ExerciseInfo(
                 id(drill),
                 drill.name(),
                 List.of("incident", "on call", "outage"),

@@ -12,14 +12,14 @@ import onsite.app.context.AppContext;
 import onsite.app.context.CliAdapter;
 import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Slug;
@@ -48,7 +48,7 @@ public final class LabType implements ExerciseType<Lab> {
                         "Build servers that survive crashes and lost messages.")
                 .alsoCalled("Labs")
                 .inChapters(
-                        Exercise::group,
+                        ExerciseInfo::group,
                         Stream.of(LabChapter.values()).map(LabChapter::title).toList())
                 .sorted((_, _) -> 0); // labs are read in learning order
     }
@@ -65,10 +65,10 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public Exercise describe(Lab lab, LoadedContent content) {
+    public ExerciseInfo describe(Lab lab, LoadedContent content) {
         LabStage first = lab.stages().getFirst();
         LabChapter chapter = lab.chapter();
-        return new Exercise(
+        return new ExerciseInfo(
                         id(lab),
                         lab.name(),
                         lab.aliases(),

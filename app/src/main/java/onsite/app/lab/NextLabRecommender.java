@@ -8,8 +8,8 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.Recommendation;
 import onsite.app.web.ExerciseThumbnail;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// Recommends the next exercise after a lab.
 final class NextLabRecommender {
@@ -18,7 +18,7 @@ final class NextLabRecommender {
     /// The next unfinished lab. Once all are done, falls back to the general recommendation.
     static Optional<Recommendation> after(ExerciseId done, UserContext user) {
         List<ExerciseId> all =
-                user.exercises().all(ExerciseRegistry.LAB).map(Exercise::id).toList();
+                user.exercises().all(ExerciseRegistry.LAB).map(ExerciseInfo::id).toList();
         PracticeSnapshot remembered = user.practice().now();
         return following(done, all)
                 .filter(id -> !remembered.isDone(id))

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.context.CliAdapter;
 import onsite.app.editor.EditorAdapter;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
 import onsite.app.submissions.SharedProgramRunner;
@@ -19,7 +19,7 @@ import onsite.app.web.Routes;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.CheckDepth;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 
@@ -61,7 +61,7 @@ public interface ExerciseType<E> {
 
     /// The metadata that lists, search, the plan and mock interviews need. [ExerciseTypeFeature] adds the teaser
     /// question and picture.
-    Exercise describe(E exercise, LoadedContent content);
+    ExerciseInfo describe(E exercise, LoadedContent content);
 
     Verifier<E> verifier(Path content, SharedProgramRunner shared);
 

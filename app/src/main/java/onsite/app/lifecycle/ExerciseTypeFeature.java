@@ -14,8 +14,8 @@ import onsite.app.context.AppContext;
 import onsite.app.context.CliAdapter;
 import onsite.app.context.Feature;
 import onsite.app.editor.EditorRoutes;
-import onsite.app.practice.ExerciseCheck;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.LazyContent;
@@ -27,8 +27,8 @@ import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.TeaserReader;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ public final class ExerciseTypeFeature<E> implements Feature {
     private final ExerciseType<E> type;
     private final ExerciseType.Names names;
     private final LazyContent<SequencedMap<Slug, E>> loaded = new LazyContent<>(this::load);
-    private final LazyContent<List<Exercise>> listed;
+    private final LazyContent<List<ExerciseInfo>> listed;
 
     public ExerciseTypeFeature(ExerciseType<E> type) {
         this.type = type;
@@ -57,7 +57,7 @@ public final class ExerciseTypeFeature<E> implements Feature {
         return Collections.unmodifiableSequencedMap(exercises);
     }
 
-    private List<Exercise> describe(LoadedContent content) {
+    private List<ExerciseInfo> describe(LoadedContent content) {
         return loaded.of(content).values().stream()
                 .map(exercise -> type.describe(exercise, content)
                         .with(TeaserReader.read(content.root(), names.folder(), type.slug(exercise))
@@ -121,12 +121,12 @@ public final class ExerciseTypeFeature<E> implements Feature {
     }
 
     @Override
-    public List<ExerciseCheck> checks(LoadedContent content, SharedProgramRunner shared) {
+    public List<ContentCheckTask> checks(LoadedContent content, SharedProgramRunner shared) {
         ExerciseType.Loaded<E> read = type.read(content.root());
         ExerciseType.Verifier<E> verifier = type.verifier(content.root(), shared);
-        var checks = new ArrayList<ExerciseCheck>();
+        var checks = new ArrayList<ContentCheckTask>();
         for (E exercise : read.exercises()) {
-            ExerciseCheck.Run run = depth -> {
+            ContentCheckTask.Run run = depth -> {
                 try {
                     return verifier.verify(exercise, depth);
                 } catch (IOException e) {
@@ -134,7 +134,7 @@ public final class ExerciseTypeFeature<E> implements Feature {
                 }
             };
             var id = new ExerciseId(names.kind(), type.slug(exercise));
-            checks.add(ExerciseCheck.of(
+            checks.add(ContentCheckTask.of(
                             id,
                             content.root(),
                             names.folder(),
@@ -142,7 +142,7 @@ public final class ExerciseTypeFeature<E> implements Feature {
                             run)
                     .whenChosen(() -> verifier.select(exercise)));
         }
-        ExerciseCheck.unreadable(names.folder(), read.diagnostics()).ifPresent(checks::add);
+        ContentCheckTask.unreadable(names.folder(), read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 }

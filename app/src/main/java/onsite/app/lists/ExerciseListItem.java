@@ -5,7 +5,7 @@ import onsite.app.practice.ExerciseSearch;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.SearchExcerpt;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// An exercise in a list, or a page in search results.
 ///
@@ -19,7 +19,7 @@ public record ExerciseListItem(
         SearchExcerpt name,
         SearchExcerpt text,
         String kind,
-        Optional<Exercise> exercise,
+        Optional<ExerciseInfo> exercise,
         State state,
         String standing,
         Optional<Recommendation> next) {
@@ -29,12 +29,12 @@ public record ExerciseListItem(
     }
 
     /// The exercise, if its difficulty and minutes are worth showing: they're the same for all cards.
-    public Optional<Exercise> measured() {
+    public Optional<ExerciseInfo> measured() {
         return exercise.filter(each -> !each.isBrief());
     }
 
     public boolean brief() {
-        return exercise.filter(Exercise::isBrief).isPresent();
+        return exercise.filter(ExerciseInfo::isBrief).isPresent();
     }
 
     /// The expected time. For the next step, uses the plan's estimate, which is lower for a review.

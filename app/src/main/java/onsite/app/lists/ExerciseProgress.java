@@ -14,8 +14,8 @@ import onsite.app.practice.RunnableSystemListing;
 import onsite.app.practice.SearchExcerpt;
 import onsite.app.practice.SelfRatingService;
 import onsite.app.practice.SubmissionProgress;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 
 /// A user's progress on each exercise.
@@ -50,14 +50,14 @@ record ExerciseProgress(
                 && running.equals(Optional.of(id.slug().text()));
     }
 
-    int done(List<Exercise> exercises) {
+    int done(List<ExerciseInfo> exercises) {
         return (int) exercises.stream()
                 .filter(each -> state(each.id()) == State.SOLVED)
                 .count();
     }
 
     /// Such as `8 of 40`, or `40` if none is done. Runnable systems are never done, so they don't count.
-    String tally(List<Exercise> exercises) {
+    String tally(List<ExerciseInfo> exercises) {
         long total = exercises.stream()
                 .filter(each -> !each.id().is(RunnableSystemListing.KIND))
                 .count();
@@ -67,7 +67,7 @@ record ExerciseProgress(
 
     /// The word after a [#tally]. Cards recur, so they're "seen" rather than "done". In a list with runnable
     /// systems, it names what was counted.
-    String unit(List<Exercise> exercises) {
+    String unit(List<ExerciseInfo> exercises) {
         boolean cards = exercises.stream().anyMatch(each -> each.id().is(ExerciseId.CARD));
         if (done(exercises) > 0) {
             boolean systems = exercises.stream().anyMatch(each -> each.id().is(RunnableSystemListing.KIND));
@@ -76,7 +76,7 @@ record ExerciseProgress(
         return (cards ? "card" : "exercise") + (exercises.size() == 1 ? "" : "s");
     }
 
-    ExerciseListItem item(Exercise exercise, Optional<Recommendation> next) {
+    ExerciseListItem item(ExerciseInfo exercise, Optional<Recommendation> next) {
         ExerciseId id = exercise.id();
         State state = state(id);
         String standing = switch (state) {

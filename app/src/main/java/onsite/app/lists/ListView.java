@@ -11,8 +11,8 @@ import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.Recommendation;
 import onsite.catalog.guide.Roadmap;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// The view model of one [PracticeArea]'s list.
 ///
@@ -45,20 +45,20 @@ public record ListView(
             Optional<Recommendation> next,
             Optional<FilteredProblemList> problems,
             int mistakes) {
-        List<Exercise> all = area.exercises();
+        List<ExerciseInfo> all = area.exercises();
         boolean pictures = all.size() <= PICTURES_MAX;
         Optional<Set<String>> only = problems.filter(list -> list.query().filtered())
                 .map(list ->
                         list.rows().stream().map(FilteredProblemList.Row::slug).collect(Collectors.toSet()));
-        Predicate<Exercise> fits = each -> only.map(slugs -> each.id().is(ExerciseId.PROBLEM)
+        Predicate<ExerciseInfo> fits = each -> only.map(slugs -> each.id().is(ExerciseId.PROBLEM)
                         && slugs.contains(each.id().slug().text()))
                 .orElse(true);
         Optional<Recommendation> panel = next.filter(_ -> only.isEmpty());
-        Predicate<Exercise> isNext = each ->
+        Predicate<ExerciseInfo> isNext = each ->
                 !each.isBrief() && panel.filter(step -> step.is(each.id())).isPresent();
         List<Chapter> chapters = new ArrayList<>();
         for (PracticeArea.Chapter chapter : area.chapters()) {
-            List<Exercise> some = chapter.exercises().stream().filter(fits).toList();
+            List<ExerciseInfo> some = chapter.exercises().stream().filter(fits).toList();
             List<ExerciseListItem> items = some.stream()
                     .filter(each -> !(pictures && isNext.test(each)))
                     .map(each -> standings.item(each, panel.filter(_ -> isNext.test(each))))
@@ -72,7 +72,7 @@ public record ListView(
                 chapters.add(new Chapter(id, chapter.name(), standings.tally(some), standings.unit(some), open, items));
             }
         }
-        List<Exercise> shown = all.stream().filter(fits).toList();
+        List<ExerciseInfo> shown = all.stream().filter(fits).toList();
         boolean fresh = standings.done(shown) == 0;
         return new ListView(
                 area,

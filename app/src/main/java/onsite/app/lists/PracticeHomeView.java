@@ -6,8 +6,8 @@ import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.Recommendation;
 import onsite.app.web.ExerciseThumbnail;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// The view model of the Practice home page.
 ///
@@ -20,7 +20,7 @@ public record PracticeHomeView(int minutes, Optional<Recommendation> next, List<
     public record Tile(
             String name, String address, ExerciseThumbnail sketch, String tally, String unit, String summary) {
         static Tile of(PracticeArea area, ExerciseProgress standings, DueCardQueue cards) {
-            List<Exercise> exercises = area.exercises();
+            List<ExerciseInfo> exercises = area.exercises();
             boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
                     && !cards.due().isEmpty();
 

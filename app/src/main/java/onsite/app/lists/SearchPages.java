@@ -31,8 +31,8 @@ import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -49,14 +49,14 @@ public final class SearchPages implements Routes {
     private final AppContext app;
     private final SemanticSearch semanticSearch;
     private final SingleEntryCache<SpellingCorrector> spelling = new SingleEntryCache<>();
-    private final LazyContent<List<Exercise>> pages = new LazyContent<>(this::pages);
+    private final LazyContent<List<ExerciseInfo>> pages = new LazyContent<>(this::pages);
 
     public SearchPages(AppContext app) {
         this.app = app;
         semanticSearch = new SemanticSearch(app.models());
     }
 
-    private List<Exercise> pages(LoadedContent content) {
+    private List<ExerciseInfo> pages(LoadedContent content) {
         return Stream.of(
                         ReferencePage.read(content.root()).stream().map(SearchPages::page),
                         app.interview().companies().values().stream().map(SearchPages::page),
@@ -76,7 +76,7 @@ public final class SearchPages implements Routes {
 
     private void search(UserContext user, Context context) {
         String typed = Objects.requireNonNullElse(context.queryParam("q"), "").strip();
-        List<Exercise> all = new ArrayList<>(pages.of(app.content()));
+        List<ExerciseInfo> all = new ArrayList<>(pages.of(app.content()));
         Map<String, String> areas = new LinkedHashMap<>();
         for (PracticeArea area : PracticeArea.shown(user.exercises())) {
             all.add(page(area.name(), area.listing().aliases(), "Lists", area.address(), "The whole list", ""));
@@ -104,7 +104,7 @@ public final class SearchPages implements Routes {
         app.show(context, "lists/search", view.title(), Section.PRACTICE, view);
     }
 
-    private static List<Exercise> exercises(List<Exercise> all) {
+    private static List<ExerciseInfo> exercises(List<ExerciseInfo> all) {
         return all.stream().filter(each -> !each.id().is(PAGE)).toList();
     }
 
@@ -120,7 +120,7 @@ public final class SearchPages implements Routes {
 
     /// Corrects the query's spelling if it finds nothing. Also does so if it has several words, matches only
     /// statement text, and a correction is an exercise's whole name.
-    private String meant(List<Exercise> all, String typed, List<Found> exact) {
+    private String meant(List<ExerciseInfo> all, String typed, List<Found> exact) {
         Optional<Rank> found = best(exact);
         if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
             return typed;
@@ -140,7 +140,7 @@ public final class SearchPages implements Routes {
         return matches.stream().findFirst().map(found -> found.match().rank());
     }
 
-    private static Stream<String> texts(Exercise exercise) {
+    private static Stream<String> texts(ExerciseInfo exercise) {
         return Stream.of(
                         List.of(exercise.name(), exercise.group(), exercise.question(), exercise.text()),
                         exercise.aliases(),
@@ -149,7 +149,7 @@ public final class SearchPages implements Routes {
     }
 
     private static ExerciseListItem item(Found found, ExerciseProgress standings, Map<String, String> areas) {
-        Exercise exercise = found.exercise();
+        ExerciseInfo exercise = found.exercise();
         if (!exercise.id().is(PAGE)) {
             return standings
                     .item(exercise, Optional.empty())
@@ -168,7 +168,7 @@ public final class SearchPages implements Routes {
                 Optional.empty());
     }
 
-    private static Exercise page(Company company) {
+    private static ExerciseInfo page(Company company) {
         return page(
                 company.name(),
                 "Companies",
@@ -180,25 +180,25 @@ public final class SearchPages implements Routes {
                         .collect(Collectors.joining(" ")));
     }
 
-    private static Exercise page(ReferencePage handout) {
+    private static ExerciseInfo page(ReferencePage handout) {
         String text = handout.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#]|---", "");
         return page(handout.title(), "Handouts", handout.address(), handout.about(), text);
     }
 
-    private static Exercise page(CuratedProblemList list) {
+    private static ExerciseInfo page(CuratedProblemList list) {
         String address = FormParams.address(ProblemQuery.PATH, Map.of("list", list.id()));
         return page(list.name(), "Lists", address, "The coding problems on this list", "");
     }
 
-    private static Exercise page(String name, String kind, String address, String about, String text) {
+    private static ExerciseInfo page(String name, String kind, String address, String about, String text) {
         return page(name, List.of(), kind, address, about, text);
     }
 
-    private static Exercise page(
+    private static ExerciseInfo page(
             String name, List<String> aliases, String kind, String address, String about, String text) {
         String slug =
                 address.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-        return new Exercise(
+        return new ExerciseInfo(
                         new ExerciseId(PAGE, new Slug(slug)),
                         name,
                         aliases,

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.listening.models.Embedder;
 import onsite.listening.models.ModelStore;
 import onsite.listening.models.PretrainedModel;
@@ -40,7 +40,7 @@ final class SemanticSearch {
 
     /// @param exercises most similar first
     /// @param partial whether some exercises weren't compared, because they aren't embedded yet
-    record Similar(List<Exercise> exercises, boolean partial) {
+    record Similar(List<ExerciseInfo> exercises, boolean partial) {
         static final Similar NONE = new Similar(List.of(), false);
     }
 
@@ -62,7 +62,7 @@ final class SemanticSearch {
 
     /// Finds similar exercises to add to the keyword results. Empty without the model, or if the keyword results
     /// are good enough.
-    Similar beside(List<Found> byWords, List<Exercise> all, String typed) {
+    Similar beside(List<Found> byWords, List<ExerciseInfo> all, String typed) {
         if (models.find(PretrainedModel.MEANING).isEmpty() || models.loadError().isPresent()) {
             return Similar.NONE;
         }
@@ -76,8 +76,8 @@ final class SemanticSearch {
             return new Similar(List.of(), partial);
         }
         float[] wanted = models.embedder().orElseThrow().embed(typed);
-        List<Exercise> known = byWords.stream().map(Found::exercise).toList();
-        List<Exercise> closest = all.stream()
+        List<ExerciseInfo> known = byWords.stream().map(Found::exercise).toList();
+        List<ExerciseInfo> closest = all.stream()
                 .map(each -> Map.entry(each, similarity(wanted, each)))
                 .filter(each -> each.getValue() >= SIMILAR)
                 .filter(each -> !known.contains(each.getKey()))
@@ -89,8 +89,8 @@ final class SemanticSearch {
     }
 
     /// @return a latch that opens when all of them are embedded
-    private CountDownLatch prepare(List<Exercise> all) {
-        List<Exercise> missing =
+    private CountDownLatch prepare(List<ExerciseInfo> all) {
+        List<ExerciseInfo> missing =
                 all.stream().filter(each -> !vectors.containsKey(about(each))).toList();
         if (missing.isEmpty()) {
             return new CountDownLatch(0);
@@ -106,7 +106,7 @@ final class SemanticSearch {
         return embedded;
     }
 
-    private void embed(Embedder embedder, List<Exercise> exercises) {
+    private void embed(Embedder embedder, List<ExerciseInfo> exercises) {
         exercises.forEach(each -> vectors.computeIfAbsent(about(each), embedder::embed));
     }
 
@@ -120,12 +120,12 @@ final class SemanticSearch {
     }
 
     /// 0 until the exercise is embedded.
-    private double similarity(float[] wanted, Exercise exercise) {
+    private double similarity(float[] wanted, ExerciseInfo exercise) {
         float[] vector = vectors.get(about(exercise));
         return vector == null ? 0 : Embedder.similarity(wanted, vector);
     }
 
-    private static String about(Exercise exercise) {
+    private static String about(ExerciseInfo exercise) {
         String text = exercise.isBrief() ? "" : exercise.text().replace("`", "");
         return String.join(
                 " ", exercise.name() + ".", exercise.question(), text.substring(0, Math.min(text.length(), BEGINNING)));

@@ -15,7 +15,7 @@ import onsite.app.web.HttpErrorException;
 import onsite.design.DesignInterview;
 import onsite.design.DesignInterviewCatalog;
 import onsite.design.Estimate;
-import onsite.design.SystemScale;
+import onsite.design.ScaleParameters;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
@@ -75,7 +75,7 @@ final class InterviewerBriefBuilder {
     }
 
     static Brief of(DesignInterview design) {
-        SystemScale scale = design.scale(LEVEL);
+        ScaleParameters scale = design.scale(LEVEL);
         List<String> strong = new ArrayList<>();
         design.estimates().stream()
                 .filter(each -> design.counts(each) && each.expected().containsKey(LEVEL))
@@ -108,7 +108,7 @@ final class InterviewerBriefBuilder {
         return "about " + format.format(value) + (unit.startsWith("/") ? "" : " ") + unit;
     }
 
-    private static Question question(SystemScale scale, String question, String answer) {
+    private static Question question(ScaleParameters scale, String question, String answer) {
         return new Question(scale.fill(question), scale.fill(answer), List.of());
     }
 }

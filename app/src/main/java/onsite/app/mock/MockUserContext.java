@@ -13,8 +13,8 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SessionId;
 import onsite.app.web.HttpErrors;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Question;
@@ -78,12 +78,14 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
         return loop.map(it -> it.loop().level()).orElseGet(draws()::level).id();
     }
 
-    Optional<Exercise> exercise(RoundExerciseState item) {
+    Optional<ExerciseInfo> exercise(RoundExerciseState item) {
         return user.exercises().find(item.exercise());
     }
 
     String name(RoundExerciseState item) {
-        return exercise(item).map(Exercise::name).orElse(item.exercise().slug().text());
+        return exercise(item)
+                .map(ExerciseInfo::name)
+                .orElse(item.exercise().slug().text());
     }
 
     /// Empty if the item isn't a coding problem, or is no longer in the catalog.

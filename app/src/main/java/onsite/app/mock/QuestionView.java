@@ -3,7 +3,7 @@ package onsite.app.mock;
 import java.util.Optional;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.RoundExerciseState;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Question;
 
 /// The view model of a round's exercise that isn't a coding problem.
@@ -12,11 +12,11 @@ import onsite.exercise.interview.Question;
 /// @param code for the candidate to read; may be empty
 public record QuestionView(String name, String asks, String address, String code, String notes) {
     static QuestionView of(MockUserContext mock, RoundExerciseState item) {
-        Optional<Exercise> exercise = mock.exercise(item);
+        Optional<ExerciseInfo> exercise = mock.exercise(item);
         Optional<Question> question = mock.question(item);
         return new QuestionView(
                 mock.name(item),
-                exercise.map(Exercise::text).orElse("This question is no longer in Onsite."),
+                exercise.map(ExerciseInfo::text).orElse("This question is no longer in Onsite."),
                 exercise.isEmpty() || question.isPresent() ? "" : ExerciseRegistry.address(item.exercise()),
                 question.flatMap(Question::code).orElse(""),
                 item.notes());

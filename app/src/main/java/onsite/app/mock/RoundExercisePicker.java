@@ -20,8 +20,8 @@ import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.MockLoopGenerator;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -83,7 +83,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
 
     /// The exercises eligible for a round. Design rounds use interviews that Onsite can score, rather than plain
     /// questions, if there are any.
-    private Stream<Exercise> askable() {
+    private Stream<ExerciseInfo> askable() {
         ExerciseRegistry all = user.exercises();
         ExerciseRegistry suitable = all.in(languages(), _ -> false);
         boolean debuggable = suitable.ours().anyMatch(RoundExercisePicker::isForDebugging);
@@ -107,18 +107,18 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
         return known;
     }
 
-    private static boolean isForDebugging(Exercise exercise) {
+    private static boolean isForDebugging(ExerciseInfo exercise) {
         return exercise.rounds().equals(List.of(RoundType.DEBUGGING))
                 && !exercise.languages().isEmpty();
     }
 
     /// Removes a coding problem from debugging rounds: its wrong solution is only a fallback for when there's no
     /// real program to debug.
-    private static Exercise withoutDebugging(Exercise it) {
+    private static ExerciseInfo withoutDebugging(ExerciseInfo it) {
         if (!it.id().is(ExerciseId.PROBLEM)) {
             return it;
         }
-        return new Exercise(
+        return new ExerciseInfo(
                 it.id(),
                 it.name(),
                 it.aliases(),
@@ -133,7 +133,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
                 it.languages());
     }
 
-    private static boolean isDesignQuestion(Exercise exercise) {
+    private static boolean isDesignQuestion(ExerciseInfo exercise) {
         return exercise.id().is(ExerciseId.QUESTION) && exercise.rounds().contains(RoundType.DESIGN);
     }
 
@@ -162,7 +162,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     }
 
     /// A round that lasts as long as its exercise.
-    private RoundPlan fullLength(RoundType type, Stream<Exercise> exercises) {
+    private RoundPlan fullLength(RoundType type, Stream<ExerciseInfo> exercises) {
         ExerciseId id = fresh(exercises);
         return RoundPlan.single(
                 type, id, user.exercises().find(id).orElseThrow().minutes());
@@ -196,8 +196,8 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     }
 
     /// Picks one at random, preferably one that isn't done.
-    private ExerciseId fresh(Stream<Exercise> exercises) {
-        List<ExerciseId> all = new ArrayList<>(exercises.map(Exercise::id).toList());
+    private ExerciseId fresh(Stream<ExerciseInfo> exercises) {
+        List<ExerciseId> all = new ArrayList<>(exercises.map(ExerciseInfo::id).toList());
         Collections.shuffle(all, random);
         PracticeSnapshot remembered = user.practice().now();
         return all.stream()

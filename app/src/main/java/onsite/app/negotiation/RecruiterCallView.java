@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.web.Form;
 import onsite.career.negotiation.DialogueLine;
-import onsite.career.negotiation.MoveOption;
+import onsite.career.negotiation.DialogueOption;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationMove.Kind;
 import onsite.career.negotiation.NegotiationSetup;
@@ -43,7 +43,7 @@ public record RecruiterCallView(String id, int seq, Negotiation practice, String
     public record Talk(String day, List<DialogueLine> lines) {}
 
     /// @param amount the default or submitted amount; empty if the sentence has none
-    public record Option(MoveOption saying, String amount, boolean chosen, String note) {
+    public record Option(DialogueOption saying, String amount, boolean chosen, String note) {
         /// Rare options are collapsed, so that the page fits on a laptop screen.
         boolean isRare() {
             return saying.kind().perk().isPresent() || saying.kind() == Kind.WALK;
@@ -82,7 +82,7 @@ public record RecruiterCallView(String id, int seq, Negotiation practice, String
     static boolean check(Negotiation practice, String kind, Form form) {
         String field = field(kind);
         Optional<Kind> chosen = practice.sayings().stream()
-                .map(MoveOption::kind)
+                .map(DialogueOption::kind)
                 .filter(each -> each.id().equals(kind))
                 .findFirst();
         if (chosen.isEmpty()) {
@@ -128,7 +128,7 @@ public record RecruiterCallView(String id, int seq, Negotiation practice, String
                 : new Left(String.valueOf(days), days == 1 ? "day left" : "days left");
     }
 
-    private Option option(MoveOption saying) {
+    private Option option(DialogueOption saying) {
         boolean chosen = saying.kind().id().equals(kind);
         String field = field(saying.kind().id());
         return new Option(

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.context.CliAdapter;
 import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.practice.PracticeMenuPlacement;
@@ -19,8 +19,8 @@ import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.CheckDepth;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
@@ -76,7 +76,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     /// A refactoring's group is the concept that it teaches, such as `Pattern: factory`.
-    private static String chapter(Exercise design) {
+    private static String chapter(ExerciseInfo design) {
         if (design.group().startsWith("SOLID")) {
             return SOLID;
         }
@@ -88,14 +88,14 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
 
     /// Takes the theme from the interview question about the same design.
     @Override
-    public Exercise describe(ObjectDesign design, LoadedContent content) {
+    public ExerciseInfo describe(ObjectDesign design, LoadedContent content) {
         DesignStage first = design.stages().getFirst();
         QuestionBank questions = content.interview().questions();
         Optional<Question> question = Optional.ofNullable(questions
                         .questions()
                         .get(ExerciseStage.question(design.slug()).slug()))
                 .filter(each -> each.round() == RoundType.OBJECT_DESIGN);
-        return new Exercise(
+        return new ExerciseInfo(
                         new ExerciseId(ExerciseRegistry.OBJECT, design.slug()),
                         design.name(),
                         Stream.concat(design.aliases().stream(), SEARCHED.stream())

@@ -17,7 +17,7 @@ import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Offer;
 import onsite.career.offer.OfferComparison;
-import onsite.career.offer.OfferGap;
+import onsite.career.offer.OfferShortfall;
 import onsite.career.offer.StockOptions;
 
 /// Summarizes a comparison of offers in sentences, for the page and the terminal.
@@ -151,7 +151,7 @@ final class ComparisonSummary {
                                     .minus(pay.first().total()))
                     + " more in sign-on.");
         }
-        OfferGap gap = comparison.gap(pay);
+        OfferShortfall gap = comparison.gap(pay);
         if (comparison.isBehind(pay)) {
             notes.add("Over "
                     + years()
@@ -181,7 +181,7 @@ final class ComparisonSummary {
     }
 
     private List<Ask> asks(Compensation less) {
-        OfferGap gap = comparison.gap(less);
+        OfferShortfall gap = comparison.gap(less);
         List<Ask> asks = new ArrayList<>();
         // Startup stock may never be worth anything, just like the options.
         gap.stock()
@@ -201,7 +201,7 @@ final class ComparisonSummary {
 
     /// Lists the alternative asks that each close the gap, if each is realistic alone; otherwise a realistic mix.
     Advice advice(Compensation less) {
-        OfferGap gap = comparison.gap(less);
+        OfferShortfall gap = comparison.gap(less);
         Offer offer = less.offer();
         String best = name(comparison.best());
         Money stock = offer.stock().cents() == 0 ? Money.ZERO : gap.stock().orElse(Money.ZERO);

@@ -15,8 +15,8 @@ import onsite.app.store.StoredInterviewTarget;
 import onsite.coach.loop.InterviewLoop;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.plan.Plan;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 
@@ -50,13 +50,13 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
 
     /// The unfinished exercises, best first: those typical of an interview before the planned one; then the plan's
     /// order; then those for the company's rounds, coding first, in learning order.
-    List<Exercise> open(PracticeSnapshot remembered) {
+    List<ExerciseInfo> open(PracticeSnapshot remembered) {
         Optional<Company> company = company();
         boolean urgent = sooner().flatMap(Interview::slug).isPresent();
         InterviewLoop loop = company.map(InterviewLoop::of).orElse(InterviewLoop.TYPICAL);
         Map<ExerciseId, Integer> planned = new HashMap<>();
         planned().forEach(id -> planned.putIfAbsent(id, planned.size()));
-        record Ranked(Exercise exercise, boolean typical, boolean aside, int place) {}
+        record Ranked(ExerciseInfo exercise, boolean typical, boolean aside, int place) {}
         return practice.exercises()
                 .all()
                 .filter(each -> !each.id().is(ExerciseId.CARD) && !remembered.isDone(each.id()))

@@ -26,8 +26,8 @@ import onsite.app.web.FormattedTime;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
 import onsite.coach.plan.StudySession;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
 
@@ -87,11 +87,11 @@ public final class NextStepRecommender {
     }
 
     private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeSnapshot remembered) {
-        Function<ExerciseId, Optional<Exercise>> exercises =
+        Function<ExerciseId, Optional<ExerciseInfo>> exercises =
                 practice.exercises().finder();
         List<Recommendation> steps = new ArrayList<>();
         for (AssignedExercise assigned : homework) {
-            Optional<Exercise> found = exercises.apply(assigned.exercise());
+            Optional<ExerciseInfo> found = exercises.apply(assigned.exercise());
             if (found.isPresent()) {
                 Step step = PracticeSuggester.step(StudySession.Kind.NEW, found.get());
                 steps.add(exercise(step, found.get(), remembered, assigned.note(), true));
@@ -110,7 +110,7 @@ public final class NextStepRecommender {
 
     private List<Recommendation> described(Stream<Step> steps, PracticeSnapshot remembered, boolean listed) {
         Optional<Company> company = list.suggestions().company();
-        Function<ExerciseId, Optional<Exercise>> exercises =
+        Function<ExerciseId, Optional<ExerciseInfo>> exercises =
                 practice.exercises().finder();
         return steps.map(step -> step.ids().stream()
                         .findFirst()
@@ -142,7 +142,7 @@ public final class NextStepRecommender {
     }
 
     private Recommendation exercise(
-            Step step, Exercise exercise, PracticeSnapshot remembered, String note, boolean listed) {
+            Step step, ExerciseInfo exercise, PracticeSnapshot remembered, String note, boolean listed) {
         return new Recommendation(
                 Optional.of(exercise.id()),
                 TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
@@ -160,7 +160,7 @@ public final class NextStepRecommender {
                 listed);
     }
 
-    private static String typical(Optional<Company> company, Exercise exercise) {
+    private static String typical(Optional<Company> company, ExerciseInfo exercise) {
         return company.filter(there -> ExerciseRanking.asks(there, exercise.id()))
                 .map(there -> "Typical at " + there.name())
                 .orElse("");
@@ -172,7 +172,7 @@ public final class NextStepRecommender {
                 + ". Can you still do it?";
     }
 
-    private static String about(Exercise exercise) {
+    private static String about(ExerciseInfo exercise) {
         return exercise.question().isEmpty() ? ExerciseTextPreview.of(exercise.text()) : exercise.question();
     }
 

@@ -14,8 +14,8 @@ import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.Journal;
 import onsite.catalog.Decks;
 import onsite.coach.plan.StudySession;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
@@ -28,7 +28,7 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
     /// behavioral question.
     List<Step> steps(PracticeSnapshot remembered) {
         DueCardQueue queue = queue(remembered);
-        List<Exercise> untried = untried(remembered).toList();
+        List<ExerciseInfo> untried = untried(remembered).toList();
         boolean interview = interviewDay().isPresent();
         return Stream.of(
                         cards(queue),
@@ -40,7 +40,7 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
                 .toList();
     }
 
-    private static Stream<Step> fresh(List<Exercise> untried, Predicate<Exercise> suits) {
+    private static Stream<Step> fresh(List<ExerciseInfo> untried, Predicate<ExerciseInfo> suits) {
         return untried.stream().filter(suits).map(each -> step(StudySession.Kind.NEW, each));
     }
 
@@ -63,7 +63,8 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
     }
 
     private Stream<Step> due(DueCardQueue queue) {
-        Function<ExerciseId, Optional<Exercise>> finder = planning.exercises().finder();
+        Function<ExerciseId, Optional<ExerciseInfo>> finder =
+                planning.exercises().finder();
         return queue.exercises().stream()
                 .flatMap(known -> finder.apply(known.exercise()).stream())
                 .map(exercise -> step(StudySession.Kind.REVIEW, exercise));
@@ -76,7 +77,7 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
                 .map(exercise -> step(StudySession.Kind.NEW, exercise));
     }
 
-    Stream<Exercise> untried(PracticeSnapshot remembered) {
+    Stream<ExerciseInfo> untried(PracticeSnapshot remembered) {
         return ranking.open(remembered).stream()
                 .filter(exercise -> !remembered.unsolved().containsKey(exercise.id()));
     }
@@ -96,7 +97,7 @@ record PracticeSuggester(Journal journal, Decks decks, StudyPlanService planning
                 remembered, CustomCardDeck.with(decks, journal), planning.exercises(), planning.now(), planning.zone());
     }
 
-    static Step step(StudySession.Kind kind, Exercise exercise) {
+    static Step step(StudySession.Kind kind, ExerciseInfo exercise) {
         return new Step(
                 kind.id(),
                 exercise.name(),

@@ -9,8 +9,8 @@ import onsite.app.store.DailyTodoList;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
 import onsite.coach.plan.StudySession;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.QuestionFrequency;
@@ -44,7 +44,7 @@ public final class RecommendationReasons {
                 .orElse("");
     }
 
-    private String of(Exercise exercise) {
+    private String of(ExerciseInfo exercise) {
         return Stream.of(
                         list.filter(each -> each.has(exercise)).map(each -> "On " + each.name() + "."),
                         company.filter(each -> ExerciseRanking.asks(each, exercise.id()))
@@ -78,7 +78,7 @@ public final class RecommendationReasons {
     }
 
     /// Empty unless the content gives the theme's frequency.
-    private Optional<String> theme(Exercise exercise) {
+    private Optional<String> theme(ExerciseInfo exercise) {
         return themes.stream()
                 .filter(theme -> exercise.rounds().contains(theme.round())
                         && exercise.topics().contains(theme.id()))

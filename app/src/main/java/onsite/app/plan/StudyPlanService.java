@@ -37,8 +37,8 @@ import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlannableExercises;
 import onsite.coach.plan.Planner;
 import onsite.coach.plan.StudyHistory;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Favorites;
@@ -144,7 +144,7 @@ public final class StudyPlanService {
 
     public PlanOutcome plan(StoredInterviewTarget target) {
         ExerciseRegistry all = practice.exercises().in(target.languages(), this::isStarted);
-        List<Exercise> exercises = all.all()
+        List<ExerciseInfo> exercises = all.all()
                 .filter(each ->
                         !all.hasHandsOnVersion(each.id()) || practice.now().isDone(each.id()))
                 .toList();
@@ -162,7 +162,7 @@ public final class StudyPlanService {
 
     /// The exercises to plan with. Omits topics that the candidate already knows, and questions that only other
     /// companies ask. Ranks first the classics that are on several lists and asked by several companies.
-    private PlannableExercises catalog(List<Exercise> all, StoredInterviewTarget target) {
+    private PlannableExercises catalog(List<ExerciseInfo> all, StoredInterviewTarget target) {
         Favorites typical = target.company()
                 .flatMap(interviews::company)
                 .map(Company::typical)
@@ -178,9 +178,9 @@ public final class StudyPlanService {
         Set<ExerciseId> seldom = new HashSet<>();
 
         Map<ExerciseId, Integer> places = new HashMap<>();
-        List<Exercise> exercises = new ArrayList<>();
-        List<Exercise> cards = new ArrayList<>();
-        for (Exercise exercise : all) {
+        List<ExerciseInfo> exercises = new ArrayList<>();
+        List<ExerciseInfo> cards = new ArrayList<>();
+        for (ExerciseInfo exercise : all) {
             if (exercise.isBrief()) {
                 cards.add(exercise);
                 continue;
@@ -213,8 +213,8 @@ public final class StudyPlanService {
         return new PlannableExercises(bestKnownFirst(exercises, seldom), cards, places, listed, seldom);
     }
 
-    private List<Exercise> bestKnownFirst(List<Exercise> exercises, Set<ExerciseId> seldom) {
-        record Ranked(Exercise exercise, boolean seldom, double obscurity, int companies) {}
+    private List<ExerciseInfo> bestKnownFirst(List<ExerciseInfo> exercises, Set<ExerciseId> seldom) {
+        record Ranked(ExerciseInfo exercise, boolean seldom, double obscurity, int companies) {}
         return exercises.stream()
                 .map(each -> {
                     int companies = companiesThatAsk.getOrDefault(each.id().slug(), 0);
@@ -229,11 +229,11 @@ public final class StudyPlanService {
     }
 
     /// Whether it's low priority: seldom asked, and on no well-known list.
-    boolean isAside(Exercise exercise) {
+    boolean isAside(ExerciseInfo exercise) {
         return isSeldomAsked(exercise) && listsWith(exercise) == 0;
     }
 
-    private long listsWith(Exercise exercise) {
+    private long listsWith(ExerciseInfo exercise) {
         return listCounts.computeIfAbsent(
                 exercise.id(),
                 _ -> lists.stream().filter(list -> list.has(exercise)).count());
@@ -256,12 +256,12 @@ public final class StudyPlanService {
     }
 
     /// The last roadmap topic that the exercise requires.
-    Optional<Roadmap.Topic> topic(Exercise exercise) {
+    Optional<Roadmap.Topic> topic(ExerciseInfo exercise) {
         int place = place(exercise);
         return place < 0 ? Optional.empty() : Optional.of(roadmap.get(place));
     }
 
-    private boolean isAbout(Exercise exercise, String topic) {
+    private boolean isAbout(ExerciseInfo exercise, String topic) {
         return exercise.id().is(ExerciseId.PROBLEM)
                 && topic(exercise).filter(each -> each.id().equals(topic)).isPresent();
     }
@@ -270,7 +270,7 @@ public final class StudyPlanService {
         return new RecommendationReasons(this, interviews.questions().themes(), target);
     }
 
-    private boolean isSeldomAsked(Exercise exercise) {
+    private boolean isSeldomAsked(ExerciseInfo exercise) {
         return exercise.id().is(ExerciseId.PROBLEM)
                 && (FilteredProblemList.leetCodeNumber(exercise.aliases()).isEmpty()
                         || exercise.topics().contains("minimum-spanning-tree")
@@ -282,7 +282,7 @@ public final class StudyPlanService {
 
     /// The LeetCode number, capped, as a measure of obscurity: the oldest problems are the ones that interviewers
     /// know best.
-    static int age(Exercise exercise) {
+    static int age(ExerciseInfo exercise) {
         return FilteredProblemList.leetCodeNumber(exercise.aliases())
                 .map(number -> Math.min(Integer.parseInt(number), 450))
                 .orElse(Integer.MAX_VALUE);
@@ -290,7 +290,7 @@ public final class StudyPlanService {
 
     /// The index of the last roadmap topic that an exercise requires, or -1. Topics that are only an alternative
     /// technique don't count if it has others.
-    int place(Exercise exercise) {
+    int place(ExerciseInfo exercise) {
         int last = -1;
         for (int i = 0; i < roadmap.size(); i++) {
             Roadmap.Topic topic = roadmap.get(i);

@@ -29,8 +29,8 @@ import onsite.app.web.Html;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.career.application.DateLabels;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 
@@ -146,7 +146,7 @@ public final class TodayPages implements Routes {
                 .toList();
     }
 
-    private Optional<Exercise> exercise(UserContext user, Step step) {
+    private Optional<ExerciseInfo> exercise(UserContext user, Step step) {
         return step.ids().stream().findFirst().flatMap(user.exercises()::find);
     }
 

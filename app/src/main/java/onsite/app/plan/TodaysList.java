@@ -28,8 +28,8 @@ import onsite.catalog.Decks;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudySession;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -257,7 +257,7 @@ public final class TodaysList {
             case NEW, RETRY ->
                 exercises
                         .find(session.items().getFirst())
-                        .map(Exercise::minutes)
+                        .map(ExerciseInfo::minutes)
                         .orElse(session.minutes());
             case REVIEW, READ, MOCK, CARDS -> session.minutes();
         };

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Problem;
 
 /// A list of problems that many candidates work through, such as Blind 75, from
@@ -48,7 +48,7 @@ public record CuratedProblemList(String name, List<Integer> problems, List<Strin
         return has(problem.aliases());
     }
 
-    public boolean has(Exercise exercise) {
+    public boolean has(ExerciseInfo exercise) {
         return exercise.id().is(ExerciseId.PROBLEM) && has(exercise.aliases());
     }
 

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import onsite.catalog.Decks;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Card;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// An immutable snapshot of the review queue: due cards, most overdue first, then a daily quota of new cards in deck
 /// order.
@@ -56,7 +56,7 @@ public record DueCardQueue(
         long begunToday = remembered.all(ExerciseId.CARD).stream()
                 .filter(card -> card.firstDay().equals(today))
                 .count();
-        Function<ExerciseId, Optional<Exercise>> finder = exercises.finder();
+        Function<ExerciseId, Optional<ExerciseInfo>> finder = exercises.finder();
         int room = (int) Math.max(0, NEW_A_DAY - begunToday);
         return new DueCardQueue(
                 due,

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import onsite.app.store.SingleEntryCache;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.text.HumanFormat;
@@ -54,7 +54,7 @@ public final class ExerciseRegistry {
     private final List<ExercisesOfType> shelves;
 
     /// The exercises of each kind, by their ids.
-    private final Map<String, SingleEntryCache<Map<ExerciseId, Exercise>>> indexes = new ConcurrentHashMap<>();
+    private final Map<String, SingleEntryCache<Map<ExerciseId, ExerciseInfo>>> indexes = new ConcurrentHashMap<>();
 
     private final SingleEntryCache<Set<ExerciseId>> objectQuestions = new SingleEntryCache<>();
 
@@ -66,11 +66,11 @@ public final class ExerciseRegistry {
         return shelves;
     }
 
-    public Stream<Exercise> all() {
+    public Stream<ExerciseInfo> all() {
         return shelves.stream().flatMap(collection -> collection.exercises().get().stream());
     }
 
-    public Stream<Exercise> all(String kind) {
+    public Stream<ExerciseInfo> all(String kind) {
         return shelf(kind).stream().flatMap(collection -> collection.exercises().get().stream());
     }
 
@@ -88,7 +88,7 @@ public final class ExerciseRegistry {
     }
 
     /// The built-in exercises, without those that users added, and without questions that have a hands-on version.
-    public Stream<Exercise> ours() {
+    public Stream<ExerciseInfo> ours() {
         return all().filter(exercise -> !ADDED.contains(exercise.id().kind()))
                 .filter(exercise -> !hasHandsOnVersion(exercise.id()));
     }
@@ -103,44 +103,44 @@ public final class ExerciseRegistry {
                         || find(new ExerciseId(SYSTEM_DESIGN, id.slug())).isPresent());
     }
 
-    private static Set<ExerciseId> questions(Map<ExerciseId, Exercise> designs) {
+    private static Set<ExerciseId> questions(Map<ExerciseId, ExerciseInfo> designs) {
         return designs.keySet().stream()
                 .map(id -> ExerciseStage.question(id.slug()))
                 .collect(Collectors.toSet());
     }
 
     /// Empty if the exercise doesn't exist, or no longer does.
-    public Optional<Exercise> find(ExerciseId id) {
+    public Optional<ExerciseInfo> find(ExerciseId id) {
         return Optional.ofNullable(index(id.kind()).get(id));
     }
 
     /// Like [#find], for many lookups in a row: it loads each type's index only once.
-    public Function<ExerciseId, Optional<Exercise>> finder() {
-        Map<String, Map<ExerciseId, Exercise>> asked = new HashMap<>();
+    public Function<ExerciseId, Optional<ExerciseInfo>> finder() {
+        Map<String, Map<ExerciseId, ExerciseInfo>> asked = new HashMap<>();
         return id -> Optional.ofNullable(
                 asked.computeIfAbsent(id.kind(), this::index).get(id));
     }
 
-    private Map<ExerciseId, Exercise> index(String kind) {
+    private Map<ExerciseId, ExerciseInfo> index(String kind) {
         return shelf(kind)
                 .map(collection -> indexes.computeIfAbsent(kind, _ -> new SingleEntryCache<>())
                         .of(collection.exercises().get(), ExerciseRegistry::byId))
                 .orElse(Map.of());
     }
 
-    private static Map<ExerciseId, Exercise> byId(List<Exercise> exercises) {
-        return exercises.stream().collect(Collectors.toMap(Exercise::id, each -> each, (first, _) -> first));
+    private static Map<ExerciseId, ExerciseInfo> byId(List<ExerciseInfo> exercises) {
+        return exercises.stream().collect(Collectors.toMap(ExerciseInfo::id, each -> each, (first, _) -> first));
     }
 
     /// The display name of a submission's exercise, such as `Parking lot, stage 2`.
     public String name(ExerciseId id) {
         ExerciseId whole = ExerciseStage.whole(id);
-        return find(whole).map(Exercise::name).orElse(whole.slug().text())
+        return find(whole).map(ExerciseInfo::name).orElse(whole.slug().text())
                 + ExerciseStage.of(id).map(stage -> ", stage " + stage.number()).orElse("");
     }
 
     /// A few words beside an exercise in the plan, such as `Bug squash` or `Medium`.
-    public String label(Exercise exercise) {
+    public String label(ExerciseInfo exercise) {
         return shelf(exercise.id().kind())
                 .map(ExercisesOfType::label)
                 .filter(label -> !label.isEmpty())
@@ -150,7 +150,7 @@ public final class ExerciseRegistry {
     }
 
     /// @throws HttpErrorException if there is none, as [ExercisesOfType#named] does
-    public Exercise named(String kind, String slug) {
+    public ExerciseInfo named(String kind, String slug) {
         return shelf(kind).orElseThrow().named(slug);
     }
 

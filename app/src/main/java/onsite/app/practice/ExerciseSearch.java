@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.web.Markdown;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
@@ -71,16 +71,16 @@ public final class ExerciseSearch {
         }
     }
 
-    public record Found(Exercise exercise, Match match) {}
+    public record Found(ExerciseInfo exercise, Match match) {}
 
     /// All matching exercises, best first.
-    public static List<Exercise> find(ExerciseRegistry exercises, String text) {
+    public static List<ExerciseInfo> find(ExerciseRegistry exercises, String text) {
         return new ExerciseSearch()
                 .find(exercises.all(), text).stream().map(Found::exercise).toList();
     }
 
     /// The matching exercises, best first.
-    public List<Found> find(Stream<Exercise> exercises, String text) {
+    public List<Found> find(Stream<ExerciseInfo> exercises, String text) {
         Query query = Query.of(text);
         return exercises
                 .flatMap(exercise -> match(exercise, query).stream().map(match -> new Found(exercise, match)))
@@ -89,7 +89,7 @@ public final class ExerciseSearch {
     }
 
     /// @param query matches every exercise if it's empty
-    Optional<Match> match(Exercise exercise, Query query) {
+    Optional<Match> match(ExerciseInfo exercise, Query query) {
         if (query.words().isEmpty()) {
             return Optional.of(
                     new Match(Rank.NAMED, 0, SearchExcerpt.whole(exercise.name(), List.of()), SearchExcerpt.NONE));
@@ -129,7 +129,7 @@ public final class ExerciseSearch {
     }
 
     /// Whether an alias is only a search keyword, such as "sum of squares". Real names are capitalized.
-    private static boolean isKeyword(Exercise exercise, String alias) {
+    private static boolean isKeyword(ExerciseInfo exercise, String alias) {
         return Character.isLowerCase(alias.codePointAt(0)) && exercise.aliases().contains(alias);
     }
 
@@ -142,7 +142,7 @@ public final class ExerciseSearch {
     }
 
     /// The first alias with a word that the name lacks.
-    private static SearchExcerpt alias(Exercise exercise, Query query) {
+    private static SearchExcerpt alias(ExerciseInfo exercise, Query query) {
         String name = SearchExcerpt.lower(exercise.name());
         List<String> lacking =
                 query.needed().stream().filter(word -> !has(name, word)).toList();

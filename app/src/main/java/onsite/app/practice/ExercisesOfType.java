@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.catalog.text.ErrorText;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
@@ -27,17 +27,17 @@ public record ExercisesOfType(
         String name,
         String label,
         boolean showsSubmissions,
-        Supplier<List<Exercise>> exercises,
+        Supplier<List<ExerciseInfo>> exercises,
         PracticeMenuPlacement listing) {
 
     public ExercisesOfType(
-            String kind, String name, Supplier<List<Exercise>> exercises, PracticeMenuPlacement listing) {
+            String kind, String name, Supplier<List<ExerciseInfo>> exercises, PracticeMenuPlacement listing) {
         this(kind, name, "", false, exercises, listing);
     }
 
     /// Only the exercises that are available in one of these languages, and those that are `kept`.
     ExercisesOfType in(Collection<Language> known, Predicate<ExerciseId> kept) {
-        List<Exercise> left = exercises.get().stream()
+        List<ExerciseInfo> left = exercises.get().stream()
                 .filter(each -> each.suits(known) || kept.test(each.id()))
                 .toList();
         return new ExercisesOfType(kind, name, label, showsSubmissions, () -> left, listing);
@@ -46,9 +46,9 @@ public record ExercisesOfType(
     /// The exercise with this slug.
     ///
     /// @throws HttpErrorException if there is none; the message suggests the closest slug
-    public Exercise named(String slug) {
+    public ExerciseInfo named(String slug) {
         Map<String, Slug> names = new HashMap<>();
-        for (Exercise exercise : exercises.get()) {
+        for (ExerciseInfo exercise : exercises.get()) {
             if (exercise.id().slug().text().equals(slug)) {
                 return exercise;
             }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.app.store.SubmissionHistory.Standing;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
@@ -49,7 +49,7 @@ public record FilteredProblemList(
     /// @param lists the options of the list filter; searching for a list's name also selects it
     public static FilteredProblemList of(
             ProblemQuery query,
-            Catalog catalog,
+            ProblemCatalog catalog,
             Collection<Company> companies,
             List<CuratedProblemList> lists,
             ExerciseRegistry exercises,
@@ -117,7 +117,7 @@ public record FilteredProblemList(
     }
 
     private static List<Filter> filters(
-            ProblemQuery query, Catalog catalog, List<Company> companies, List<CuratedProblemList> lists) {
+            ProblemQuery query, ProblemCatalog catalog, List<Company> companies, List<CuratedProblemList> lists) {
         var topics = new TreeSet<String>();
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
         query.topic().ifPresent(topics::add);

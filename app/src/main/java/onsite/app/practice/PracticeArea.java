@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.web.Tab;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeMenuPlacement]s have the
 /// same name.
 public record PracticeArea(List<ExercisesOfType> shelves) {
     public static final String HOME = "/practice";
 
-    public record Chapter(String name, List<Exercise> exercises) {}
+    public record Chapter(String name, List<ExerciseInfo> exercises) {}
 
     public PracticeArea {
         shelves = List.copyOf(shelves);
@@ -64,7 +64,7 @@ public record PracticeArea(List<ExercisesOfType> shelves) {
         return shelves.stream().map(ExercisesOfType::kind).toList();
     }
 
-    public List<Exercise> exercises() {
+    public List<ExerciseInfo> exercises() {
         return shelves.stream()
                 .flatMap(collection -> collection.exercises().get().stream())
                 .toList();
@@ -72,11 +72,11 @@ public record PracticeArea(List<ExercisesOfType> shelves) {
 
     /// In learning order.
     public List<Chapter> chapters() {
-        Map<String, List<Exercise>> named = new LinkedHashMap<>();
+        Map<String, List<ExerciseInfo>> named = new LinkedHashMap<>();
         for (ExercisesOfType collection : shelves) {
             PracticeMenuPlacement listing = collection.listing();
             listing.chapters().forEach(name -> named.putIfAbsent(name, new ArrayList<>()));
-            for (Exercise exercise : collection.exercises().get()) {
+            for (ExerciseInfo exercise : collection.exercises().get()) {
                 named.computeIfAbsent(listing.chapter().apply(exercise), _ -> new ArrayList<>())
                         .add(exercise);
             }

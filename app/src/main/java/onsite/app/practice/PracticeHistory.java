@@ -27,8 +27,8 @@ import onsite.coach.mastery.TopicMastery;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.plan.StudyHistory;
 import onsite.coach.plan.StudyHistory.Past;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +61,7 @@ public final class PracticeHistory {
             ZoneId zone,
             InstantSource clock) {
         this.journal = journal;
-        this.ratings = new SubmissionRater(journal, id -> exercises.find(id).map(Exercise::expected), zone);
+        this.ratings = new SubmissionRater(journal, id -> exercises.find(id).map(ExerciseInfo::expected), zone);
         this.rounds = rounds;
         this.exercises = exercises;
         this.memories = new PracticeSnapshotCache(

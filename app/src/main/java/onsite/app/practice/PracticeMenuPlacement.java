@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import onsite.app.web.Tab;
 import onsite.exercise.Category;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// Places an [ExercisesOfType] under Practice.
 ///
@@ -24,9 +24,9 @@ public record PracticeMenuPlacement(
         int place,
         String address,
         String summary,
-        Function<Exercise, String> chapter,
+        Function<ExerciseInfo, String> chapter,
         List<String> chapters,
-        Comparator<Exercise> order,
+        Comparator<ExerciseInfo> order,
         List<Tab> links,
         List<String> aliases) {
     public static final PracticeMenuPlacement CODING =
@@ -68,18 +68,18 @@ public record PracticeMenuPlacement(
                 place,
                 address,
                 summary,
-                Exercise::group,
+                ExerciseInfo::group,
                 List.of(),
-                Comparator.comparing(Exercise::difficulty),
+                Comparator.comparing(ExerciseInfo::difficulty),
                 List.of(),
                 List.of());
     }
 
-    public PracticeMenuPlacement inChapters(Function<Exercise, String> name, List<String> names) {
+    public PracticeMenuPlacement inChapters(Function<ExerciseInfo, String> name, List<String> names) {
         return new PracticeMenuPlacement(area, place, address, summary, name, names, order, links, aliases);
     }
 
-    public PracticeMenuPlacement sorted(Comparator<Exercise> other) {
+    public PracticeMenuPlacement sorted(Comparator<ExerciseInfo> other) {
         return new PracticeMenuPlacement(area, place, address, summary, chapter, chapters, other, links, aliases);
     }
 

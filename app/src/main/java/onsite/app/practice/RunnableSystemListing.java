@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
 import onsite.systems.run.SystemGuide;
@@ -24,8 +24,8 @@ public final class RunnableSystemListing {
 
     private RunnableSystemListing() {}
 
-    private static Exercise exercise(SystemGuide system) {
-        return new Exercise(
+    private static ExerciseInfo exercise(SystemGuide system) {
+        return new ExerciseInfo(
                         new ExerciseId(KIND, new Slug(system.slug())),
                         system.name(),
                         List.of(),

@@ -18,8 +18,8 @@ import onsite.app.web.HttpErrors;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.coach.memory.StudyDay;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// Self-rating for exercises without a judge: the candidate reports how it went and how long it took, and it's
 /// scheduled like a card.
@@ -29,7 +29,7 @@ public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, C
     /// For the templates `practice/done` and `practice/rate`.
     ///
     /// @param next supplies the recommendation after an exercise
-    public SelfRatingView view(Exercise exercise, Function<ExerciseId, Optional<Recommendation>> next) {
+    public SelfRatingView view(ExerciseInfo exercise, Function<ExerciseId, Optional<Recommendation>> next) {
         Instant now = clock.instant();
         Optional<ExerciseReviewState> known = history.now().of(exercise.id());
         Optional<ReviewState> before = known.map(ExerciseReviewState::memory);
@@ -58,7 +58,7 @@ public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, C
     }
 
     /// Handles the self-rating form.
-    public void done(Context context, Exercise exercise) {
+    public void done(Context context, ExerciseInfo exercise) {
         Rating rating = FormParams.rating(context);
         int minutes = FormParams.integer(context, "minutes");
         if (minutes < 1 || minutes > CustomExercise.MINUTES_MAX) {
@@ -71,12 +71,12 @@ public record SelfRatingService(PracticeHistory history, PracticeEntryLog log, C
         context.redirect(ExerciseRegistry.address(exercise.id()), HttpStatus.SEE_OTHER);
     }
 
-    private int times(Exercise exercise) {
+    private int times(ExerciseInfo exercise) {
         return history.now().of(exercise.id()).map(ExerciseReviewState::times).orElse(0);
     }
 
     /// Undoes the latest rating.
-    public void undo(Context context, Exercise exercise) {
+    public void undo(Context context, ExerciseInfo exercise) {
         log.lastRated(exercise.id(), clock.instant()).ifPresent(last -> log.takeBack(last, clock.instant()));
         context.redirect(ExerciseRegistry.address(exercise.id()), HttpStatus.SEE_OTHER);
     }

@@ -28,8 +28,8 @@ import onsite.coach.readiness.MockResult;
 import onsite.coach.readiness.ReadinessEstimator;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.coach.readiness.TopicWeights;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
@@ -76,7 +76,7 @@ public record InterviewLoopReadiness(
     public Set<InterviewSkillArea> selfRated(List<RoundReadiness> estimates, PracticeSnapshot remembered) {
         Function<ExerciseId, Optional<ExerciseReviewState>> counted = history.withoutSelfGrades(remembered);
         Map<InterviewSkillArea, Double> measured = new EnumMap<>(InterviewSkillArea.class);
-        for (Exercise exercise : history.exercises().all().toList()) {
+        for (ExerciseInfo exercise : history.exercises().all().toList()) {
             double weight = exercise.isBrief() ? BRIEF_WEIGHT : 1;
             counted.apply(exercise.id())
                     .map(known -> isSelfRated(known) ? -weight : weight)

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.ProblemQuery;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
@@ -21,7 +21,7 @@ final class MistakeAnalysis {
 
     private MistakeAnalysis() {}
 
-    static List<ProgressView.Mistake> of(PracticeSnapshot remembered, Catalog catalog) {
+    static List<ProgressView.Mistake> of(PracticeSnapshot remembered, ProblemCatalog catalog) {
         return Stream.of(Verdict.values())
                 .filter(verdict -> verdict != Verdict.ACCEPTED && verdict != Verdict.JUDGE_ERROR)
                 .filter(verdict -> remembered.count(verdict.code()) > 0)
@@ -36,7 +36,7 @@ final class MistakeAnalysis {
 
     /// @param failed how often each problem got that verdict
     private static List<ProgressView.Training> training(
-            Map<ExerciseId, Integer> failed, PracticeSnapshot remembered, Catalog catalog) {
+            Map<ExerciseId, Integer> failed, PracticeSnapshot remembered, ProblemCatalog catalog) {
         Set<Problem> chosen = new LinkedHashSet<>();
         Map<String, Integer> topics = new HashMap<>();
         failed.entrySet().stream()

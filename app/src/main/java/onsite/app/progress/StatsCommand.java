@@ -15,8 +15,8 @@ import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.Store;
 import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextLayout;
-import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Category;
@@ -58,7 +58,7 @@ public final class StatsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         LoadedContent all = context.loadContent();
-        Catalog catalog = all.catalog();
+        ProblemCatalog catalog = all.catalog();
         Decks decks = context.requireCards(all.decks());
         Stats stats;
         try (Store store = context.openStore()) {
@@ -94,7 +94,7 @@ public final class StatsCommand implements Callable<Integer> {
         context.out().println(TextLayout.padded(name, WIDTH) + value);
     }
 
-    private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
+    private Stats of(ProblemCatalog catalog, Decks decks, PracticeHistory history) {
         PracticeSnapshot remembered = history.now();
         LocalDate today = StudyDay.of(context.now(), history.zone());
         DueCardQueue queue = DueCardQueue.of(remembered, decks, history.exercises(), context.now(), history.zone());

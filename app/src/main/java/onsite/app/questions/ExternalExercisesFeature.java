@@ -14,8 +14,8 @@ import onsite.app.store.JournalEntry;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SingleEntryCache;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
 /// Registers the exercises that users add from other sites as an exercise type.
@@ -26,7 +26,7 @@ public final class ExternalExercisesFeature implements Feature {
     @Override
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         JournalEntries<CustomExercise> own = journal.entries(JournalEntryKind.OWN_EXERCISE);
-        var exercises = new SingleEntryCache<List<Exercise>>();
+        var exercises = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(
                 ExerciseId.OWN,
                 "Exercises on other sites",
@@ -34,12 +34,12 @@ public final class ExternalExercisesFeature implements Feature {
                 PracticeMenuPlacement.CODING);
     }
 
-    private static List<Exercise> exercises(List<JournalEntry<CustomExercise>> own) {
+    private static List<ExerciseInfo> exercises(List<JournalEntry<CustomExercise>> own) {
         return own.stream().map(entry -> exercise(entry.body())).toList();
     }
 
-    private static Exercise exercise(CustomExercise own) {
-        return new Exercise(
+    private static ExerciseInfo exercise(CustomExercise own) {
+        return new ExerciseInfo(
                 ExerciseId.own(own.id()),
                 own.name(),
                 List.of(),

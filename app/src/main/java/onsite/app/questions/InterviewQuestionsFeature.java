@@ -14,8 +14,8 @@ import onsite.app.web.Routes;
 import onsite.app.web.Tab;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
@@ -36,7 +36,7 @@ public final class InterviewQuestionsFeature implements Feature {
     @Override
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         QuestionBank all = content.interview().questions();
-        List<Exercise> questions = all.questions().values().stream()
+        List<ExerciseInfo> questions = all.questions().values().stream()
                 .map(question -> exercise(question, all.theme(question)))
                 .toList();
         return new ExercisesOfType(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
@@ -47,8 +47,8 @@ public final class InterviewQuestionsFeature implements Feature {
         return new SelfRatedExercisePages(app);
     }
 
-    private static Exercise exercise(Question question, String theme) {
-        return new Exercise(
+    private static ExerciseInfo exercise(Question question, String theme) {
+        return new ExerciseInfo(
                         ExerciseId.question(question.slug()),
                         question.name(),
                         List.of(),

@@ -14,8 +14,8 @@ import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.coach.loop.InterviewSkillArea;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
@@ -32,13 +32,13 @@ record SelfRatedExercisePages(AppContext app) implements Routes {
     }
 
     private void addTo(RoutesConfig routes, String path, String kind) {
-        BiFunction<UserContext, Context, Exercise> exercise =
+        BiFunction<UserContext, Context, ExerciseInfo> exercise =
                 (user, context) -> user.exercises().named(kind, context.pathParam("slug"));
         routes.get(path, app.withUser((user, context) -> show(user, context, exercise.apply(user, context))));
         app.addRating(routes, path, exercise);
     }
 
-    private void show(UserContext user, Context context, Exercise exercise) {
+    private void show(UserContext user, Context context, ExerciseInfo exercise) {
         Optional<Question> question = Optional.ofNullable(app.interview()
                         .questions()
                         .questions()

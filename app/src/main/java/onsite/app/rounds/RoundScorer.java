@@ -20,7 +20,7 @@ import onsite.app.store.Journal;
 import onsite.app.store.SessionId;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.coach.mock.ApproachKeywordAnalysis;
 import onsite.coach.mock.CodingEvidence;
 import onsite.coach.mock.CodingEvidence.Attempt;
@@ -51,7 +51,7 @@ public final class RoundScorer {
     private static final int SUBMISSIONS_MAX = 200;
 
     private final Journal journal;
-    private final Catalog catalog;
+    private final ProblemCatalog catalog;
     private final Function<ExerciseId, List<ExerciseId>> parts;
     private final Clock clock;
     private final Map<SessionId, Kept> kept = new ConcurrentHashMap<>();
@@ -59,7 +59,8 @@ public final class RoundScorer {
     private record Kept(RoundState round, RoundResult result) {}
 
     /// @param parts maps an exercise to its submission ids, one per stage
-    public RoundScorer(Journal journal, Catalog catalog, Function<ExerciseId, List<ExerciseId>> parts, Clock clock) {
+    public RoundScorer(
+            Journal journal, ProblemCatalog catalog, Function<ExerciseId, List<ExerciseId>> parts, Clock clock) {
         this.journal = journal;
         this.catalog = catalog;
         this.parts = parts;

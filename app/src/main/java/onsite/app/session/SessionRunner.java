@@ -22,7 +22,7 @@ import onsite.app.web.HttpErrors;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.coach.session.SessionState;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Grade;
 
 /// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the guess, then
@@ -72,11 +72,11 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
         return sessions(user, exercise(request, user)).get(request.pathParam("id"));
     }
 
-    private Exercise exercise(Context request, UserContext user) {
+    private ExerciseInfo exercise(Context request, UserContext user) {
         return user.exercises().named(kind, request.pathParam("slug"));
     }
 
-    private SessionStore<V, S> sessions(UserContext user, Exercise exercise) {
+    private SessionStore<V, S> sessions(UserContext user, ExerciseInfo exercise) {
         return new SessionStore<>(type.format(exercise), user.journal(), app.clock(), Optional.of(mockRounds(user)));
     }
 
@@ -86,7 +86,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
 
     private void showStart(Context request, StartPage<S> page) {
         UserContext user = app.user(request);
-        Exercise exercise = exercise(request, user);
+        ExerciseInfo exercise = exercise(request, user);
         var recent = sessions(user, exercise)
                 .all()
                 .limit(RECENT)
@@ -112,7 +112,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     }
 
     /// Returns the new session's URL.
-    public String begin(Context request, UserContext user, Exercise exercise) {
+    public String begin(Context request, UserContext user, ExerciseInfo exercise) {
         SessionStore<V, S> sessions = sessions(user, exercise);
         Function<String, List<V>> first = type.begin(request, user, exercise, sessions);
         SubmissionId id = app.newId();

@@ -3,12 +3,12 @@ package onsite.app.session;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.web.FormattedTime;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// The view model of a start page: an exercise and its recent sessions.
 ///
 /// @param recent newest first
-public record SessionStartView<S>(Exercise exercise, List<Attempt<S>> recent) {
+public record SessionStartView<S>(ExerciseInfo exercise, List<Attempt<S>> recent) {
     /// @param summary such as `14 of 20`
     public record Attempt<S>(String address, S state, boolean open, String summary, FormattedTime at) {}
 

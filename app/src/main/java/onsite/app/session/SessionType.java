@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import onsite.app.context.UserContext;
 import onsite.coach.session.SessionState;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Grade;
 
 /// Describes a type of timed session. [SessionRunner] serves it.
@@ -29,11 +29,12 @@ public interface SessionType<V, S extends SessionState> {
     record GuessStep<V, S extends SessionState>(
             String path, Function<S, String> subject, BiFunction<Session<V, S>, Grade, V> event) {}
 
-    SessionStore.Format<V, S> format(Exercise exercise);
+    SessionStore.Format<V, S> format(ExerciseInfo exercise);
 
     /// Reads the start form, and returns the first events, given the mock round's id or an empty string. Slow or
     /// failing work belongs here, because the returned function runs in a transaction.
-    Function<String, List<V>> begin(Context request, UserContext user, Exercise exercise, SessionStore<V, S> sessions);
+    Function<String, List<V>> begin(
+            Context request, UserContext user, ExerciseInfo exercise, SessionStore<V, S> sessions);
 
     /// Empty if the type shares its URLs with something else, whose routes then call the [SessionRunner].
     Optional<StartPage<S>> startPage();

@@ -67,7 +67,7 @@ record AlignedTranscript(
 
     /// In time order, with untimed ones last. Empty if no word was recognized, which usually means a microphone
     /// problem.
-    List<SpeechFinding> findings(Optional<Embedder> embedder) {
+    List<SpeechFeedback> findings(Optional<Embedder> embedder) {
         if (sentences.isEmpty()) {
             return List.of();
         }
@@ -82,7 +82,7 @@ record AlignedTranscript(
                 .toList();
     }
 
-    private List<SpeechFinding> findings(Part part, Optional<Embedder> embedder) {
+    private List<SpeechFeedback> findings(Part part, Optional<Embedder> embedder) {
         return switch (part.type()) {
             case CODING -> new CodingSpeechAnalyzer(this, part).findings();
             case DESIGN -> new DesignSpeechAnalyzer(this, part).findings();
@@ -121,14 +121,14 @@ record AlignedTranscript(
     }
 
     /// A finding for something that the candidate didn't say, hedged if the recording has gaps.
-    SpeechFinding missing(Part part, String title, String advice) {
+    SpeechFeedback missing(Part part, String title, String advice) {
         return covers(part.times())
-                ? new SpeechFinding(Optional.empty(), title, advice, "missing", SpeechFinding.Tone.BAD)
-                : new SpeechFinding(
+                ? new SpeechFeedback(Optional.empty(), title, advice, "missing", SpeechFeedback.Tone.BAD)
+                : new SpeechFeedback(
                         Optional.empty(),
                         title,
                         "Part of the time wasn't recorded, so you may have said it then.",
                         "unknown",
-                        SpeechFinding.Tone.PLAIN);
+                        SpeechFeedback.Tone.PLAIN);
     }
 }

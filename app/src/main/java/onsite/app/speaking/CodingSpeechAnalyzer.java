@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.speaking.RecordedSession.Part;
-import onsite.app.speaking.SpeechFinding.Tone;
+import onsite.app.speaking.SpeechFeedback.Tone;
 import onsite.listening.hearing.TimeRange;
 import onsite.listening.hearing.Utterance;
 
@@ -16,7 +16,7 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
     /// Without any code, report nothing as missing before this many milliseconds.
     private static final long THINKING = 180_000;
 
-    List<SpeechFinding> findings() {
+    List<SpeechFeedback> findings() {
         Optional<Utterance> approach = heard.first(part, text -> SentenceClassifier.isApproach(text, part.name()));
         Optional<Utterance> complexity = heard.first(part, SentenceClassifier::isComplexity);
         return Stream.of(
@@ -24,7 +24,7 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
                                 .filter(said -> code().filter(
                                                 code -> code < said.time().from())
                                         .isEmpty())
-                                .map(said -> SpeechFinding.quoting(
+                                .map(said -> SpeechFeedback.quoting(
                                         said, "You asked a question out loud", "", "said", Tone.PLAIN)),
                         approach.map(this::approach)
                                 .or(
@@ -38,13 +38,13 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
                                                 "Onsite didn't hear you state the complexity",
                                                 "Say the time and space complexity with your approach, before your interviewer has to ask.")),
                         heard.first(part, SentenceClassifier::isEdgeCase)
-                                .map(said -> SpeechFinding.quoting(
+                                .map(said -> SpeechFeedback.quoting(
                                         said, "You brought up an edge case", "", "said", Tone.PLAIN)))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<SpeechFinding> missing(String title, String advice) {
+    private Optional<SpeechFeedback> missing(String title, String advice) {
         return code().isPresent() || TimeRange.total(part.times()) > THINKING
                 ? Optional.of(heard.missing(part, title, advice))
                 : Optional.empty();
@@ -55,7 +55,7 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
         return heard.firstCode().stream().filter(part::contains).findFirst();
     }
 
-    private SpeechFinding approach(Utterance said) {
+    private SpeechFeedback approach(Utterance said) {
         return timed(
                         said,
                         "You described an approach",
@@ -65,7 +65,7 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
                 .marked("Approach");
     }
 
-    private SpeechFinding complexity(Utterance said) {
+    private SpeechFeedback complexity(Utterance said) {
         return timed(
                         said,
                         "You gave a complexity",
@@ -75,17 +75,17 @@ record CodingSpeechAnalyzer(AlignedTranscript heard, Part part) {
                 .marked("Complexity");
     }
 
-    private SpeechFinding timed(Utterance said, String plain, String early, String late, String advice) {
+    private SpeechFeedback timed(Utterance said, String plain, String early, String late, String advice) {
         long after = code().map(code -> said.time().from() - code).orElse(0L);
         if (after < -TOGETHER) {
-            String detail = "That was " + SpeechFinding.length(-after) + " before your first line of code.";
-            return SpeechFinding.quoting(said, early, detail, "in time", Tone.GOOD);
+            String detail = "That was " + SpeechFeedback.length(-after) + " before your first line of code.";
+            return SpeechFeedback.quoting(said, early, detail, "in time", Tone.GOOD);
         }
         if (after > TOGETHER && heard.covers(new TimeRange(0, said.time().from() - after).clip(part.times()))) {
-            String detail = "Onsite first heard it " + SpeechFinding.length(after) + " after your first line of code. "
+            String detail = "Onsite first heard it " + SpeechFeedback.length(after) + " after your first line of code. "
                     + advice;
-            return SpeechFinding.quoting(said, late, detail, SpeechFinding.brief(after) + " late", Tone.LATE);
+            return SpeechFeedback.quoting(said, late, detail, SpeechFeedback.brief(after) + " late", Tone.LATE);
         }
-        return SpeechFinding.quoting(said, plain, "", "said", Tone.PLAIN);
+        return SpeechFeedback.quoting(said, plain, "", "said", Tone.PLAIN);
     }
 }

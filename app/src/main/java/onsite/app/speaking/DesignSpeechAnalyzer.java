@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.app.speaking.RecordedSession.Part;
-import onsite.app.speaking.SpeechFinding.Tone;
+import onsite.app.speaking.SpeechFeedback.Tone;
 import onsite.listening.hearing.TimeRange;
 
 /// Checks whether the candidate asked questions, and discussed trade-offs and failures, in a design interview.
@@ -13,7 +13,7 @@ record DesignSpeechAnalyzer(AlignedTranscript heard, Part part) {
     /// Report nothing as missing in a part shorter than this many milliseconds.
     private static final long SHORT = 180_000;
 
-    List<SpeechFinding> findings() {
+    List<SpeechFeedback> findings() {
         return Stream.of(
                         find(
                                 SentenceClassifier::isQuestion,
@@ -37,10 +37,10 @@ record DesignSpeechAnalyzer(AlignedTranscript heard, Part part) {
                 .toList();
     }
 
-    private Optional<SpeechFinding> find(
+    private Optional<SpeechFeedback> find(
             Predicate<String> cue, String title, String mark, String missing, String advice) {
         return heard.first(part, cue)
-                .map(said -> SpeechFinding.quoting(said, title, "", "said", Tone.PLAIN)
+                .map(said -> SpeechFeedback.quoting(said, title, "", "said", Tone.PLAIN)
                         .marked(mark))
                 .or(() -> Optional.of(heard.missing(part, missing, advice))
                         .filter(_ -> TimeRange.total(part.times()) > SHORT));

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.speaking.RecordedSession.Event;
 import onsite.app.speaking.RecordedSession.Part;
-import onsite.app.speaking.SpeechFinding.Tone;
+import onsite.app.speaking.SpeechFeedback.Tone;
 import onsite.listening.hearing.TimeRange;
 
 /// Finds long silences. Only recorded time counts.
@@ -59,7 +59,7 @@ record SilenceDetector(AlignedTranscript heard) {
     }
 
     /// Reports the longest silences.
-    List<SpeechFinding> findings() {
+    List<SpeechFeedback> findings() {
         List<TimeRange> idle = idle();
         Stream<TimeRange> wordless = heard.occasion().parts().stream()
                 .filter(part -> !part.isTalk())
@@ -76,14 +76,14 @@ record SilenceDetector(AlignedTranscript heard) {
                 .limit(SHOWN);
     }
 
-    private SpeechFinding idle(TimeRange time) {
-        String length = SpeechFinding.length(time.length());
+    private SpeechFeedback idle(TimeRange time) {
+        String length = SpeechFeedback.length(time.length());
         if (heard.occasion().isRehearsal()) {
-            return new SpeechFinding(
+            return new SpeechFeedback(
                     Optional.of(time.from()),
                     "You stopped for " + length,
                     lastWords(time),
-                    SpeechFinding.brief(time.length()),
+                    SpeechFeedback.brief(time.length()),
                     Tone.LATE);
         }
         Optional<Event> cause = heard.occasion().events().stream()
@@ -97,7 +97,7 @@ record SilenceDetector(AlignedTranscript heard) {
         String advice = setback.isEmpty()
                 ? "It's fine to think, but say what you're thinking about."
                 : "Say what you're checking, even if it's only a guess.";
-        return new SpeechFinding(
+        return new SpeechFeedback(
                 Optional.of(time.from()),
                 setback.isEmpty() ? "You went quiet for " + length : "You went quiet after your code failed",
                 ((setback.isEmpty() ? "You didn't type, either. " : "For " + length + ", you neither spoke nor typed. ")
@@ -105,7 +105,7 @@ record SilenceDetector(AlignedTranscript heard) {
                                 .strip()
                         + " "
                         + advice,
-                SpeechFinding.brief(time.length()),
+                SpeechFeedback.brief(time.length()),
                 time.length() >= LONG ? Tone.BAD : Tone.PLAIN);
     }
 
@@ -113,17 +113,17 @@ record SilenceDetector(AlignedTranscript heard) {
         return heard.sentences().stream()
                 .filter(said -> said.time().from() < time.from() && said.time().to() > time.from() - JUST)
                 .reduce((_, last) -> last)
-                .map(said -> "Your last words were " + SpeechFinding.quote(said.text()))
+                .map(said -> "Your last words were " + SpeechFeedback.quote(said.text()))
                 .orElse("");
     }
 
-    private SpeechFinding wordless(TimeRange time) {
+    private SpeechFeedback wordless(TimeRange time) {
         boolean working = 4 * TimeRange.total(time.clip(heard.typed())) > time.length();
-        return new SpeechFinding(
+        return new SpeechFeedback(
                 Optional.of(time.from()),
-                (working ? "You worked for " : "You went ") + SpeechFinding.length(time.length()) + " without a word",
+                (working ? "You worked for " : "You went ") + SpeechFeedback.length(time.length()) + " without a word",
                 "Say what each step is for as you go, so your interviewer can follow.",
-                SpeechFinding.brief(time.length()),
+                SpeechFeedback.brief(time.length()),
                 Tone.LATE);
     }
 }

@@ -29,7 +29,7 @@ public record SpeechTimeline(
     /// @param leftward whether its name ends at the line, so that it stays inside
     public record Mark(String name, String x, int y, boolean leftward) {}
 
-    static SpeechTimeline of(AlignedTranscript heard, List<SpeechFinding> findings, List<TimeRange> silent) {
+    static SpeechTimeline of(AlignedTranscript heard, List<SpeechFeedback> findings, List<TimeRange> silent) {
         long length = Math.max(1, heard.occasion().length());
         List<Map.Entry<Long, String>> named = Stream.concat(
                         findings.stream()
@@ -61,7 +61,7 @@ public record SpeechTimeline(
                 bars(TranscriptView.gaps(heard), length),
                 marks,
                 ROW * taken.size() + ROW / 2,
-                SpeechFinding.clock(length));
+                SpeechFeedback.clock(length));
     }
 
     private static List<Bar> bars(List<TimeRange> times, long length) {

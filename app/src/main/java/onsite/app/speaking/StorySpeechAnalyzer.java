@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.speaking.SpeechFinding.Tone;
+import onsite.app.speaking.SpeechFeedback.Tone;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
 import onsite.listening.hearing.Utterance;
@@ -26,9 +26,9 @@ record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part, O
     private static final Pattern STEM = Pattern.compile(
             "\\b(?!that|this|with|were|have|they|from|then|them|when|what|ther|thei|abou|afte)[a-z]{4}|\\d+");
 
-    List<SpeechFinding> findings() {
+    List<SpeechFeedback> findings() {
         List<Utterance> said = heard.sentences(part);
-        List<SpeechFinding> findings = new ArrayList<>();
+        List<SpeechFeedback> findings = new ArrayList<>();
         if (!said.isEmpty()) {
             findings.add(
                     length(said.getFirst().time().from(), said.getLast().time().to()));
@@ -40,7 +40,7 @@ record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part, O
     }
 
     /// In a round, the answers to follow-up questions come after the story, so it may be shorter.
-    private SpeechFinding length(long from, long to) {
+    private SpeechFeedback length(long from, long to) {
         long length = to - from;
         boolean story = part.type() == RecordedSession.Type.STORY && heard.covers(part.times());
         boolean brief = story && length < SHORTEST;
@@ -48,15 +48,15 @@ record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part, O
         String advice = brief
                 ? " A story usually takes two to three minutes. Say more about what you did."
                 : wordy ? " Aim for two to three minutes, and leave the details for follow-up questions." : "";
-        return new SpeechFinding(
+        return new SpeechFeedback(
                 Optional.of(from),
                 brief ? "Your story was short" : wordy ? "Your story ran long" : "You began your answer",
-                "It took " + SpeechFinding.clock(length) + " from your first word to your last." + advice,
-                SpeechFinding.clock(length),
+                "It took " + SpeechFeedback.clock(length) + " from your first word to your last." + advice,
+                SpeechFeedback.clock(length),
                 brief || wordy ? Tone.LATE : Tone.PLAIN);
     }
 
-    private SpeechFinding result(List<Utterance> said) {
+    private SpeechFeedback result(List<Utterance> said) {
         String written = part.story()
                 .map(story -> story.part(StorySection.RESULT).strip())
                 .orElse("");
@@ -67,7 +67,7 @@ record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part, O
                         .filter(each -> isResult(each.text(), story))
                         .findFirst());
         if (told.isPresent()) {
-            return SpeechFinding.quoting(
+            return SpeechFeedback.quoting(
                             told.get(),
                             "You got to the result",
                             "That's close to the result you wrote down.",
@@ -75,18 +75,18 @@ record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part, O
                             Tone.GOOD)
                     .marked("Result");
         }
-        String yours = written.isEmpty() ? "" : " You wrote: " + SpeechFinding.quote(written);
+        String yours = written.isEmpty() ? "" : " You wrote: " + SpeechFeedback.quote(written);
         return later.stream()
                 .filter(each -> SentenceClassifier.isOutcome(each.text()))
                 .reduce((_, last) -> last)
-                .map(each -> SpeechFinding.quoting(
+                .map(each -> SpeechFeedback.quoting(
                                 each, "This sounds like your result", yours.strip(), "said", Tone.PLAIN)
                         .marked("Result"))
                 .orElseGet(() -> heard.missing(
                         part,
                         "Onsite heard no result",
                         "You ended with "
-                                + SpeechFinding.quote(said.getLast().text())
+                                + SpeechFeedback.quote(said.getLast().text())
                                 + (yours.isEmpty()
                                         ? " Finish with what changed, and a number if you have one."
                                         : yours)));

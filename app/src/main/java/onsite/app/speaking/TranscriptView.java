@@ -50,37 +50,37 @@ public record TranscriptView(
     /// @param kind `said`, `event` or `gap`
     public record Line(long at, String kind, String text) {
         public String time() {
-            return SpeechFinding.clock(at);
+            return SpeechFeedback.clock(at);
         }
     }
 
     /// @param main the most important finding, if one stands out
     /// @param spoken total speaking time, such as `1:22`
     public record Report(
-            Optional<SpeechFinding> main,
-            List<SpeechFinding> findings,
+            Optional<SpeechFeedback> main,
+            List<SpeechFeedback> findings,
             SpeechTimeline chart,
             List<Line> lines,
             String spoken) {
 
         static Report of(AlignedTranscript heard, Optional<Embedder> embedder) {
-            List<SpeechFinding> findings = heard.findings(embedder);
+            List<SpeechFeedback> findings = heard.findings(embedder);
             List<TimeRange> silent = new SilenceDetector(heard).idle();
             return new Report(
                     findings.stream()
-                            .filter(each -> each.tone() != SpeechFinding.Tone.PLAIN)
-                            .min(Comparator.comparing(SpeechFinding::tone)),
+                            .filter(each -> each.tone() != SpeechFeedback.Tone.PLAIN)
+                            .min(Comparator.comparing(SpeechFeedback::tone)),
                     findings,
                     SpeechTimeline.of(heard, findings, silent),
                     transcript(heard, silent),
-                    SpeechFinding.clock(TimeRange.total(heard.voice())));
+                    SpeechFeedback.clock(TimeRange.total(heard.voice())));
         }
     }
 
     public String headline() {
         return progress.isPresent()
                 ? "Transcribing your recording"
-                : report.map(it -> it.main().map(SpeechFinding::title).orElse("Here's what you said"))
+                : report.map(it -> it.main().map(SpeechFeedback::title).orElse("Here's what you said"))
                         .orElse("There's no transcript");
     }
 
@@ -96,10 +96,10 @@ public record TranscriptView(
         heard.occasion().events().forEach(event -> lines.add(new Line(event.at(), "event", event.text())));
         heard.firstLines().forEach(at -> lines.add(new Line(at, "event", "You wrote your first line of code.")));
         silent.forEach(
-                time -> lines.add(new Line(time.from(), "gap", SpeechFinding.length(time.length()) + " of silence")));
+                time -> lines.add(new Line(time.from(), "gap", SpeechFeedback.length(time.length()) + " of silence")));
         gaps(heard)
                 .forEach(time -> lines.add(
-                        new Line(time.from(), "event", SpeechFinding.length(time.length()) + " weren't recorded.")));
+                        new Line(time.from(), "event", SpeechFeedback.length(time.length()) + " weren't recorded.")));
         List<Long> breaks = lines.stream().map(Line::at).toList();
         long end = Long.MIN_VALUE;
         for (Utterance said : heard.sentences()) {

@@ -4,9 +4,9 @@
 /// until it's complete, has `onsite.listening.hearing` transcribe it, and deletes it. Out: a transcript in the journal,
 /// and pages.
 ///
-/// An [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns
+/// A [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns
 /// transcripts with that timeline. [CodingSpeechAnalyzer], [DesignSpeechAnalyzer], [StorySpeechAnalyzer] and
-/// [SilenceDetector] each derive [SpeechFinding]s from it on demand. A finding quotes its evidence, and never changes
+/// [SilenceDetector] each derive [SpeechFeedback]s from it on demand. A finding quotes its evidence, and never changes
 /// points or a grade.
 ///
 /// Other features only include a template: `bar.jte` in a room, and `slot.jte` in a debrief or below a rehearsal. Their

@@ -7,7 +7,7 @@ import java.util.Optional;
 import onsite.app.context.CliAdapter;
 import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
@@ -16,7 +16,7 @@ import onsite.codebase.squash.BugSquash;
 import onsite.codebase.squash.SquashCatalog;
 import onsite.codebase.squash.SquashCheck;
 import onsite.codebase.squash.SquashGrader;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
@@ -49,9 +49,9 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
-    public Exercise describe(BugSquash squash, LoadedContent content) {
+    public ExerciseInfo describe(BugSquash squash, LoadedContent content) {
         BugSquash.About about = squash.about();
-        return new Exercise(
+        return new ExerciseInfo(
                         squash.id(),
                         about.name(),
                         SEARCHED,

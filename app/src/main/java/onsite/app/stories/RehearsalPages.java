@@ -15,8 +15,8 @@ import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.career.story.Story;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Question;
 
 /// Asks a question, and gives the candidate two minutes to answer it with one of their stories.
@@ -30,7 +30,7 @@ record RehearsalPages(AppContext app) implements Routes {
         app.addRating(routes, PATH, RehearsalPages::exercise);
     }
 
-    private static Exercise exercise(UserContext user, Context context) {
+    private static ExerciseInfo exercise(UserContext user, Context context) {
         return user.exercises().named(ExerciseRegistry.STORY, context.pathParam("slug"));
     }
 
@@ -45,7 +45,7 @@ record RehearsalPages(AppContext app) implements Routes {
     }
 
     private void show(UserContext user, Context context) {
-        Exercise exercise = exercise(user, context);
+        ExerciseInfo exercise = exercise(user, context);
         String id = exercise.id().slug().text();
         Story story = user.journal()
                 .entries(JournalEntryKind.STORY)

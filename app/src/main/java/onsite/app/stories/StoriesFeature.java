@@ -18,8 +18,8 @@ import onsite.app.web.Routes;
 import onsite.career.story.Story;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
@@ -32,7 +32,7 @@ public final class StoriesFeature implements Feature {
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         Map<Slug, Question> questions = content.interview().questions().questions();
         JournalEntries<Story> stories = journal.entries(JournalEntryKind.STORY);
-        var exercises = new SingleEntryCache<List<Exercise>>();
+        var exercises = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(
                 ExerciseRegistry.STORY,
                 "Your stories",
@@ -52,7 +52,7 @@ public final class StoriesFeature implements Feature {
         return new ExerciseId(ExerciseRegistry.STORY, new Slug(saved.id()));
     }
 
-    private static List<Exercise> exercises(List<JournalEntry<Story>> stories, Map<Slug, Question> questions) {
+    private static List<ExerciseInfo> exercises(List<JournalEntry<Story>> stories, Map<Slug, Question> questions) {
         return stories.stream()
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .map(saved -> exercise(saved, questions))
@@ -60,14 +60,14 @@ public final class StoriesFeature implements Feature {
     }
 
     /// A story's topics are the themes of the questions that it answers.
-    private static Exercise exercise(JournalEntry<Story> saved, Map<Slug, Question> questions) {
+    private static ExerciseInfo exercise(JournalEntry<Story> saved, Map<Slug, Question> questions) {
         List<String> themes = saved.body().answers().stream()
                 .map(answer -> Optional.ofNullable(questions.get(new Slug(answer)))
                         .map(Question::theme)
                         .orElse(answer))
                 .distinct()
                 .toList();
-        return new Exercise(
+        return new ExerciseInfo(
                 id(saved),
                 saved.body().title(),
                 List.of(),

@@ -14,7 +14,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
@@ -30,7 +30,7 @@ import onsite.workshop.language.Toolchain;
 /// @param submissions finds those that the user may see
 /// @param toolchains whether a language can be judged here
 public record RequestParameterResolver(
-        Catalog catalog,
+        ProblemCatalog catalog,
         ExerciseRegistry exercises,
         Predicate<ExerciseId> judged,
         Function<SubmissionId, Optional<StoredSubmission>> submissions,

@@ -25,11 +25,11 @@ import onsite.design.DesignEvent;
 import onsite.design.DesignEvent.Begin;
 import onsite.design.DesignInterview;
 import onsite.design.DesignSession;
+import onsite.design.ScaleParameters;
 import onsite.design.ScaleRandomizer;
 import onsite.design.SimulationOutcome;
-import onsite.design.SystemScale;
 import onsite.design.WalkthroughQuiz;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
@@ -54,7 +54,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     }
 
     @Override
-    public SessionStore.Format<DesignEvent, DesignSession> format(Exercise exercise) {
+    public SessionStore.Format<DesignEvent, DesignSession> format(ExerciseInfo exercise) {
         Slug slug = exercise.id().slug();
         return new SessionStore.Format<>(
                 exercise.id(),
@@ -80,13 +80,16 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     /// A mock round passes `level` as a query parameter.
     @Override
     public Function<String, List<DesignEvent>> begin(
-            Context request, UserContext user, Exercise exercise, SessionStore<DesignEvent, DesignSession> sessions) {
+            Context request,
+            UserContext user,
+            ExerciseInfo exercise,
+            SessionStore<DesignEvent, DesignSession> sessions) {
         DesignInterview interview = interviews.apply(exercise.id().slug());
         Level level = Optional.ofNullable(request.formParam("level"))
                 .or(() -> FormParams.query(request, "level"))
                 .flatMap(Level::of)
                 .orElse(Level.SENIOR);
-        Optional<SystemScale> last = sessions.all()
+        Optional<ScaleParameters> last = sessions.all()
                 .map(Session::state)
                 .filter(it -> !it.isRepair())
                 .findFirst()

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
@@ -23,8 +23,8 @@ import onsite.design.DesignInterview;
 import onsite.design.DesignInterviewCatalog;
 import onsite.design.SampleDesignVerifier;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
@@ -60,11 +60,11 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
 
     /// Takes the theme from the interview question about the same system.
     @Override
-    public Exercise describe(DesignInterview interview, LoadedContent content) {
+    public ExerciseInfo describe(DesignInterview interview, LoadedContent content) {
         QuestionBank questions = content.interview().questions();
         Optional<Question> question = Optional.ofNullable(questions.questions().get(interview.slug()))
                 .filter(each -> each.round() == RoundType.DESIGN);
-        return new Exercise(
+        return new ExerciseInfo(
                 new ExerciseId(KIND, interview.slug()),
                 interview.title(),
                 List.of(),

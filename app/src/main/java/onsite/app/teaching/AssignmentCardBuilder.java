@@ -17,8 +17,8 @@ import onsite.app.teaching.AssignmentStatus.State;
 import onsite.app.teaching.MemberAssignmentsView.Action;
 import onsite.app.teaching.MemberAssignmentsView.Card;
 import onsite.app.teaching.MemberAssignmentsView.Row;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// Builds one member's assignment cards: their progress, and their next action.
 final class AssignmentCardBuilder {
@@ -26,7 +26,7 @@ final class AssignmentCardBuilder {
     private final PersonId person;
     private final AssignmentProgressQueries work;
     private final AssignmentProgress standings;
-    private final Function<ExerciseId, Optional<Exercise>> exercises;
+    private final Function<ExerciseId, Optional<ExerciseInfo>> exercises;
 
     AssignmentCardBuilder(CourseAssignmentLoader course, UserContext user, List<Assignment> assignments) {
         this.course = course;
@@ -58,7 +58,7 @@ final class AssignmentCardBuilder {
     }
 
     private List<Row> rows(Assignment assignment) {
-        record Line(Exercise exercise, AssignmentStatus standing) {}
+        record Line(ExerciseInfo exercise, AssignmentStatus standing) {}
         List<Line> lines = assignment.task().exercises().stream()
                 .flatMap(id -> exercises.apply(id).stream())
                 .map(each -> new Line(each, standings.of(person, assignment, each.id())))

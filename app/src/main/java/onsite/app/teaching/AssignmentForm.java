@@ -20,8 +20,8 @@ import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.career.typed.InputParser;
 import onsite.coach.plan.InterviewTargetValidator;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
@@ -51,7 +51,7 @@ public final class AssignmentForm extends Form {
     record Offer(ExerciseRegistry exercises, List<Company> companies, List<CuratedProblemList> lists) {}
 
     /// @param chapters with their exercises, in learning order
-    public record Choice(String name, Map<String, List<Exercise>> chapters, int chosen) {}
+    public record Choice(String name, Map<String, List<ExerciseInfo>> chapters, int chosen) {}
 
     private final Type type;
     private final Offer offer;
@@ -80,12 +80,12 @@ public final class AssignmentForm extends Form {
         return offer.lists();
     }
 
-    public boolean isChecked(Exercise exercise) {
+    public boolean isChecked(ExerciseInfo exercise) {
         return checked.contains(exercise.id().text());
     }
 
     /// Excludes cards, which have their own schedule, and users' own exercises, which are private.
-    private List<Exercise> assignable() {
+    private List<ExerciseInfo> assignable() {
         return offer.exercises()
                 .ours()
                 .filter(each -> !each.id().is(ExerciseId.CARD))
@@ -93,7 +93,7 @@ public final class AssignmentForm extends Form {
     }
 
     public List<Choice> shelves() {
-        List<Exercise> assignable = assignable();
+        List<ExerciseInfo> assignable = assignable();
         return offer.exercises().shelves().stream()
                 .sorted(Comparator.comparingInt(
                         collection -> collection.listing().place()))
@@ -102,13 +102,13 @@ public final class AssignmentForm extends Form {
                 .toList();
     }
 
-    private Choice choice(ExercisesOfType collection, List<Exercise> assignable) {
+    private Choice choice(ExercisesOfType collection, List<ExerciseInfo> assignable) {
         PracticeMenuPlacement listing = collection.listing();
-        List<Exercise> all = assignable.stream()
+        List<ExerciseInfo> all = assignable.stream()
                 .filter(each -> each.id().is(collection.kind()))
                 .sorted(listing.order())
                 .toList();
-        Map<String, List<Exercise>> chapters = new LinkedHashMap<>();
+        Map<String, List<ExerciseInfo>> chapters = new LinkedHashMap<>();
         listing.chapters().forEach(name -> chapters.put(name, new ArrayList<>()));
         all.forEach(each -> chapters.computeIfAbsent(listing.chapter().apply(each), _ -> new ArrayList<>())
                 .add(each));
@@ -228,7 +228,7 @@ public final class AssignmentForm extends Form {
                         .flatMap(shelf -> shelf.chapters().values().stream())
                         .flatMap(List::stream)
                         .filter(list::has))
-                .map(Exercise::id)
+                .map(ExerciseInfo::id)
                 .toList();
     }
 }

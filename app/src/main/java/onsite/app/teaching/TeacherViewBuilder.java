@@ -22,8 +22,8 @@ import onsite.app.teaching.AssignmentStatus.State;
 import onsite.app.teaching.TeacherView.Block;
 import onsite.app.teaching.TeacherView.Counts;
 import onsite.app.teaching.TeacherView.Row;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.text.HumanFormat;
 
 /// Aggregates the consenting members' progress for one request of the teacher's page. It names only those who are
@@ -34,7 +34,7 @@ final class TeacherViewBuilder {
     private final CourseAssignmentLoader course;
     private final AssignmentProgressQueries work;
     private final List<Assignment> assignments;
-    private final Function<ExerciseId, Optional<Exercise>> exercises;
+    private final Function<ExerciseId, Optional<ExerciseInfo>> exercises;
     private final AssignmentProgress standings;
     private final List<Member> students;
     private final List<Member> sharing;
@@ -56,7 +56,7 @@ final class TeacherViewBuilder {
 
     private record Stuck(String name, String verdict, Run run) {}
 
-    private record Tally(Exercise exercise, Counts counts, List<Stuck> stuck) {}
+    private record Tally(ExerciseInfo exercise, Counts counts, List<Stuck> stuck) {}
 
     TeacherView view(String group, Optional<Long> withdrawn) {
         List<Block> blocks = new ArrayList<>();
@@ -82,7 +82,7 @@ final class TeacherViewBuilder {
                 withdrawn);
     }
 
-    private Tally tally(Assignment assignment, Exercise exercise) {
+    private Tally tally(Assignment assignment, ExerciseInfo exercise) {
         List<AssignmentStatus> all = new ArrayList<>();
         List<Stuck> stuck = new ArrayList<>();
         for (Member member : sharing) {

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Slug;
@@ -66,7 +66,7 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     /// Picks the chapter by the kata's main topic.
-    private static String chapter(Exercise kata) {
+    private static String chapter(ExerciseInfo kata) {
         return switch (kata.group()) {
             case "Atomicity", "Visibility", "Locks" -> SHARING;
             case "Ordering" -> TURNS;
@@ -78,10 +78,10 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
-    public Exercise describe(Kata kata, LoadedContent content) {
+    public ExerciseInfo describe(Kata kata, LoadedContent content) {
         var topics = new ArrayList<>(List.of(THEME));
         topics.addAll(kata.topics());
-        return new Exercise(
+        return new ExerciseInfo(
                         new ExerciseId(ExerciseRegistry.KATA, kata.slug()),
                         kata.name(),
                         kata.aliases(),

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// An exercise's thumbnail: lines, circles and boxes on a canvas of 160 by 80, with one part filled. `sketch.jte` shows
 /// it.
@@ -17,7 +17,7 @@ public record ExerciseThumbnail(Html shapes) {
     private static final Map<String, String> FILE_NAMES = new ConcurrentHashMap<>();
 
     /// The exercise's own picture, or else that of its chapter, or else that of its kind.
-    public static ExerciseThumbnail of(Exercise exercise) {
+    public static ExerciseThumbnail of(ExerciseInfo exercise) {
         if (!exercise.teaser().picture().isEmpty()) {
             return new ExerciseThumbnail(new Html(exercise.teaser().picture()));
         }

@@ -14,7 +14,7 @@ import onsite.app.TestContent;
 import onsite.app.TestModels;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.Slug;
 import onsite.listening.models.Embedder;
@@ -34,7 +34,7 @@ final class ScriptedAssistantTest {
     void everyWrongProposalShowsALineToBlame() {
         assertThat(CONTENT.diagnostics()).isEmpty();
         for (AssistedExercise exercise : CONTENT.all()) {
-            for (Proposal wrong : exercise.proposals()) {
+            for (ProposedEdit wrong : exercise.proposals()) {
                 Map<String, String> before = exercise.solved(wrong.stage() - 1);
                 assertThat(MultiFileDiff.between(before, wrong.applyTo(before)).files().stream()
                                 .flatMap(file -> file.diff().rows().stream())
@@ -104,7 +104,7 @@ final class ScriptedAssistantTest {
                                 .orElse("nothing");
                         boolean next = found.equals(AssistantRequestClassifier.FIX)
                                 && single
-                                && !List.of("nothing", Proposal.TEST).contains(task.getKey());
+                                && !List.of("nothing", ProposedEdit.TEST).contains(task.getKey());
                         all++;
                         if (!found.equals(task.getKey()) && !next) {
                             missed.add(typed + " -> " + found);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import onsite.app.lab.LabType;
-import onsite.app.practice.ExerciseCheck.Inputs;
+import onsite.app.practice.ContentCheckTask.Inputs;
 import onsite.app.systemdesign.SystemDesignType;
 import onsite.exercise.Language;
 import onsite.workshop.JudgeEnvironment;

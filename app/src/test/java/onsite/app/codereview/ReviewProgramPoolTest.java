@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.exercise.ExerciseId;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ReviewProgramPoolTest {
     private static final Path CONTENT = Path.of("../content");
-    private static final Catalog CATALOG = Catalog.read(CONTENT);
+    private static final ProblemCatalog CATALOG = ProblemCatalog.read(CONTENT);
     private static final ReviewProgramPool POOL = ReviewProgramPool.ofProblems(CATALOG, CONTENT);
 
     private static List<ProgramUnderReview> draw(Language language, int seed) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.coding.Editorial.Block;
 import onsite.app.drawing.DiagramSequence;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemPackage;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class EditorialTest {
-    private static final Catalog CATALOG = TestContent.all().catalog();
+    private static final ProblemCatalog CATALOG = TestContent.all().catalog();
 
     static Stream<Problem> problems() {
         return CATALOG.problems().values().stream();

@@ -3,12 +3,12 @@ package onsite.app.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import onsite.app.TestContent;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.Test;
 
 class ApproachComparisonTableTest {
-    private static final Catalog CATALOG = TestContent.all().catalog();
+    private static final ProblemCatalog CATALOG = TestContent.all().catalog();
 
     @Test
     void everyEditorialComparesItsApproaches() {

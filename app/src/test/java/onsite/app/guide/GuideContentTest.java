@@ -8,7 +8,7 @@ import onsite.app.TestContent;
 import onsite.app.authoring.CatalogOverviewTable;
 import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.FilteredProblemList;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.GuideCoverage;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Category;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// What our own content says about its problems as a whole.
 class GuideContentTest {
-    private static final Catalog CATALOG = TestContent.all().catalog();
+    private static final ProblemCatalog CATALOG = TestContent.all().catalog();
 
     @Test
     void nothingIsWrongInIt() {

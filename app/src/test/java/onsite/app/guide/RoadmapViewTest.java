@@ -10,7 +10,7 @@ import onsite.app.TestContent;
 import onsite.app.guide.RoadmapView.TopicStatus;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.store.SubmissionHistory;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -18,7 +18,7 @@ import onsite.exercise.Slug;
 import org.junit.jupiter.api.Test;
 
 class RoadmapViewTest {
-    private static final Catalog CATALOG = TestContent.all().catalog();
+    private static final ProblemCatalog CATALOG = TestContent.all().catalog();
     private static final Roadmap ROADMAP = CATALOG.guide().roadmap().orElseThrow();
 
     private static SubmissionProgress solved(Stream<Slug> problems) {

@@ -19,14 +19,14 @@ import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.Test;
 
 class ListViewTest {
-    private static Exercise exercise(int number) {
-        return new Exercise(
+    private static ExerciseInfo exercise(int number) {
+        return new ExerciseInfo(
                 new ExerciseId("toy", new Slug("toy-" + number)),
                 "Toy " + number,
                 List.of(),
@@ -41,7 +41,7 @@ class ListViewTest {
 
     /// The first chapter is done, and the next step is in the second.
     private static ListView list(int size) {
-        List<Exercise> toys =
+        List<ExerciseInfo> toys =
                 IntStream.range(0, size).mapToObj(ListViewTest::exercise).toList();
         var remembered = new PracticeSnapshot(
                 Map.of(),

@@ -10,8 +10,8 @@ import java.util.Queue;
 import onsite.app.TestModels;
 import onsite.app.lists.SemanticSearch.Similar;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class SemanticSearchTest {
     private static final String TYPED = "climb a staircase";
 
-    private static Exercise exercise(String slug, String name) {
-        return new Exercise(
+    private static ExerciseInfo exercise(String slug, String name) {
+        return new ExerciseInfo(
                 ExerciseId.of(slug),
                 name,
                 List.of(),
@@ -37,8 +37,8 @@ class SemanticSearchTest {
     void onlyTheBackgroundEmbedsExercisesAndOnlyOnce() {
         Queue<Runnable> background = new ArrayDeque<>();
         var search = new SemanticSearch(TestModels.models(), background::add);
-        Exercise stairs = exercise("stairs", "Climbing stairs");
-        List<Exercise> all = List.of(exercise("json", "JSON parser"), stairs);
+        ExerciseInfo stairs = exercise("stairs", "Climbing stairs");
+        List<ExerciseInfo> all = List.of(exercise("json", "JSON parser"), stairs);
 
         assertThat(search.beside(List.of(), all, TYPED)).isEqualTo(new Similar(List.of(), true));
         background.remove().run();
@@ -46,7 +46,7 @@ class SemanticSearchTest {
         assertThat(search.beside(List.of(), all, TYPED)).isEqualTo(new Similar(List.of(stairs), false));
         assertThat(background).isEmpty();
 
-        List<Exercise> more = List.of(stairs, exercise("steps", "Climb the staircase"));
+        List<ExerciseInfo> more = List.of(stairs, exercise("steps", "Climb the staircase"));
         assertThat(search.beside(List.of(), more, TYPED)).isEqualTo(new Similar(List.of(stairs), true));
     }
 }

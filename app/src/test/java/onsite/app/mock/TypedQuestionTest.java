@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.TestModels;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.listening.questions.KeywordMatcher;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Improve synonyms and phrasings with the help of `typed-questions.tsv` only. The held-out file
 /// shows whether that helps with questions that nobody has seen yet.
 class TypedQuestionTest {
-    private static final Catalog CATALOG = TestContent.all().catalog();
+    private static final ProblemCatalog CATALOG = TestContent.all().catalog();
     private static final int NONE = -1;
 
     private record Typed(String words, int expected, Match meant) {

@@ -30,8 +30,8 @@ import onsite.coach.memory.SchedulerSettings;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.StudySession;
 import onsite.coach.plan.StudySession.Kind;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -42,7 +42,7 @@ import onsite.exercise.interview.RoundType;
 record PlanCase(Company company, Level level, int days, Plan plan) {
     private static final LoadedContent CONTENT = TestContent.all();
     private static final LocalDate MONDAY = LocalDate.of(2026, 3, 2);
-    static final Map<ExerciseId, Exercise> EXERCISES = new HashMap<>();
+    static final Map<ExerciseId, ExerciseInfo> EXERCISES = new HashMap<>();
 
     @Override
     public String toString() {
@@ -65,12 +65,12 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     }
 
     /// New problems and the day of each, in order.
-    Map<Exercise, Integer> problems() {
+    Map<ExerciseInfo, Integer> problems() {
         return first(RoundType.CODING);
     }
 
-    Map<Exercise, Integer> first(RoundType type) {
-        Map<Exercise, Integer> found = new LinkedHashMap<>();
+    Map<ExerciseInfo, Integer> first(RoundType type) {
+        Map<ExerciseInfo, Integer> found = new LinkedHashMap<>();
         for (int day = 0; day < size(); day++) {
             for (StudySession session : plan.days().get(day).sessions()) {
                 if (session.kind() == Kind.NEW && session.round() == type) {
@@ -81,7 +81,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         return found;
     }
 
-    boolean isTypical(Exercise problem) {
+    boolean isTypical(ExerciseInfo problem) {
         Company.Favorites typical = company.typical();
         return typical.problems().contains(problem.id().slug())
                 || problem.topics().stream().anyMatch(typical.topics()::contains);
@@ -151,11 +151,11 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                 Optional.empty());
     }
 
-    static Exercise exercise(StudySession session) {
+    static ExerciseInfo exercise(StudySession session) {
         return exercise(session.items().getFirst());
     }
 
-    static Exercise exercise(ExerciseId id) {
+    static ExerciseInfo exercise(ExerciseId id) {
         return Objects.requireNonNull(EXERCISES.get(id));
     }
 }

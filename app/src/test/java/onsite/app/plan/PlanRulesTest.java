@@ -26,8 +26,8 @@ import onsite.coach.plan.StudySession;
 import onsite.coach.plan.StudySession.Kind;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
@@ -167,7 +167,7 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("ofWeeksWithCoding")
     void topicsComeInOrder(PlanCase each) {
-        List<Exercise> problems = List.copyOf(each.problems().keySet());
+        List<ExerciseInfo> problems = List.copyOf(each.problems().keySet());
         for (String later : List.of("graphs", "backtracking", "trie", "dynamic-programming")) {
             assertThat(first(problems, "trees")).as(later).isLessThan(first(problems, later));
         }
@@ -176,7 +176,7 @@ class PlanRulesTest {
         assertThat(first(problems, "binary-search")).isLessThan(first(problems, "graphs"));
     }
 
-    private static int first(List<Exercise> problems, String topic) {
+    private static int first(List<ExerciseInfo> problems, String topic) {
         return IntStream.range(0, problems.size())
                 .filter(i -> problems.get(i).topics().contains(topic))
                 .findFirst()
@@ -187,7 +187,7 @@ class PlanRulesTest {
     @MethodSource("ofWeeksWithCoding")
     void whatTheCompanyAsksIsPlannedAndItsTopicsAreOpenEarly(PlanCase each) {
         Company.Favorites typical = each.company().typical();
-        Map<Exercise, Integer> problems = each.problems();
+        Map<ExerciseInfo, Integer> problems = each.problems();
         Set<Slug> wanted = new HashSet<>(typical.problems());
         // Juniors have no hard problems.
         wanted.removeIf(
@@ -218,14 +218,14 @@ class PlanRulesTest {
     }
 
     /// One problem over the limit is fine.
-    private static void assertAtMost(double part, Set<Exercise> all, Predicate<Exercise> which) {
+    private static void assertAtMost(double part, Set<ExerciseInfo> all, Predicate<ExerciseInfo> which) {
         assertThat(all.stream().filter(which).count() - 1).isLessThanOrEqualTo((long) (part * all.size()));
     }
 
     @ParameterizedTest
     @MethodSource("ofSixWeeksWithCoding")
     void problemsAreBalanced(PlanCase each) {
-        Set<Exercise> problems = each.problems().keySet();
+        Set<ExerciseInfo> problems = each.problems().keySet();
         Company.Favorites typical = each.company().typical();
         // Where a company's topics are all about graphs, 35 % would leave too few of them.
         boolean graphs =
@@ -250,14 +250,14 @@ class PlanRulesTest {
         }
     }
 
-    private static boolean isIn(Exercise problem, Category category) {
+    private static boolean isIn(ExerciseInfo problem, Category category) {
         return problem.group().equals(category.label());
     }
 
     @ParameterizedTest
     @MethodSource("ofWeeksWithCoding")
     void easyProblemsOpenTopicsAndHardOnesComeLate(PlanCase each) {
-        Map<Exercise, Integer> problems = each.problems();
+        Map<ExerciseInfo, Integer> problems = each.problems();
         boolean isLong = each.days() > 42;
         // Without hard problems, 30 to 60 is a third.
         assertAtMost(
@@ -269,7 +269,7 @@ class PlanRulesTest {
             assertThat(problems.keySet()).noneMatch(p -> p.difficulty() == Difficulty.HARD);
         }
         Map<String, Integer> easy = new HashMap<>();
-        List<Exercise> before = new ArrayList<>();
+        List<ExerciseInfo> before = new ArrayList<>();
         problems.forEach((problem, day) -> {
             if (problem.difficulty() == Difficulty.EASY) {
                 if (!isLong) {
@@ -287,7 +287,7 @@ class PlanRulesTest {
         });
     }
 
-    private static boolean shareATopic(Exercise one, Exercise other) {
+    private static boolean shareATopic(ExerciseInfo one, ExerciseInfo other) {
         return one.topics().stream().anyMatch(other.topics()::contains);
     }
 
@@ -333,7 +333,7 @@ class PlanRulesTest {
                 }
             }
         }
-        List<Exercise> onlyOnce = new ArrayList<>();
+        List<ExerciseInfo> onlyOnce = new ArrayList<>();
         each.problems().forEach((problem, day) -> {
             LocalDate solved = each.plan().days().get(day).date();
             List<LocalDate> again = reviews.getOrDefault(problem.id(), List.of());
@@ -366,7 +366,7 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("ofSixWeeksForSeniors")
     void wellKnownProblemsComeBeforeObscureOnes(PlanCase each) {
-        Set<Exercise> problems = each.problems().keySet();
+        Set<ExerciseInfo> problems = each.problems().keySet();
         Company.Favorites typical = each.company().typical();
 
         assertThat(problems.stream().map(problem -> problem.id().slug().text()))
@@ -480,7 +480,7 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("ofWeeks")
     void twoDesignsAWeek(PlanCase each) {
-        Map<Exercise, Integer> designs = each.first(RoundType.DESIGN);
+        Map<ExerciseInfo, Integer> designs = each.first(RoundType.DESIGN);
         assertThat(designs.values().stream().findFirst().orElseThrow()).isLessThanOrEqualTo(1);
         if (each.level() != Level.JUNIOR) {
             long mocks = each.sessions(Kind.MOCK).stream()
@@ -499,7 +499,7 @@ class PlanRulesTest {
         assertThat(each.first(RoundType.DESIGN)).isNotEmpty();
         if (each.codes()) {
             assertThat(mocks).containsOnly(RoundType.CODING);
-            Set<Exercise> problems = each.problems().keySet();
+            Set<ExerciseInfo> problems = each.problems().keySet();
             for (String topic : List.of("sliding-window", "trees", "graphs", "binary-search", "dynamic-programming")) {
                 assertThat(problems)
                         .as(topic)

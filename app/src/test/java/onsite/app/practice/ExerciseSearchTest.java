@@ -16,8 +16,8 @@ import onsite.app.practice.ExerciseSearch.Query;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.app.store.Store;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExerciseSearchTest {
-    private static List<Exercise> all = List.of();
+    private static List<ExerciseInfo> all = List.of();
 
     private final ExerciseSearch search = new ExerciseSearch();
 

@@ -13,14 +13,14 @@ import java.util.TreeSet;
 import onsite.app.TestContent;
 import onsite.app.coding.CodingProblemsFeature;
 import onsite.app.store.SubmissionHistory.Standing;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Company;
 import org.junit.jupiter.api.Test;
 
 class RandomProblemPickerTest {
-    private static final Catalog CATALOG = TestContent.all().catalog();
+    private static final ProblemCatalog CATALOG = TestContent.all().catalog();
 
     private static final Collection<Company> COMPANIES =
             TestContent.all().interview().companies().values();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.TestModels;
 import onsite.app.speaking.RecordedSession.Event;
 import onsite.app.speaking.RecordedSession.Leg;
-import onsite.app.speaking.SpeechFinding.Tone;
+import onsite.app.speaking.SpeechFeedback.Tone;
 import onsite.app.store.Transcript;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
@@ -82,7 +82,9 @@ class AlignedTranscriptTest {
                         "You described an approach before you coded: in time",
                         "Your code came before its complexity: 2 min late");
         assertThat(findings(heard(occasion(RecordedSession.Type.CODING), ALL, ALL, said(150, APPROACH))))
-                .contains("Your code came before your approach: 50 s late", "Onsite didn't hear you state the complexity: missing");
+                .contains(
+                        "Your code came before your approach: 50 s late",
+                        "Onsite didn't hear you state the complexity: missing");
         assertThat(findings(heard(occasion(RecordedSession.Type.CODING), ALL, ALL, said(102, APPROACH))))
                 .contains("You described an approach: said");
     }
@@ -96,7 +98,8 @@ class AlignedTranscriptTest {
                 said(150, APPROACH));
 
         assertThat(findings(late))
-                .containsExactly("You described an approach: said", "Onsite didn't hear you state the complexity: unknown");
+                .containsExactly(
+                        "You described an approach: said", "Onsite didn't hear you state the complexity: unknown");
         assertThat(TranscriptView.Report.of(late, Optional.empty()).lines())
                 .extracting(TranscriptView.Line::text)
                 .contains("95 seconds weren't recorded.");
@@ -209,10 +212,10 @@ class AlignedTranscriptTest {
         var embedder = TestModels.models().embedder();
 
         assertThat(told("Nobody complains anymore, down from dozens every day.").findings(embedder))
-                .extracting(SpeechFinding::title)
+                .extracting(SpeechFeedback::title)
                 .contains("You got to the result");
         assertThat(told("We tested it in one store.").findings(embedder))
-                .extracting(SpeechFinding::title)
+                .extracting(SpeechFeedback::title)
                 .contains("Onsite heard no result");
     }
 }

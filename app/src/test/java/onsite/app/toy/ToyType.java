@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
-import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Failure;
@@ -82,8 +82,8 @@ public final class ToyType implements ExerciseType<Toy> {
     }
 
     @Override
-    public Exercise describe(Toy toy, LoadedContent content) {
-        return new Exercise(
+    public ExerciseInfo describe(Toy toy, LoadedContent content) {
+        return new ExerciseInfo(
                         new ExerciseId(names().kind(), toy.slug()),
                         toy.about().name(),
                         toy.about().aliases(),

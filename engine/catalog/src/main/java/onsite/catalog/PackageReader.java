@@ -123,7 +123,7 @@ final class PackageReader {
                 file.topics().stream().map(Slug::text).toList(),
                 facts.get().signature(),
                 facts.get().checker(),
-                file.limits().map(LimitsField::limits).orElse(Limits.DEFAULT),
+                file.limits().map(LimitsParser::limits).orElse(Limits.DEFAULT),
                 file.complexity(),
                 statement.orElseThrow(),
                 examples,

@@ -37,14 +37,14 @@ record ProblemFile(
         Optional<YamlValue> letters,
         Optional<YamlValue> checker,
         Complexity complexity,
-        Optional<LimitsField> limits) {
+        Optional<LimitsParser> limits) {
 
     /// The file with its validated signature and checker.
     record Facts(ProblemFile file, Signature signature, AnswerCheckerType checker) {}
 
     /// Empty if an essential field is invalid.
     static Optional<Facts> read(String text, ErrorSink mistakes) {
-        YamlBinder binder = LimitsField.rules(new YamlBinder(mistakes))
+        YamlBinder binder = LimitsParser.rules(new YamlBinder(mistakes))
                 .key("className", "class")
                 .key("sizeMeans", "n")
                 .defaultValue("sizeMeans", "")

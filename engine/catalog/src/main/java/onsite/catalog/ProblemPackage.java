@@ -19,7 +19,7 @@ public final class ProblemPackage {
             return whole;
         }
         boolean inContent =
-                parent.getFileName() != null && parent.getFileName().toString().equals(Catalog.PROBLEMS);
-        return inContent ? Path.of(Catalog.PROBLEMS).resolve(whole.getFileName()) : whole.getFileName();
+                parent.getFileName() != null && parent.getFileName().toString().equals(ProblemCatalog.PROBLEMS);
+        return inContent ? Path.of(ProblemCatalog.PROBLEMS).resolve(whole.getFileName()) : whole.getFileName();
     }
 }

@@ -11,11 +11,11 @@ import onsite.exercise.Slug;
 public final class ProblemReferenceCheck {
     private ProblemReferenceCheck() {}
 
-    public static List<Diagnostic> mistakes(Catalog catalog) {
+    public static List<Diagnostic> mistakes(ProblemCatalog catalog) {
         var diagnostics = new Diagnostics();
         var owners = new HashMap<String, Slug>();
         for (Problem problem : catalog.problems().values()) {
-            Path file = Path.of(Catalog.PROBLEMS, problem.slug().text(), PackageReader.PROBLEM);
+            Path file = Path.of(ProblemCatalog.PROBLEMS, problem.slug().text(), PackageReader.PROBLEM);
             for (String alias : problem.aliases()) {
                 Slug owner = owners.putIfAbsent(alias, problem.slug());
                 if (owner != null && alias.matches("LeetCode \\d+")) {

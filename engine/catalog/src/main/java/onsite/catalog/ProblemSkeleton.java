@@ -42,7 +42,7 @@ public final class ProblemSkeleton {
             throw new IllegalArgumentException(
                     ErrorText.quoted(kind) + " is not a kind of content that you can create: write problem");
         }
-        Path problems = contentRoot.resolve(Catalog.PROBLEMS);
+        Path problems = contentRoot.resolve(ProblemCatalog.PROBLEMS);
         Path target = problems.resolve(slug.text());
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw alreadyThere(target);

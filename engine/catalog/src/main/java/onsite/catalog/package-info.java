@@ -1,8 +1,9 @@
 /// Loads the problems in `content/problems` and the decks in `content/cards`, and reports each error with its file,
 /// line and fix. A broken problem never blocks the others, and no file can harm the loader.
 ///
-/// Start with [Catalog], which reads a content folder with one [PackageReader] per problem. [JsonSignatureValidator]
-/// and [InputNotation] define the format of inputs and answers, as JSON and as people write them.
+/// Start with [ProblemCatalog], which reads a content folder with one [PackageReader] per problem.
+/// [JsonSignatureValidator] and [InputNotation] define the format of inputs and answers, as JSON and as people write
+/// them.
 ///
 /// Runs no code: `onsite.judge.tests` generates a problem's tests.
 @NullMarked

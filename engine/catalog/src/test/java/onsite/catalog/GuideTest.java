@@ -37,12 +37,12 @@ class GuideTest {
     private StudyGuideMetadata read(String file, String text) throws IOException {
         Files.createDirectories(content.resolve(file).getParent());
         Files.writeString(content.resolve(file), text);
-        return Catalog.read(content).guide();
+        return ProblemCatalog.read(content).guide();
     }
 
     private List<String> mistakes(String file, String text) throws IOException {
         read(file, text);
-        Catalog catalog = Catalog.read(content);
+        ProblemCatalog catalog = ProblemCatalog.read(content);
         assertThat(catalog.problems()).hasSize(2);
         assertThat(catalog.packageDiagnostics()).isEmpty();
         return catalog.guideDiagnostics().stream().map(Diagnostic::toString).toList();
@@ -140,7 +140,7 @@ class GuideTest {
                     .replace("problem.yaml", "hash-map", "trie")
                     .replace("problem.yaml", "easy", "trivial");
             StudyGuideMetadata guide = read("roadmap.yaml", HEAD + topic("tries", "topics: [trie]"));
-            assertThat(Catalog.read(content).guideDiagnostics()).isEmpty();
+            assertThat(ProblemCatalog.read(content).guideDiagnostics()).isEmpty();
             assertThat(guide.roadmap().orElseThrow().topics().getFirst().problems())
                     .isEmpty();
         }
@@ -188,12 +188,12 @@ class GuideTest {
         @Test
         void brokenRoadmapIsLeftOut() throws IOException {
             assertThat(read("roadmap.yaml", "topics: [").roadmap()).isEmpty();
-            assertThat(Catalog.read(content).problems()).hasSize(2);
+            assertThat(ProblemCatalog.read(content).problems()).hasSize(2);
         }
 
         @Test
         void missingRoadmapIsNoMistake() {
-            Catalog catalog = Catalog.read(content);
+            ProblemCatalog catalog = ProblemCatalog.read(content);
             assertThat(catalog.guide()).isEqualTo(StudyGuideMetadata.NONE);
             assertThat(catalog.diagnostics()).isEmpty();
         }
@@ -237,7 +237,7 @@ class GuideTest {
         @Test
         void otherFilesAboutCompaniesAreNotRead() throws IOException {
             read("companies/google.yaml", "nonsense: [");
-            assertThat(Catalog.read(content).diagnostics()).isEmpty();
+            assertThat(ProblemCatalog.read(content).diagnostics()).isEmpty();
         }
     }
 

@@ -38,7 +38,7 @@ class HostilePackageTest {
                 .hasSizeLessThan(100)
                 .allSatisfy(mistake -> assertThat(mistake).hasSizeLessThan(1000))
                 .anySatisfy(mistake -> assertThat(mistake).startsWith(beginning).contains(part));
-        assertThat(Catalog.read(content).problems().keySet())
+        assertThat(ProblemCatalog.read(content).problems().keySet())
                 .map(Object::toString)
                 .containsExactly("honest");
     }
@@ -236,8 +236,8 @@ class HostilePackageTest {
     void packageThatIsALinkOutOfTheContentIsRefused() throws IOException {
         Path outside = WrittenPackage.in(elsewhere, "outside").dir();
         Files.createSymbolicLink(content.resolve("problems/outside"), outside);
-        assertThat(Catalog.read(content).problems()).hasSize(2);
-        assertThat(Catalog.read(content).diagnostics())
+        assertThat(ProblemCatalog.read(content).problems()).hasSize(2);
+        assertThat(ProblemCatalog.read(content).diagnostics())
                 .singleElement()
                 .hasToString("problems/outside: this is a link that leaves the folder: put the file itself here");
     }
@@ -324,7 +324,7 @@ class HostilePackageTest {
         private PrintCatalog() {}
 
         public static void main(String[] args) {
-            Catalog catalog = Catalog.read(Path.of(args[0]));
+            ProblemCatalog catalog = ProblemCatalog.read(Path.of(args[0]));
             System.out.println(catalog.problems().keySet());
             catalog.diagnostics().forEach(System.out::println);
         }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
@@ -13,25 +13,25 @@ import onsite.exercise.interview.RoundType;
 public final class Made {
     private Made() {}
 
-    public static Exercise problem(String slug, Difficulty difficulty, int minutes, String... topics) {
+    public static ExerciseInfo problem(String slug, Difficulty difficulty, int minutes, String... topics) {
         return exercise(
                 ExerciseId.problem(new Slug(slug)), difficulty, RoundType.CODING, minutes, Optional.empty(), topics);
     }
 
-    public static Exercise card(String slug, String... topics) {
+    public static ExerciseInfo card(String slug, String... topics) {
         return exercise(
                 ExerciseId.card(new Slug(slug)), Difficulty.EASY, RoundType.DOMAIN, 2, Optional.empty(), topics);
     }
 
     /// Its name is its slug.
-    public static Exercise exercise(
+    public static ExerciseInfo exercise(
             ExerciseId id,
             Difficulty difficulty,
             RoundType round,
             int minutes,
             Optional<String> link,
             String... topics) {
-        return new Exercise(
+        return new ExerciseInfo(
                 id,
                 id.slug().text(),
                 List.of(),

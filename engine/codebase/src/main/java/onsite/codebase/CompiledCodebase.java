@@ -74,21 +74,21 @@ public final class CompiledCodebase implements AutoCloseable {
         var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
         StdioRun run = slot.runner().run(launch, out -> out.write(input));
         String output = StdioTestCase.normalizeOutput(run.output().text());
-        Optional<Crash> crash = Crash.of(run, ALLOWANCE, code);
+        Optional<ProgramCrash> crash = ProgramCrash.of(run, ALLOWANCE, code);
         Optional<String> difference =
                 wanted.filter(text -> !text.equals(output)).map(text -> difference(text, output));
         return new TestResult(
                 new CaseResult(
                         test.name(),
-                        crash.map(Crash::verdict)
+                        crash.map(ProgramCrash::verdict)
                                 .orElse(difference.isPresent() ? Verdict.WRONG_ANSWER : Verdict.ACCEPTED),
                         run.cpuMicros(),
                         Optional.of(shown(test.input().stripTrailing())),
                         wanted.map(CompiledCodebase::shown),
                         Optional.of(shown(output)),
                         run.errors().beginning(SHOWN_CHARACTERS_MAX),
-                        crash.map(Crash::message).or(() -> difference).orElse("")),
-                crash.flatMap(Crash::place));
+                        crash.map(ProgramCrash::message).or(() -> difference).orElse("")),
+                crash.flatMap(ProgramCrash::place));
     }
 
     private static TestResult tooLong(StdioTestCase test, String message) {

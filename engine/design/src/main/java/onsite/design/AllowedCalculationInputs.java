@@ -29,7 +29,7 @@ final class AllowedCalculationInputs {
     /// Each estimate's formula, with the estimates that it refers to inlined.
     private final Map<String, String> formulas = new HashMap<>();
 
-    AllowedCalculationInputs(DesignInterview interview, SystemScale scale) {
+    AllowedCalculationInputs(DesignInterview interview, ScaleParameters scale) {
         this.interview = interview;
         names = scale.names();
         for (Estimate estimate : interview.estimates()) {

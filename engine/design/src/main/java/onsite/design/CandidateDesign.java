@@ -42,7 +42,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
 
     /// @return empty if the text is invalid
     public static Optional<CandidateDesign> read(
-            String text, DesignInterview interview, SystemScale scale, ErrorSink mistakes) {
+            String text, DesignInterview interview, ScaleParameters scale, ErrorSink mistakes) {
         Map<String, Double> rates = interview.rates(scale);
         Optional<Architecture> sketch = ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), mistakes);
         if (sketch.filter(it -> it.components().size() > PARTS_MAX).isPresent()) {
@@ -59,7 +59,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
     }
 
     private static CandidateDesign of(
-            Architecture sketch, DesignInterview interview, SystemScale scale, Map<String, Double> rates) {
+            Architecture sketch, DesignInterview interview, ScaleParameters scale, Map<String, Double> rates) {
         Architecture design = sketch.withRequests(kind -> kind.times(rates.getOrDefault(kind.name(), 0.0))
                 .with(RetryPolicy.ENDLESS.within(CLIENT_TIMEOUT_SECONDS)));
         for (Component each : sketch.components().values()) {

@@ -10,7 +10,7 @@ import onsite.simulation.design.Architecture;
 
 /// One system design question, with everything the interviewer needs to run it.
 ///
-/// Texts contain placeholders, such as `{people}`, which [SystemScale#fill] replaces.
+/// Texts contain placeholders, such as `{people}`, which [ScaleParameters#fill] replaces.
 ///
 /// @param opening the interviewer's first words
 /// @param system the running system to break afterward
@@ -27,7 +27,7 @@ public record DesignInterview(
         String opening,
         int minutes,
         Optional<Slug> system,
-        Map<Level, SystemScale> scale,
+        Map<Level, ScaleParameters> scale,
         List<String> varies,
         List<RequestType> requests,
         ComponentServiceTimes speeds,
@@ -63,7 +63,7 @@ public record DesignInterview(
         flawed = List.copyOf(flawed);
     }
 
-    public SystemScale scale(Level level) {
+    public ScaleParameters scale(Level level) {
         return Optional.ofNullable(scale.get(level)).orElseThrow();
     }
 
@@ -100,19 +100,19 @@ public record DesignInterview(
     }
 
     /// Peak requests per second, by request type.
-    public Map<String, Double> rates(SystemScale numbers) {
+    public Map<String, Double> rates(ScaleParameters numbers) {
         var rates = new LinkedHashMap<String, Double>();
         requests.forEach(each -> rates.put(each.id(), value(each.rate(), numbers)));
         return rates;
     }
 
     /// Requests per second at peak.
-    public double load(SystemScale numbers) {
+    public double load(ScaleParameters numbers) {
         return rates(numbers).values().stream().mapToDouble(rate -> rate).sum();
     }
 
     /// Evaluates a formula over the scale parameters and the estimates.
-    double value(String formula, SystemScale numbers) {
+    double value(String formula, ScaleParameters numbers) {
         Map<String, Quantity> names = numbers.names();
         estimates.forEach(each -> names.put(each.id(), each.calculated(each.formula(), names)));
         return UnitCalculator.calculate(formula, names).inBaseUnits();

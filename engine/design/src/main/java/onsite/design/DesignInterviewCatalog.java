@@ -231,9 +231,9 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
         }
     }
 
-    private static Map<Level, SystemScale> scales(Map<Level, AtLevel> scale) {
-        var scales = new HashMap<Level, SystemScale>();
-        scale.forEach((level, at) -> scales.put(level, new SystemScale(numbers(at.values()))));
+    private static Map<Level, ScaleParameters> scales(Map<Level, AtLevel> scale) {
+        var scales = new HashMap<Level, ScaleParameters>();
+        scale.forEach((level, at) -> scales.put(level, new ScaleParameters(numbers(at.values()))));
         return scales;
     }
 

@@ -30,7 +30,7 @@ final class DesignInterviewer {
 
     private final DesignInterview interview;
     private final Level level;
-    private final SystemScale scale;
+    private final ScaleParameters scale;
     private final List<Line> lines = new ArrayList<>();
     private final Set<String> objections = new HashSet<>();
     private final Set<HiddenRequirement> told = new HashSet<>();
@@ -38,7 +38,7 @@ final class DesignInterviewer {
     private int loadDoubts;
     private int otherDoubts;
 
-    DesignInterviewer(DesignInterview interview, Level level, SystemScale scale) {
+    DesignInterviewer(DesignInterview interview, Level level, ScaleParameters scale) {
         this.interview = interview;
         this.level = level;
         this.scale = scale;

@@ -27,7 +27,7 @@ public final class DesignSession implements SessionState {
     private final DesignEvent.Begin first;
     private final Instant began;
     private final Level level;
-    private final SystemScale scale;
+    private final ScaleParameters scale;
     private final DesignInterviewer interviewer;
     private final FreeTextAnswerTracker spoken;
     private final Set<String> asked = new LinkedHashSet<>();
@@ -335,7 +335,7 @@ public final class DesignSession implements SessionState {
         return level;
     }
 
-    public SystemScale scale() {
+    public ScaleParameters scale() {
         return scale;
     }
 

@@ -20,7 +20,7 @@ import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
 
 /// Simulates a [CandidateDesign] at peak load, with and without faults.
-public record DesignSimulator(DesignInterview interview, SystemScale scale, CandidateDesign drawing) {
+public record DesignSimulator(DesignInterview interview, ScaleParameters scale, CandidateDesign drawing) {
     /// The key of the peak run in [#measure]. The others are deep dive ids, and [#MACHINE] plus a component's name.
     static final String PEAK = "peak";
 

@@ -33,7 +33,7 @@ public final class EstimateGrader {
     private EstimateGrader() {}
 
     /// @param written the candidate's results by the id of the estimate
-    public static List<Grade> of(DesignInterview interview, SystemScale scale, Map<String, Quantity> written) {
+    public static List<Grade> of(DesignInterview interview, ScaleParameters scale, Map<String, Quantity> written) {
         Map<String, Quantity> truth = scale.names();
         Map<String, Quantity> own = scale.names();
         Map<String, String> formulas = new HashMap<>();
@@ -60,7 +60,7 @@ public final class EstimateGrader {
     }
 
     /// @param texts what the candidate typed, by the id of the estimate
-    static List<Grade> ofTexts(DesignInterview interview, SystemScale scale, Map<String, String> texts) {
+    static List<Grade> ofTexts(DesignInterview interview, ScaleParameters scale, Map<String, String> texts) {
         var results = new HashMap<String, Quantity>();
         for (Estimate estimate : interview.estimates()) {
             CalculationStep.steps(texts.getOrDefault(estimate.id(), ""), results).reversed().stream()

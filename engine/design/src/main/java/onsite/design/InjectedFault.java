@@ -44,7 +44,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         return new InjectedFault(design, List.of(), Optional.empty());
     }
 
-    static InjectedFault of(Event event, Architecture design, DesignInterview interview, SystemScale scale) {
+    static InjectedFault of(Event event, Architecture design, DesignInterview interview, ScaleParameters scale) {
         if (event.add().isPresent()) {
             return burst(event, design, interview.value(event.add().get(), scale));
         }

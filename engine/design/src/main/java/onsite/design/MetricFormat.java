@@ -63,14 +63,14 @@ public final class MetricFormat {
 
     /// Summarizes a deep dive's run, reporting the delay if the question asked for it and the design survived.
     public static String clause(
-            DeepDiveQuestion dive, SimulationOutcome outcome, ServiceObjectives goals, SystemScale scale) {
+            DeepDiveQuestion dive, SimulationOutcome outcome, ServiceObjectives goals, ScaleParameters scale) {
         return dive.predicts(DeepDiveQuestion.Measure.FRESHNESS) && outcome.survives(goals, scale)
                 ? "the delay was " + time(outcome.freshness())
                 : clause(outcome, goals, scale);
     }
 
     /// Summarizes a run's most important result as a clause: `54% of requests failed`.
-    public static String clause(SimulationOutcome outcome, ServiceObjectives goals, SystemScale scale) {
+    public static String clause(SimulationOutcome outcome, ServiceObjectives goals, ScaleParameters scale) {
         if (!outcome.meets(goals, ServiceObjective.Measure.ERRORS, scale)) {
             return share(outcome.errors()).toLowerCase(Locale.ROOT) + " of requests failed";
         }

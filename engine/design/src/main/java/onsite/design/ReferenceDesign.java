@@ -16,7 +16,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     /// The maximum utilization with one machine down.
     private static final double BUSY_WITHOUT_ONE = 0.75;
 
-    public static ReferenceDesign of(DesignInterview interview, SystemScale scale) {
+    public static ReferenceDesign of(DesignInterview interview, ScaleParameters scale) {
         String text = interview.reference().text();
         Architecture design = read(text, interview, scale).architecture();
         List<OfferedLoad> demands = new ArrayList<>(List.of(OfferedLoad.of(design)));
@@ -51,7 +51,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     }
 
     /// Returns the minimum machine count: two, unless a requirement needs more.
-    private static int least(Component part, DesignInterview interview, SystemScale scale) {
+    private static int least(Component part, DesignInterview interview, ScaleParameters scale) {
         return interview.needs().stream()
                 .filter(need ->
                         RequestPathRequirement.kinds(need.path().getLast()).contains(CandidateDesign.kind(part)))
@@ -60,7 +60,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
                 .reduce(2, Math::max);
     }
 
-    static CandidateDesign read(String text, DesignInterview interview, SystemScale scale) {
+    static CandidateDesign read(String text, DesignInterview interview, ScaleParameters scale) {
         return CandidateDesign.read(text, interview, scale, (line, sentence) -> {
                     throw new IllegalStateException(
                             "a design of " + interview.slug() + ", line " + line + ": " + sentence);

@@ -16,7 +16,7 @@ record RequiredEstimates(List<Grade> counted, Set<String> derived, boolean isDem
 
     /// @param texts what the candidate typed, by the id of the estimate
     static RequiredEstimates of(
-            DesignInterview interview, SystemScale scale, Map<String, String> texts, boolean isDemanded) {
+            DesignInterview interview, ScaleParameters scale, Map<String, String> texts, boolean isDemanded) {
         List<Grade> all = EstimateGrader.ofTexts(interview, scale, texts);
         return new RequiredEstimates(
                 all.stream().filter(grade -> interview.counts(grade.estimate())).toList(),

@@ -19,15 +19,15 @@ public final class SampleDesignVerifier {
 
     /// Returns sentences that tell the author what to fix. Tries each level's smallest and largest scale.
     public static List<String> complaints(DesignInterview interview) {
-        List<SystemScale> scales = new ArrayList<>();
+        List<ScaleParameters> scales = new ArrayList<>();
         for (Level level : Level.values()) {
-            List<SystemScale> all = ScaleRandomizer.all(interview, level);
+            List<ScaleParameters> all = ScaleRandomizer.all(interview, level);
             scales.addAll(List.of(all.getFirst(), all.getLast()));
         }
         return complaints(interview, scales);
     }
 
-    static List<String> complaints(DesignInterview interview, List<SystemScale> scales) {
+    static List<String> complaints(DesignInterview interview, List<ScaleParameters> scales) {
         var proof = new SampleDesignVerifier(interview);
         scales.forEach(proof::reference);
         interview.flawed().forEach(proof::flawed);
@@ -43,7 +43,7 @@ public final class SampleDesignVerifier {
                         1 + interview.flawed().size());
     }
 
-    private void reference(SystemScale scale) {
+    private void reference(ScaleParameters scale) {
         String file = "reference.yaml";
         CandidateDesign drawing = ReferenceDesign.of(interview, scale).drawing();
         var trial = new DesignSimulator(interview, scale, drawing);
@@ -58,7 +58,7 @@ public final class SampleDesignVerifier {
     /// Checks a flawed design at the scale closest to the load in its file.
     private void flawed(Sample flawed) {
         double load = DesignSimulator.load(flawed.architecture());
-        SystemScale scale = ScaleRandomizer.all(interview, Level.SENIOR).stream()
+        ScaleParameters scale = ScaleRandomizer.all(interview, Level.SENIOR).stream()
                 .min(Comparator.comparingDouble(it -> Math.abs(interview.load(it) - load)))
                 .orElseThrow();
         check(
@@ -69,7 +69,8 @@ public final class SampleDesignVerifier {
     }
 
     /// @return the outcome at peak load
-    private SimulationOutcome check(String file, CandidateDesign drawing, SystemScale scale, Optional<String> fails) {
+    private SimulationOutcome check(
+            String file, CandidateDesign drawing, ScaleParameters scale, Optional<String> fails) {
         var trial = new DesignSimulator(interview, scale, drawing);
         SimulationOutcome peak = trial.peak();
         drawing.unmet().forEach(need -> complain(file, "it misses “" + need.says() + "”", peak));

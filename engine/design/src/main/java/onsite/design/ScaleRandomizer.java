@@ -34,27 +34,28 @@ public final class ScaleRandomizer {
     ///
     /// @param last the scale of the candidate's last interview about this system; the new load is at least three
     ///     times as large, or at most a third
-    public static SystemScale draw(DesignInterview interview, Level level, Optional<SystemScale> last, long seed) {
-        List<SystemScale> all = unpriced(interview, level);
+    public static ScaleParameters draw(
+            DesignInterview interview, Level level, Optional<ScaleParameters> last, long seed) {
+        List<ScaleParameters> all = unpriced(interview, level);
         double old = last.map(interview::load).orElse(Double.POSITIVE_INFINITY);
-        List<SystemScale> fresh = all.stream()
+        List<ScaleParameters> fresh = all.stream()
                 .filter(each -> {
                     double load = interview.load(each);
                     return Math.max(load / old, old / load) >= APART;
                 })
                 .toList();
-        List<SystemScale> possible = fresh.isEmpty() ? all : fresh;
+        List<ScaleParameters> possible = fresh.isEmpty() ? all : fresh;
         return priced(interview, possible.get(new SplittableRandom(seed).nextInt(possible.size())));
     }
 
     /// Every scale that an interview of this level can have, the smallest first.
-    static List<SystemScale> all(DesignInterview interview, Level level) {
+    static List<ScaleParameters> all(DesignInterview interview, Level level) {
         return unpriced(interview, level).stream()
                 .map(each -> priced(interview, each))
                 .toList();
     }
 
-    private static List<SystemScale> unpriced(DesignInterview interview, Level level) {
+    private static List<ScaleParameters> unpriced(DesignInterview interview, Level level) {
         return FACTORS.stream()
                 .filter(factor -> level != Level.STAFF || factor <= STAFF_FACTOR_MAX)
                 .map(factor -> {
@@ -62,19 +63,19 @@ public final class ScaleRandomizer {
                     for (String name : interview.varies()) {
                         values.computeIfPresent(name, (_, value) -> Math.rint(value * factor));
                     }
-                    return new SystemScale(values);
+                    return new ScaleParameters(values);
                 })
                 .toList();
     }
 
-    private static SystemScale priced(DesignInterview interview, SystemScale scale) {
+    private static ScaleParameters priced(DesignInterview interview, ScaleParameters scale) {
         double cost = ROOM * ReferenceDesign.of(interview, scale).drawing().cost();
         double step = cost < 10_000 ? 500 : 1_000;
         return scale.with(Map.of(BUDGET, step * Math.ceil(cost / step)));
     }
 
     /// Serializes a scale: `budget=5000 links=3000000`.
-    public static String text(SystemScale scale) {
+    public static String text(ScaleParameters scale) {
         return new TreeMap<>(scale.values())
                 .entrySet().stream()
                         .map(each -> each.getKey()

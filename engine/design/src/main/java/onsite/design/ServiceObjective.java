@@ -18,7 +18,7 @@ public record ServiceObjective(Optional<String> of, Optional<Double> percentile,
     }
 
     /// In seconds, in dollars, or as a fraction.
-    public double limit(SystemScale scale) {
+    public double limit(ScaleParameters scale) {
         return UnitCalculator.calculate(under, scale.names()).inBaseUnits();
     }
 }

@@ -48,12 +48,12 @@ public record SimulationOutcome(
     }
 
     /// Whether it met an objective. True if the objective isn't set.
-    public boolean meets(ServiceObjectives goals, ServiceObjective.Measure measure, SystemScale scale) {
+    public boolean meets(ServiceObjectives goals, ServiceObjective.Measure measure, ScaleParameters scale) {
         return goals.of(measure).map(goal -> of(measure) <= goal.limit(scale)).orElse(true);
     }
 
     /// Whether it met every objective except cost, which an event doesn't change.
-    public boolean survives(ServiceObjectives goals, SystemScale scale) {
+    public boolean survives(ServiceObjectives goals, ScaleParameters scale) {
         return meets(goals, ServiceObjective.Measure.LATENCY, scale)
                 && meets(goals, ServiceObjective.Measure.ERRORS, scale)
                 && meets(goals, ServiceObjective.Measure.FRESHNESS, scale);

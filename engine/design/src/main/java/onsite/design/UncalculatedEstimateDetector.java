@@ -56,7 +56,7 @@ final class UncalculatedEstimateDetector {
 
     private final Set<String> derived = new HashSet<>();
 
-    private UncalculatedEstimateDetector(DesignInterview interview, SystemScale scale) {
+    private UncalculatedEstimateDetector(DesignInterview interview, ScaleParameters scale) {
         milestones = new AllowedCalculationInputs(interview, scale);
         stated = interview.facts().stream()
                 .flatMap(fact -> SMALL.matcher(fact.answer()).results())
@@ -68,7 +68,7 @@ final class UncalculatedEstimateDetector {
     ///
     /// @param texts what the candidate typed, by the id of the estimate
     static Set<String> derived(
-            DesignInterview interview, SystemScale scale, Map<String, String> texts, List<Grade> grades) {
+            DesignInterview interview, ScaleParameters scale, Map<String, String> texts, List<Grade> grades) {
         var workings = new UncalculatedEstimateDetector(interview, scale);
         for (Grade grade : grades) {
             String id = grade.estimate().id();

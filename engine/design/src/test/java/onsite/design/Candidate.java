@@ -50,7 +50,7 @@ final class Candidate {
         return Objects.requireNonNull(ALL.interviews().get(new Slug(design)));
     }
 
-    static SystemScale usual(DesignInterview interview) {
+    static ScaleParameters usual(DesignInterview interview) {
         double load = interview.load(interview.scale(Level.SENIOR));
         return ScaleRandomizer.all(interview, Level.SENIOR).stream()
                 .filter(each -> interview.load(each) == load)

@@ -29,7 +29,7 @@ class DesignSimulatorTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("interviews")
     void designsHoldUpOrFailForTheirReason(DesignInterview interview) {
-        List<SystemScale> all = Stream.of(Level.values())
+        List<ScaleParameters> all = Stream.of(Level.values())
                 .flatMap(level -> ScaleRandomizer.all(interview, level).stream())
                 .toList();
         assertThat(SampleDesignVerifier.complaints(interview, all))
@@ -41,7 +41,7 @@ class DesignSimulatorTest {
     @Tag("long")
     void aDesignThatDrownsBeforeTheEventHasAnOutcome() {
         DesignInterview interview = interviews().findFirst().orElseThrow();
-        SystemScale scale = interview.scale(Level.STAFF);
+        ScaleParameters scale = interview.scale(Level.STAFF);
         String small =
                 ReferenceDesign.of(interview, interview.scale(Level.JUNIOR)).text();
         SimulationOutcome outcome = new DesignSimulator(interview, scale, ReferenceDesign.read(small, interview, scale))

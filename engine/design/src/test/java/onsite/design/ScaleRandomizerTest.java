@@ -21,8 +21,8 @@ class ScaleRandomizerTest {
     void theNextLoadIsThreeTimesAwayFromAnyLastOne() {
         int seed = 0;
         for (Level level : Level.values()) {
-            for (SystemScale last : ScaleRandomizer.all(SHORTENER, level)) {
-                SystemScale next = ScaleRandomizer.draw(SHORTENER, level, Optional.of(last), seed++);
+            for (ScaleParameters last : ScaleRandomizer.all(SHORTENER, level)) {
+                ScaleParameters next = ScaleRandomizer.draw(SHORTENER, level, Optional.of(last), seed++);
                 double ratio = SHORTENER.load(next) / SHORTENER.load(last);
                 assertThat(Math.max(ratio, 1 / ratio)).isGreaterThan(2.99);
             }
@@ -31,7 +31,7 @@ class ScaleRandomizerTest {
 
     @Test
     void anInterviewKeepsTheNumbersOfItsSeed() {
-        SystemScale drawn = ScaleRandomizer.draw(SHORTENER, Level.SENIOR, Optional.empty(), 7);
+        ScaleParameters drawn = ScaleRandomizer.draw(SHORTENER, Level.SENIOR, Optional.empty(), 7);
         assertThat(ScaleRandomizer.draw(SHORTENER, Level.SENIOR, Optional.empty(), 7))
                 .isEqualTo(drawn);
         assertThat(new Candidate("url-shortener", ScaleRandomizer.text(drawn))
@@ -47,7 +47,7 @@ class ScaleRandomizerTest {
     void withAnyNumbersTheReferenceDoesItsJobWithinBudget(String system) {
         DesignInterview interview = Candidate.interview(system);
         for (Level level : Level.values()) {
-            for (SystemScale scale : ScaleRandomizer.all(interview, level)) {
+            for (ScaleParameters scale : ScaleRandomizer.all(interview, level)) {
                 CandidateDesign drawing = ReferenceDesign.of(interview, scale).drawing();
                 assertThat(drawing.unmet()).isEmpty();
                 assertThat(drawing.cost()).isLessThan(scale.values().getOrDefault(ScaleRandomizer.BUDGET, 0.0));

@@ -91,7 +91,7 @@ class UncalculatedEstimateDetectorTest {
     @ParameterizedTest
     @MethodSource("onsite.design.MarksTest#systems")
     void ourOwnCalculationsCountWithAnyNumbers(String system) {
-        for (SystemScale scale : ScaleRandomizer.all(Candidate.interview(system), Level.JUNIOR)) {
+        for (ScaleParameters scale : ScaleRandomizer.all(Candidate.interview(system), Level.JUNIOR)) {
             RequiredEstimates work = new Candidate(system, ScaleRandomizer.text(scale))
                     .prepares()
                     .now()

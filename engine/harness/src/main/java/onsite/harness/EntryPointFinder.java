@@ -68,7 +68,7 @@ final class EntryPointFinder {
 
     private static int rank(String asked, Optional<String> knownAs, String name) {
         String simple = simple(name);
-        if (simple.equals(Identifiers.ADAPTER)) {
+        if (simple.equals(NameMatcher.ADAPTER)) {
             return -1;
         }
         if (simple.equals(asked)) {
@@ -77,7 +77,7 @@ final class EntryPointFinder {
         if (knownAs.isPresent() && simple.equals(knownAs.get())) {
             return 1;
         }
-        return Identifiers.alike(simple, asked) ? 2 : OTHER;
+        return NameMatcher.alike(simple, asked) ? 2 : OTHER;
     }
 
     static String simple(String binaryName) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A loaded `Tests.java`: its suite, and its `valid`, `known` and `check` methods called with typed
 /// values.
 final class LoadedTestSuite {
-    private final ValueCodec codec = new ValueCodec(new AuthorNodes());
+    private final ValueCodec codec = new ValueCodec(new PlainValueNodes());
     private final AuthorInputReader inputs = new AuthorInputReader(codec);
     private final Signature signature;
     private final TestSuite suite;

@@ -3,7 +3,7 @@ package onsite.harness;
 import onsite.exercise.Type;
 
 /// The in-memory representation of the linked types: a submission's own nodes ([SubmissionNodes]) or an author's values
-/// ([AuthorNodes]).
+/// ([PlainValueNodes]).
 interface NodeRepresentation {
     Class<?> classOf(Type.Linked type);
 

@@ -44,7 +44,7 @@ final class SignatureMatcher {
         this.coercion = new TypeCoercion(codec);
         if (signature instanceof Signature.ClassOf wanted) {
             String name = type.getSimpleName();
-            boolean isAccepted = Identifiers.alike(name, wanted.name())
+            boolean isAccepted = NameMatcher.alike(name, wanted.name())
                     || wanted.knownAs().filter(name::equals).isPresent();
             this.typeName = isAccepted ? name : wanted.name();
             this.asked = wanted.methods();
@@ -158,9 +158,9 @@ final class SignatureMatcher {
     }
 
     private static boolean isCalled(Method method, Signature.Method asked) {
-        return Identifiers.alike(method.getName(), asked.name())
+        return NameMatcher.alike(method.getName(), asked.name())
                 || asked.knownAs()
-                        .filter(known -> Identifiers.alike(known, method.getName()))
+                        .filter(known -> NameMatcher.alike(known, method.getName()))
                         .isPresent();
     }
 

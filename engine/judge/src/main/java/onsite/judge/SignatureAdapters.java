@@ -12,7 +12,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
-import onsite.harness.Identifiers;
+import onsite.harness.NameMatcher;
 import onsite.judge.source.SourceText;
 import onsite.judge.source.SourceText.Function;
 
@@ -24,7 +24,7 @@ import onsite.judge.source.SourceText.Function;
 /// `MyQueue.empty.py` does that for a class `MyQueue` with a method `empty`. Nothing is appended to code that has the
 /// problem's own signature.
 ///
-/// Java finds the adapter by its class name, [Identifiers#ADAPTER]. Go needs that type only if both functions have the
+/// Java finds the adapter by its class name, [NameMatcher#ADAPTER]. Go needs that type only if both functions have the
 /// same name.
 public final class SignatureAdapters {
     private static final String FOLDER = "known";
@@ -107,7 +107,7 @@ public final class SignatureAdapters {
             return inClass && has(source, name, Integer.parseInt(detail));
         }
         return declares(source, name)
-                && source.functions().stream().anyMatch(function -> Identifiers.alike(function.name(), detail));
+                && source.functions().stream().anyMatch(function -> NameMatcher.alike(function.name(), detail));
     }
 
     private static boolean declares(SourceText source, String type) {
@@ -116,7 +116,7 @@ public final class SignatureAdapters {
 
     private static boolean has(SourceText source, String name, int parameters) {
         return source.functions().stream()
-                .filter(function -> Identifiers.alike(function.name(), name))
+                .filter(function -> NameMatcher.alike(function.name(), name))
                 .map(Function::parameters)
                 .anyMatch(names -> names.size() == parameters);
     }

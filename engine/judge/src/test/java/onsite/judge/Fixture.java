@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
@@ -38,7 +38,7 @@ final class Fixture {
     private static final ProgramRunner WORKSHOP =
             opened(TestedGo.settings(Runtime.getRuntime().availableProcessors()));
     private static final Judge JUDGE = opened();
-    private static final Catalog CATALOG = Catalog.read(ROOT.resolve("content"));
+    private static final ProblemCatalog CATALOG = ProblemCatalog.read(ROOT.resolve("content"));
 
     private Fixture() {}
 

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class WellKnownSignaturesTest {
     private static final Path FILE = Path.of("src/test/resources/onsite/judge/well-known-signatures.txt");
-    private static final Catalog CATALOG = Catalog.read(Path.of("../../content"));
+    private static final ProblemCatalog CATALOG = ProblemCatalog.read(Path.of("../../content"));
     private static OpenLanguages languages;
 
     @BeforeAll

@@ -12,7 +12,7 @@ import onsite.systems.blocks.redis.CommandException;
 import onsite.systems.blocks.redis.Commands;
 import onsite.systems.blocks.redis.Glob;
 import onsite.systems.blocks.redis.Reply;
-import onsite.systems.blocks.redis.Scan;
+import onsite.systems.blocks.redis.ScanOptions;
 import onsite.systems.blocks.redis.Scripts;
 import onsite.systems.blocks.redis.Store;
 
@@ -38,7 +38,7 @@ record ClusterWideCommands(Node node, Router router) {
                         sizes -> Reply.number(
                                 sizes.stream().mapToLong(Reply::number).sum()));
             case "KEYS" -> keys(List.of("0", "" + Store.SLOTS, words.get(1)), Reply::bulks);
-            case "SCAN" -> scan(Scan.of(arguments));
+            case "SCAN" -> scan(ScanOptions.of(arguments));
             case "RANDOMKEY" -> keys(List.of("0", "" + Store.SLOTS, "*"), all -> any(all, resp3));
             case "SCRIPT" -> script(arguments);
             default -> flush("CLEAR", arguments);
@@ -90,13 +90,13 @@ record ClusterWideCommands(Node node, Router router) {
     }
 
     /// The cursor is the next slot.
-    private String scan(Scan scan) {
+    private String scan(ScanOptions scan) {
         int from = Long.compareUnsigned(scan.cursor(), Store.SLOTS) < 0 ? (int) scan.cursor() : Store.SLOTS;
         int wanted = Math.clamp(scan.count(), 1, Integer.MAX_VALUE);
         int to = Math.min(Store.SLOTS, from + node.slotsWith(wanted));
         var details = new ArrayList<>(List.of("" + from, "" + to, scan.pattern()));
         scan.type().ifPresent(details::add);
-        return keys(details, found -> Scan.reply(to % Store.SLOTS, found));
+        return keys(details, found -> ScanOptions.reply(to % Store.SLOTS, found));
     }
 
     /// `ASYNC` allows a server to free the memory later. We always do it at once.

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import onsite.systems.blocks.redis.CommandException;
 import onsite.systems.blocks.redis.Commands;
 import onsite.systems.blocks.redis.Glob;
-import onsite.systems.blocks.redis.Numbers;
+import onsite.systems.blocks.redis.RedisNumbers;
 import onsite.systems.blocks.redis.Reply;
 
 /// Commands about a client's connection and the node at its end, such as `HELLO` and `INFO`.
@@ -58,7 +58,7 @@ final class Connection {
             case "HELLO" -> hello(arguments);
             case "AUTH" -> authenticate(arguments);
             case "SELECT" ->
-                Numbers.integer(words.get(1)) == 0 ? Reply.OK : Reply.error("ERR DB index is out of range");
+                RedisNumbers.integer(words.get(1)) == 0 ? Reply.OK : Reply.error("ERR DB index is out of range");
             case "CLIENT" -> client(arguments);
             case "CONFIG" -> config(arguments);
             case "COMMAND" -> command(arguments);
@@ -74,7 +74,7 @@ final class Connection {
     /// `HELLO [2 | 3] [AUTH user password] [SETNAME name]` chooses the version of the protocol.
     private String hello(List<String> words) {
         if (!words.isEmpty()) {
-            long version = Numbers.whole(words.getFirst())
+            long version = RedisNumbers.whole(words.getFirst())
                     .orElseThrow(() -> new CommandException("ERR Protocol version is not an integer or out of range"));
             if (version != 2 && version != 3) {
                 throw new CommandException("NOPROTO unsupported protocol version");

@@ -44,7 +44,7 @@ final class CrossNodeTransaction {
             store.touch(key, now);
             lists.addAll(store.recreate(key));
         }
-        return Reply.bulks(Messages.pack(lists));
+        return Reply.bulks(NodeMessages.pack(lists));
     }
 
     /// @param owners the request's keys, by owner
@@ -63,14 +63,14 @@ final class CrossNodeTransaction {
     }
 
     private boolean borrow(int owner, List<String> keys, String members) {
-        Supplier<String> asked = router.send(owner, Messages.of("BORROW", members, keys));
+        Supplier<String> asked = router.send(owner, NodeMessages.of("BORROW", members, keys));
         router.flush();
         String reply = asked.get();
         if (reply.startsWith("-")) {
             return false;
         }
         lenders.put(owner, Set.copyOf(keys));
-        List<List<String>> lists = Messages.unpack(Reply.values(reply));
+        List<List<String>> lists = NodeMessages.unpack(Reply.values(reply));
         for (int i = 0; i < keys.size(); i++) {
             versions.put(keys.get(i), lists.getFirst().get(i));
         }
@@ -86,7 +86,7 @@ final class CrossNodeTransaction {
             var its = changes.stream()
                     .filter(words -> keys.contains(words.get(1)))
                     .toList();
-            replies.add(router.send(owner, Messages.changes("RETURN", now, its)));
+            replies.add(router.send(owner, NodeMessages.changes("RETURN", now, its)));
         });
         router.flush();
         return replies.stream().map(Supplier::get).toList().stream().allMatch(Reply.OK::equals);

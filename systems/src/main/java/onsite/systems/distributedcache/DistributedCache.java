@@ -32,7 +32,7 @@ public final class DistributedCache {
             int redis = URI.create(instance.engine(BackingService.REDIS)).getPort();
             instance.run(Map.of(), new LoadBalancer(instance.port(), List.of(redis))::close);
         }
-        var members = new Members(instance.number(), instance.ports());
+        var members = new ClusterMembership(instance.number(), instance.ports());
         var node = new Node(members, MEGABYTES * MEGABYTE, Clock.systemUTC());
 
         var timer = Executors.newSingleThreadScheduledExecutor();

@@ -42,7 +42,7 @@ final class Node {
     static final long RETRY_NANOS = 1_000_000;
     private static final int SLOTS_PER_SWEEP = Store.SLOTS / 16;
 
-    private final Members members;
+    private final ClusterMembership members;
     private final Clock clock;
     private final Store own = new Store();
     private final Store copies = new Store();
@@ -60,13 +60,13 @@ final class Node {
     private int nextSweep;
 
     /// @param bytesMax the memory limit for the keys that this node owns. Replicas need about as much again
-    Node(Members members, long bytesMax, Clock clock) {
+    Node(ClusterMembership members, long bytesMax, Clock clock) {
         this.members = members;
         this.bytesMax = bytesMax;
         this.clock = clock;
     }
 
-    Members members() {
+    ClusterMembership members() {
         return members;
     }
 
@@ -130,10 +130,10 @@ final class Node {
     /// If a replica's node has died, [#left] sends everything it had to another one. Replies come in order: once
     /// that node replies to anything sent later, it has our write.
     private void awaitCopies(List<PipelinedConnection.Pending> copied) {
-        while (!Members.allDone(copied)) {
+        while (!ClusterMembership.allDone(copied)) {
             LockSupport.parkNanos(RETRY_NANOS);
             synchronized (this) {
-                copied = members.tellAll(Messages.BARRIER);
+                copied = members.tellAll(NodeMessages.BARRIER);
             }
         }
     }
@@ -198,7 +198,7 @@ final class Node {
         String detail = message.get(2);
         List<String> words = message.subList(3, message.size());
         return switch (message.get(1)) {
-            case "COPY" -> keepCopies(Long.parseLong(detail), Messages.unpack(words));
+            case "COPY" -> keepCopies(Long.parseLong(detail), NodeMessages.unpack(words));
             case "CLEAR" -> clear(detail);
             case "TIDY" -> tidy();
             case "BARRIER" -> Reply.OK;
@@ -235,9 +235,9 @@ final class Node {
                 return TRY_AGAIN;
             }
             own.keys(0, Store.SLOTS).toList().forEach(this::drop);
-            cleared = members.tellAll(Messages.BARRIER);
+            cleared = members.tellAll(NodeMessages.BARRIER);
         }
-        return Members.allDone(cleared) ? Reply.OK : TRY_AGAIN;
+        return ClusterMembership.allDone(cleared) ? Reply.OK : TRY_AGAIN;
     }
 
     /// How many slots hold this many keys, roughly.
@@ -262,9 +262,9 @@ final class Node {
     private void tellEverybody(String name) {
         List<PipelinedConnection.Pending> replies;
         synchronized (this) {
-            replies = members.tellAll(Messages.of(name, String.valueOf(members.self()), List.of()));
+            replies = members.tellAll(NodeMessages.of(name, String.valueOf(members.self()), List.of()));
         }
-        if (!Members.allDone(replies)) {
+        if (!ClusterMembership.allDone(replies)) {
             throw joinFailed();
         }
     }
@@ -277,7 +277,7 @@ final class Node {
     /// commands wait until it has them.
     String admit(int node) throws IOException, InterruptedException {
         var link = new PipelinedConnection(members.port(node));
-        link.send(Messages.of("MEMBER", String.valueOf(members.self()), List.of()));
+        link.send(NodeMessages.of("MEMBER", String.valueOf(members.self()), List.of()));
         PipelinedConnection.Pending arrived;
         synchronized (this) {
             while (members.contains(node)) {
@@ -289,7 +289,7 @@ final class Node {
             Ring before = members.ring();
             members.add(node, link);
             moveKeys(before);
-            arrived = link.send(Messages.BARRIER);
+            arrived = link.send(NodeMessages.BARRIER);
         }
         return arrived.await();
     }
@@ -308,10 +308,10 @@ final class Node {
             Ring before = members.ring();
             members.remove(node);
             moveKeys(before);
-            arrived = members.tellAll(Messages.BARRIER);
+            arrived = members.tellAll(NodeMessages.BARRIER);
             notifyAll();
         }
-        Members.allDone(arrived);
+        ClusterMembership.allDone(arrived);
     }
 
     private void moveKeys(Ring before) {

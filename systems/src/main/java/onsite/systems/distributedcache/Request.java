@@ -50,11 +50,11 @@ record Request(List<List<String>> commands, Map<String, String> watched, boolean
         watched.forEach((key, version) -> header.addAll(List.of(key, version)));
         var lists = new ArrayList<>(commands);
         lists.addFirst(header);
-        return Messages.pack(lists);
+        return NodeMessages.pack(lists);
     }
 
     static Request unpack(List<String> words) {
-        List<List<String>> lists = Messages.unpack(words);
+        List<List<String>> lists = NodeMessages.unpack(words);
         List<String> header = lists.getFirst();
         var watched = new HashMap<String, String>();
         for (int i = 2; i < header.size(); i += 2) {

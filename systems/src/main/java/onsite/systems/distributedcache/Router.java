@@ -28,7 +28,7 @@ final class Router implements AutoCloseable {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private final Node node;
-    private final Members members;
+    private final ClusterMembership members;
 
     /// Clients don't share these connections, to avoid head-of-line blocking.
     private final Map<Integer, RespConnection> connections = new HashMap<>();
@@ -59,7 +59,8 @@ final class Router implements AutoCloseable {
     /// The keys of a request, by owner.
     private SortedMap<Integer, List<String>> owners(Request request) {
         return request.keys().stream()
-                .collect(Collectors.groupingBy(key -> Members.owner(ring, key), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        key -> ClusterMembership.owner(ring, key), TreeMap::new, Collectors.toList()));
     }
 
     /// Starts a request with one key at most. For any other, finish the batch and [#run] it.
@@ -102,10 +103,10 @@ final class Router implements AutoCloseable {
 
     private Supplier<String> send(Request request) {
         List<String> keys = request.keys();
-        int owner = keys.isEmpty() ? members.self() : Members.owner(ring, keys.getFirst());
+        int owner = keys.isEmpty() ? members.self() : ClusterMembership.owner(ring, keys.getFirst());
         return owner == members.self()
                 ? runHere(batch, request)
-                : send(owner, Messages.of("RUN", String.valueOf(batch), request.pack()));
+                : send(owner, NodeMessages.of("RUN", String.valueOf(batch), request.pack()));
     }
 
     private Supplier<String> runHere(long batch, Request request) {
@@ -125,7 +126,7 @@ final class Router implements AutoCloseable {
         }
         if (message.get(1).equals("RETURN") && borrowing) {
             borrowing = false;
-            return node.takeBack(Messages.unpack(words), Long.parseLong(detail));
+            return node.takeBack(NodeMessages.unpack(words), Long.parseLong(detail));
         }
         boolean borrows = message.get(1).equals("BORROW");
         String reply = borrows ? node.lend(detail, words) : node.answer(message);
@@ -154,7 +155,7 @@ final class Router implements AutoCloseable {
     String askAll(String question, List<String> details, Function<List<String>, String> combine) {
         return insist(() -> {
             next();
-            List<String> message = Messages.of(question, ring.nodes().toString(), details);
+            List<String> message = NodeMessages.of(question, ring.nodes().toString(), details);
             List<Supplier<String>> pending =
                     ring.nodes().stream().map(each -> send(each, message)).toList();
             flush();

@@ -38,7 +38,7 @@ final class Session implements Runnable {
     private final ScheduledExecutorService timer;
     private final Router router;
     private final Connection connection;
-    private final Multi multi;
+    private final MultiTransaction multi;
     private final List<Supplier<String>> started = new ArrayList<>();
     private long startedLength;
     private boolean leaving;
@@ -52,7 +52,7 @@ final class Session implements Runnable {
         this.node = node;
         router = new Router(node);
         connection = new Connection(node);
-        multi = new Multi(router);
+        multi = new MultiTransaction(router);
     }
 
     private static Map<String, Integer> otherCommands() {

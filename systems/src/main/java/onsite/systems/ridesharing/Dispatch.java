@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class Dispatch {
     record Request(
             @Nullable String rider,
-            @Nullable Place from,
-            @Nullable Place to) {}
+            @Nullable RawCoordinates from,
+            @Nullable RawCoordinates to) {}
 
     record Created(String id, String driver, long etaSeconds, BigDecimal price) {}
 

@@ -22,7 +22,7 @@ final class Drivers {
         locations = new GroupCommit<>(store::move);
     }
 
-    Response move(String driver, Place place) {
+    Response move(String driver, RawCoordinates place) {
         Position position = place.position("The location");
         locations.store(new Driver(driver, position.lat(), position.lon()));
         return Response.empty();

@@ -26,9 +26,9 @@ public final class RideSharing {
             routes.put(
                     "/drivers/{id}/location",
                     http -> JsonServer.send(
-                            http, drivers.move(http.pathParam("id"), JsonServer.read(http, Place.class))));
+                            http, drivers.move(http.pathParam("id"), JsonServer.read(http, RawCoordinates.class))));
             routes.get("/drivers/nearby", http -> {
-                var center = new Place(number(http, "lat"), number(http, "lon"));
+                var center = new RawCoordinates(number(http, "lat"), number(http, "lon"));
                 Double limit = number(http, "limit");
                 JsonServer.send(http, drivers.nearby(center.position("The address"), (int)
                         (limit == null ? DEFAULT_LIMIT : limit)));

@@ -84,7 +84,7 @@ public record SystemGuide(String slug, String text) {
                 : Optional.empty();
     }
 
-    /// A file beside the classes, such as `onsite.systems.urlshortener.Links.java`.
+    /// A file beside the classes, such as `onsite.systems.urlshortener.LinkService.java`.
     public static Optional<String> source(String name) {
         int dot = name.lastIndexOf('.', name.lastIndexOf('.') - 1);
         String file = name.substring(0, dot).replace('.', '/') + "/" + name.substring(dot + 1);

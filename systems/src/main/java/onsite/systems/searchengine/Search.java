@@ -62,7 +62,7 @@ final class Search {
             return Response.error(400, "An id must have 1 to 200 characters.");
         }
         try {
-            shards.get(OwnShard.numberOf(id, shards.size()))
+            shards.get(LocalShard.numberOf(id, shards.size()))
                     .put(new Document(id, document.title, document.text, clock.millis()));
             return Response.empty();
         } catch (UncheckedIOException e) {

@@ -47,9 +47,9 @@ public final class SearchEngine {
                 () -> shards.forEach(Shard::close));
     }
 
-    private static OwnShard open(Path folder, Instance instance) {
+    private static LocalShard open(Path folder, Instance instance) {
         try {
-            return new OwnShard(folder, instance.number(), instance.ports().size());
+            return new LocalShard(folder, instance.number(), instance.ports().size());
         } catch (IOException e) {
             throw Instance.refuse("Can't keep documents in " + folder + ". Choose another folder.");
         }
@@ -65,7 +65,7 @@ public final class SearchEngine {
     }
 
     /// Handles the requests of a [RemoteShard].
-    private static void serve(Context http, OwnShard own) {
+    private static void serve(Context http, LocalShard own) {
         Object answer = switch (http.pathParam("method")) {
             case "put" -> {
                 own.put(JsonServer.read(http, Document.class));

@@ -22,7 +22,7 @@ public final class UrlShortener {
         var codes = new ShortCodeGenerator(store.secret(), instance.number(), store.lastId());
         var cache = new Cache<String, Link>(100_000);
         var clicks = new BatchedCounter(store::addClicks);
-        var links = new Links(store, codes, clicks, clock);
+        var links = new LinkService(store, codes, clicks, clock);
         var redirects = new Redirects(cache, store, clicks, clock);
 
         Handler redirect = http -> JsonServer.send(http, redirects.redirect(http.pathParam("code")));
@@ -33,7 +33,8 @@ public final class UrlShortener {
                     http -> JsonServer.send(
                             http,
                             links.create(
-                                    JsonServer.read(http, Links.Request.class), http.scheme() + "://" + http.host())));
+                                    JsonServer.read(http, LinkService.Request.class),
+                                    http.scheme() + "://" + http.host())));
             routes.get("/links/{code}", http -> JsonServer.send(http, links.describe(http.pathParam("code"))));
             routes.get("/{code}", redirect);
         });

@@ -17,9 +17,9 @@ final class Playback {
     private final Cache<Path, Bandwidth> bandwidths = new Cache<>(1_000);
     private final VideoFolders folders;
     private final JobQueue queue;
-    private final Edge edge;
+    private final EdgeCache edge;
 
-    Playback(VideoFolders folders, JobQueue queue, Edge edge) {
+    Playback(VideoFolders folders, JobQueue queue, EdgeCache edge) {
         this.folders = folders;
         this.queue = queue;
         this.edge = edge;

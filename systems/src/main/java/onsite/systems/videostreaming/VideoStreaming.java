@@ -23,8 +23,8 @@ public final class VideoStreaming {
         var database = instance.database();
         var folders = new VideoFolders(instance.data());
         var queue = queue(instance, database);
-        var uploads = new Uploads(folders, new VideoStore(database), queue);
-        var edge = new Edge(folders.data().resolve("videos"));
+        var uploads = new UploadService(folders, new VideoStore(database), queue);
+        var edge = new EdgeCache(folders.data().resolve("videos"));
         var playback = new Playback(folders, queue, edge);
         String page =
                 SystemGuide.source("onsite.systems.videostreaming.player.html").orElseThrow();
@@ -33,7 +33,7 @@ public final class VideoStreaming {
             routes.get("/", http -> http.html(page));
             routes.post(
                     "/videos",
-                    http -> JsonServer.send(http, uploads.create(JsonServer.read(http, Uploads.Request.class))));
+                    http -> JsonServer.send(http, uploads.create(JsonServer.read(http, UploadService.Request.class))));
             routes.put(
                     "/videos/{id}/parts/{n}",
                     http -> JsonServer.send(

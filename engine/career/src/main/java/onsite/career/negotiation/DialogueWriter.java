@@ -58,25 +58,25 @@ record DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
     }
 
     /// The candidate's line for a move, with a suggested amount.
-    MoveOption saying(Kind kind, NegotiationState state) {
+    DialogueOption saying(Kind kind, NegotiationState state) {
         return switch (kind) {
-            case SIGN -> new MoveOption(kind, "That works for me. I’m ready to sign.");
-            case WRITING -> new MoveOption(kind, "Thank you! Could you send me the details in writing?");
-            case RANGE -> new MoveOption(kind, "What’s the salary range for this role?");
+            case SIGN -> new DialogueOption(kind, "That works for me. I’m ready to sign.");
+            case WRITING -> new DialogueOption(kind, "Thank you! Could you send me the details in writing?");
+            case RANGE -> new DialogueOption(kind, "What’s the salary range for this role?");
             case TIME ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         "I’d like a little more time to think. Could I have until "
                                 + state.until(state.deadline() + RecruiterRules.MORE_DAYS)
                                 + "?");
             case DATA ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         "From what I’ve seen, total comp at this level is about "
                                 + setup.words(budget.reported())
                                 + " a year. Could you get closer to that?");
             case RIVAL ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         rival()
                                 + "’s offer comes to "
@@ -85,13 +85,13 @@ record DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
                                         .orElse("more")
                                 + " a year. Could you match that?");
             case BLUFF ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         "I have another offer for",
                         Optional.of(suggested(kind, state)),
                         "a year. Could you match that?");
             case CURRENT ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         "I’d love to join, but this is below the "
                                 + setup.current()
@@ -99,18 +99,19 @@ record DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
                                         .orElse("pay")
                                 + " I make now. Can we close that gap?");
             case REMOTE, RELOCATION, VACATION, EDUCATION ->
-                new MoveOption(kind, kind.perk().orElseThrow().request());
-            case WALK -> new MoveOption(kind, "Thank you for the offer, but I’ve decided to pass.");
-            case BEST -> new MoveOption(kind, "Is this your best offer?");
-            case BASE -> new MoveOption(kind, "I was hoping for a base of", Optional.of(suggested(kind, state)), ".");
+                new DialogueOption(kind, kind.perk().orElseThrow().request());
+            case WALK -> new DialogueOption(kind, "Thank you for the offer, but I’ve decided to pass.");
+            case BEST -> new DialogueOption(kind, "Is this your best offer?");
+            case BASE ->
+                new DialogueOption(kind, "I was hoping for a base of", Optional.of(suggested(kind, state)), ".");
             case STOCK ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         understanding(state) + raise(PayComponent.STOCK, state),
                         Optional.of(suggested(kind, state)),
                         "?");
             case SIGN_ON ->
-                new MoveOption(
+                new DialogueOption(
                         kind,
                         understanding(state) + raise(PayComponent.SIGN_ON, state),
                         Optional.of(suggested(kind, state)),
@@ -119,7 +120,7 @@ record DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
     }
 
     String said(NegotiationTurn step) {
-        MoveOption saying = saying(step.move().kind(), step.before());
+        DialogueOption saying = saying(step.move().kind(), step.before());
         if (saying.amount().isEmpty()) {
             return saying.before();
         }

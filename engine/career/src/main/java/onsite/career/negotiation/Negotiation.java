@@ -101,7 +101,7 @@ public final class Negotiation {
     }
 
     /// The moves that the candidate can choose from now.
-    public List<MoveOption> sayings() {
+    public List<DialogueOption> sayings() {
         NegotiationState state = state();
         return Stream.of(Kind.values())
                 .filter(kind -> makesSense(kind, state))

@@ -26,7 +26,7 @@ public record CounterOfferRaise(Money base, Money stock, Money signOn) {
     }
 
     /// In whole thousands, and never above the limit.
-    public static CounterOfferRaise toward(OfferGap gap, Offer offer) {
+    public static CounterOfferRaise toward(OfferShortfall gap, Offer offer) {
         CounterOfferRaise limit = limit(offer.base(), offer.stock());
         Money[] amounts = {Money.ZERO, Money.ZERO, Money.ZERO};
         Money[] closing = {gap.stock().orElse(Money.ZERO), gap.base(), gap.signOn()};
@@ -43,7 +43,7 @@ public record CounterOfferRaise(Money base, Money stock, Money signOn) {
     }
 
     /// Whether the three parts together make up for the whole gap.
-    public boolean closes(OfferGap gap) {
+    public boolean closes(OfferShortfall gap) {
         return share(stock, gap.stock().orElse(Money.ZERO)) + share(base, gap.base()) + share(signOn, gap.signOn())
                 >= 1 - 1e-6;
     }

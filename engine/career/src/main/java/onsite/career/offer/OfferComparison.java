@@ -102,9 +102,9 @@ public record OfferComparison(List<Compensation> pays, BigDecimal pricePercent, 
     }
 
     /// The shortfall of an offer against the best one, in the offer's own currency.
-    public OfferGap gap(Compensation less) {
+    public OfferShortfall gap(Compensation less) {
         Compensation best = best();
-        return OfferGap.to(
+        return OfferShortfall.to(
                 less, convert(best.total(), best, less), convert(best.first().total(), best, less), pricePercent);
     }
 }

@@ -1,5 +1,5 @@
 /// Job offer math: vesting schedules ([Vesting]), startup option payouts ([ExitWaterfall]), the gap between two offers
-/// ([OfferGap]), and how much of it to ask for ([CounterOfferRaise]).
+/// ([OfferShortfall]), and how much of it to ask for ([CounterOfferRaise]).
 ///
 /// Amounts are exact. Each method that rounds documents how.
 @NullMarked

@@ -82,7 +82,7 @@ class NegotiationTest {
     @Test
     void noSuggestedNumberIsAbsurd() {
         assertThat(GAMES).allSatisfy(game -> {
-            for (MoveOption saying : game.sayings()) {
+            for (DialogueOption saying : game.sayings()) {
                 RecruiterReply reply = game.say(saying.kind()).steps().getLast().reply();
                 assertThat(reply).isNotIn(RecruiterReply.ABSURD, RecruiterReply.ALREADY, RecruiterReply.OURS_IS_HIGHER);
             }
@@ -183,7 +183,7 @@ class NegotiationTest {
     void aMissingSignOnBonusIsAddedAndNotRaised() {
         assertThat(PracticeOffer.STARTUP.setup(1).terms()).isEqualTo("a $150K base and $120K in stock over four years");
         assertThat(Negotiation.replay(PracticeOffer.STARTUP.setup(1), List.of()).sayings())
-                .extracting(MoveOption::before)
+                .extracting(DialogueOption::before)
                 .contains("Could you add a sign-on bonus of", "Could you raise the stock grant to");
     }
 
@@ -222,10 +222,10 @@ class NegotiationTest {
     @Test
     void currentPayIsOnlyOfferedAsAReasonIfItIsHigher() {
         assertThat(Negotiation.replay(PracticeOffer.STARTUP.setup(1), List.of()).sayings())
-                .extracting(MoveOption::kind)
+                .extracting(DialogueOption::kind)
                 .contains(Kind.CURRENT);
         assertThat(Negotiation.replay(PracticeOffer.GOOGLE.setup(1), List.of()).sayings())
-                .extracting(MoveOption::kind)
+                .extracting(DialogueOption::kind)
                 .doesNotContain(Kind.CURRENT);
     }
 }

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
@@ -69,7 +69,8 @@ record CompanyFile(
     }
 
     /// Reports unknown exercises but keeps the company, because the exercise may just be broken.
-    static Optional<Company> read(Slug slug, String text, ErrorSink mistakes, Catalog catalog, QuestionBank questions) {
+    static Optional<Company> read(
+            Slug slug, String text, ErrorSink mistakes, ProblemCatalog catalog, QuestionBank questions) {
         var binder = new YamlBinder(mistakes)
                 .key("source", "rounds")
                 .range("minutes", Round.MINUTES.least(), Round.MINUTES.most())

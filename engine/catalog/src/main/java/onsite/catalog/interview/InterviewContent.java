@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.HiringProcess;
@@ -48,7 +48,7 @@ public record InterviewContent(
     ///
     /// @param contentRoot the folder that holds both
     /// @param catalog the problems and topics that a company may refer to
-    public static InterviewContent read(Path contentRoot, Catalog catalog) {
+    public static InterviewContent read(Path contentRoot, ProblemCatalog catalog) {
         return new InterviewReader(contentRoot, catalog).read();
     }
 }

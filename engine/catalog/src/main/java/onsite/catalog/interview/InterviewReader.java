@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostics;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.text.ErrorText;
@@ -44,10 +44,10 @@ final class InterviewReader {
             .toList();
 
     private final Path contentRoot;
-    private final Catalog catalog;
+    private final ProblemCatalog catalog;
     private final Diagnostics diagnostics = new Diagnostics();
 
-    InterviewReader(Path contentRoot, Catalog catalog) {
+    InterviewReader(Path contentRoot, ProblemCatalog catalog) {
         this.contentRoot = contentRoot;
         this.catalog = catalog;
     }

@@ -5,20 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.interview.InterviewContent;
 
 /// The parsed contents of a content folder, with diagnostics.
 ///
 /// @param snapshot its on-disk cache, if any
 public record LoadedContent(
-        Path root, Catalog catalog, Decks decks, InterviewContent interview, Optional<ContentSnapshot> snapshot) {
+        Path root,
+        ProblemCatalog catalog,
+        Decks decks,
+        InterviewContent interview,
+        Optional<ContentSnapshot> snapshot) {
 
     /// Parses the folder, bypassing the cache. Never throws on bad content: an author's error becomes a diagnostic.
     public static LoadedContent read(Path root) {
-        Catalog catalog = Catalog.read(root);
+        ProblemCatalog catalog = ProblemCatalog.read(root);
         return new LoadedContent(
                 root, catalog, Decks.read(root), InterviewContent.read(root, catalog), Optional.empty());
     }

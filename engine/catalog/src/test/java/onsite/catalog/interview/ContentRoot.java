@@ -2,12 +2,12 @@ package onsite.catalog.interview;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 
 /// The content that comes with the program.
 final class ContentRoot {
     static final Path PATH = path();
-    static final Catalog CATALOG = Catalog.read(PATH);
+    static final ProblemCatalog CATALOG = ProblemCatalog.read(PATH);
 
     private ContentRoot() {}
 

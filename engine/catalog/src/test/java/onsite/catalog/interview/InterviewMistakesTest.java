@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.guide.StudyGuideMetadata;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
@@ -105,7 +105,7 @@ class InterviewMistakesTest {
 
         @Test
         void withoutAnyProblemNoneIsMissed() {
-            assertThat(written.read(new Catalog(new TreeMap<>(), StudyGuideMetadata.NONE, List.of()))
+            assertThat(written.read(new ProblemCatalog(new TreeMap<>(), StudyGuideMetadata.NONE, List.of()))
                             .diagnostics())
                     .isEmpty();
         }

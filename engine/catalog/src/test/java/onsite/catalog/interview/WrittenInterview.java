@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.ProblemCatalog;
 
 /// Companies and an interview on disk that are in order until a test changes them.
 final class WrittenInterview {
@@ -161,7 +161,7 @@ final class WrittenInterview {
         return InterviewContent.read(content, ContentRoot.CATALOG);
     }
 
-    InterviewContent read(Catalog catalog) {
+    InterviewContent read(ProblemCatalog catalog) {
         return InterviewContent.read(content, catalog);
     }
 

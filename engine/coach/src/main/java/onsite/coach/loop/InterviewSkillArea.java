@@ -1,6 +1,6 @@
 package onsite.coach.loop;
 
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.RoundType;
 
@@ -35,7 +35,7 @@ public enum InterviewSkillArea implements KebabCaseEnum {
     }
 
     /// The skill area that an exercise mainly trains.
-    public static InterviewSkillArea of(Exercise exercise) {
+    public static InterviewSkillArea of(ExerciseInfo exercise) {
         return exercise.rounds().stream()
                 .map(InterviewSkillArea::of)
                 .findFirst()

@@ -3,12 +3,12 @@ package onsite.coach.mastery;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// An exercise that was practiced.
 ///
 /// @param last how the last attempt was rated
-public record PracticedExercise(Exercise exercise, ReviewState memory, Rating last) {
+public record PracticedExercise(ExerciseInfo exercise, ReviewState memory, Rating last) {
 
     /// The weight of this observation.
     double weight() {

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.MockLoop.RoundExercise;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.QuestionFrequency;
@@ -43,8 +43,8 @@ public final class MockLoopGenerator {
     private static final int PLENTY = 5;
 
     private final LoopRequest request;
-    private final SeededPicker picker;
-    private final List<Exercise> exercises;
+    private final SeededRandom picker;
+    private final List<ExerciseInfo> exercises;
     private final List<QuestionTheme> themes;
     private final Predicate<ExerciseId> done;
     private final Map<ExerciseId, QuestionFrequency> frequencies = new HashMap<>();
@@ -52,12 +52,13 @@ public final class MockLoopGenerator {
     private final Map<String, Integer> groups = new HashMap<>();
 
     private MockLoopGenerator(
-            LoopRequest request, List<Exercise> exercises, List<QuestionTheme> themes, Predicate<ExerciseId> done) {
+            LoopRequest request, List<ExerciseInfo> exercises, List<QuestionTheme> themes, Predicate<ExerciseId> done) {
         this.request = request;
-        this.picker = new SeededPicker(request.seed());
+        this.picker = new SeededRandom(request.seed());
         // Sort, so that the input order doesn't affect the draw.
-        this.exercises =
-                exercises.stream().sorted(Comparator.comparing(Exercise::id)).toList();
+        this.exercises = exercises.stream()
+                .sorted(Comparator.comparing(ExerciseInfo::id))
+                .toList();
         this.done = done;
         this.themes = themes;
     }
@@ -66,7 +67,7 @@ public final class MockLoopGenerator {
     /// @param themes provide how often each theme is asked
     /// @param done whether the candidate has solved an exercise, or answered it before
     public static MockLoop draw(
-            LoopRequest request, List<Exercise> exercises, List<QuestionTheme> themes, Predicate<ExerciseId> done) {
+            LoopRequest request, List<ExerciseInfo> exercises, List<QuestionTheme> themes, Predicate<ExerciseId> done) {
         return new MockLoopGenerator(request, exercises, themes, done).draw();
     }
 
@@ -76,13 +77,13 @@ public final class MockLoopGenerator {
     public static LoopRound again(
             LoopRequest request,
             LoopRound round,
-            List<Exercise> exercises,
+            List<ExerciseInfo> exercises,
             List<QuestionTheme> themes,
             Predicate<ExerciseId> done) {
         return new MockLoopGenerator(request, exercises, themes, done).round(round.number(), round.round());
     }
 
-    private QuestionFrequency frequency(Exercise exercise) {
+    private QuestionFrequency frequency(ExerciseInfo exercise) {
         return themes.stream()
                 .filter(theme -> exercise.rounds().contains(theme.round()))
                 .filter(theme -> exercise.topics().contains(theme.id()))
@@ -101,15 +102,15 @@ public final class MockLoopGenerator {
 
     private LoopRound round(int number, Round round) {
         List<String> gaps = new ArrayList<>();
-        List<Exercise> own = new ArrayList<>();
+        List<ExerciseInfo> own = new ArrayList<>();
         for (int i = 0; i < round.questions(); i++) {
             take(round, round.type()).ifPresent(own::add);
         }
         if (own.size() < round.questions()) {
             gaps.add(gap(round.type(), round.questions() - own.size()));
         }
-        own.sort(Comparator.comparing(Exercise::difficulty));
-        Map<RoundType, Exercise> also = new EnumMap<>(RoundType.class);
+        own.sort(Comparator.comparing(ExerciseInfo::difficulty));
+        Map<RoundType, ExerciseInfo> also = new EnumMap<>(RoundType.class);
         for (RoundType type : RoundType.values()) {
             if (round.also().contains(type)) {
                 take(round, type).ifPresentOrElse(exercise -> also.put(type, exercise), () -> gaps.add(gap(type, 1)));
@@ -126,8 +127,8 @@ public final class MockLoopGenerator {
                 + (count == 1 ? " is missing." : " are missing.");
     }
 
-    private Optional<Exercise> take(Round round, RoundType type) {
-        List<Exercise> left = exercises.stream()
+    private Optional<ExerciseInfo> take(Round round, RoundType type) {
+        List<ExerciseInfo> left = exercises.stream()
                 .filter(e -> e.rounds().contains(type))
                 .filter(e -> !taken.contains(e.id()))
                 .filter(e -> weight(e) > 0)
@@ -136,8 +137,9 @@ public final class MockLoopGenerator {
             return Optional.empty();
         }
         int share = type == round.type() ? round.minutes() / round.questions() : minutesBeside(type);
-        List<Exercise> fitting = left.stream().filter(e -> fits(e, type, share)).toList();
-        Exercise drawn = drawn(preferred(fitting.isEmpty() ? left : fitting, round));
+        List<ExerciseInfo> fitting =
+                left.stream().filter(e -> fits(e, type, share)).toList();
+        ExerciseInfo drawn = drawn(preferred(fitting.isEmpty() ? left : fitting, round));
         taken.add(drawn.id());
         groups.merge(drawn.group(), 1, Integer::sum);
         return Optional.of(drawn);
@@ -145,7 +147,7 @@ public final class MockLoopGenerator {
 
     /// Object designs take an hour, or 20 minutes if the candidate refactors working code. That
     /// doesn't fill a round.
-    private static boolean fits(Exercise exercise, RoundType type, int share) {
+    private static boolean fits(ExerciseInfo exercise, RoundType type, int share) {
         boolean tooLong = type.takesProblems()
                 ? !exercise.id().is(ExerciseId.PROBLEM) && exercise.minutes() > share
                 : exercise.minutes() > 2 * share;
@@ -153,18 +155,22 @@ public final class MockLoopGenerator {
         return !tooLong && !tooShort;
     }
 
-    private List<Exercise> preferred(List<Exercise> left, Round round) {
-        List<Exercise> fitting = left.stream()
+    private List<ExerciseInfo> preferred(List<ExerciseInfo> left, Round round) {
+        List<ExerciseInfo> fitting = left.stream()
                 .filter(e -> round.difficulties().contains(e.difficulty()))
                 .toList();
-        List<Exercise> bearable = fitting.isEmpty() ? left : fitting;
-        List<Exercise> fresh = bearable.stream().filter(e -> !done.test(e.id())).toList();
+        List<ExerciseInfo> bearable = fitting.isEmpty() ? left : fitting;
+        List<ExerciseInfo> fresh =
+                bearable.stream().filter(e -> !done.test(e.id())).toList();
         return fresh.isEmpty() ? bearable : fresh;
     }
 
-    private Exercise drawn(List<Exercise> options) {
-        List<Difficulty> difficulties =
-                options.stream().map(Exercise::difficulty).distinct().sorted().toList();
+    private ExerciseInfo drawn(List<ExerciseInfo> options) {
+        List<Difficulty> difficulties = options.stream()
+                .map(ExerciseInfo::difficulty)
+                .distinct()
+                .sorted()
+                .toList();
         Difficulty difficulty = picker.pick(
                 difficulties,
                 d -> suits(request.level(), d)
@@ -199,7 +205,7 @@ public final class MockLoopGenerator {
         };
     }
 
-    private int weight(Exercise exercise) {
+    private int weight(ExerciseInfo exercise) {
         Favorites typical = request.company().typical();
         boolean named = (exercise.id().is(ExerciseId.PROBLEM) ? typical.problems() : typical.questions())
                 .contains(exercise.id().slug());
@@ -226,7 +232,7 @@ public final class MockLoopGenerator {
 
     /// Divides the round's time among its exercises. Secondary types get their usual minutes, but together at most
     /// half of the round.
-    private static List<RoundExercise> shared(Round round, List<Exercise> own, Map<RoundType, Exercise> also) {
+    private static List<RoundExercise> shared(Round round, List<ExerciseInfo> own, Map<RoundType, ExerciseInfo> also) {
         int usual = also.keySet().stream()
                 .mapToInt(MockLoopGenerator::minutesBeside)
                 .sum();
@@ -255,7 +261,7 @@ public final class MockLoopGenerator {
         };
     }
 
-    private static RoundExercise exercise(RoundType type, Exercise exercise, int minutes) {
+    private static RoundExercise exercise(RoundType type, ExerciseInfo exercise, int minutes) {
         return new RoundExercise(type, exercise.id(), exercise.difficulty(), Duration.ofMinutes(minutes));
     }
 

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.plan.StudySession.Kind;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
 /// Schedules each day's flashcard time, and the code review exercises that share it.
@@ -18,12 +18,12 @@ final class CardScheduler {
     private final DayAgenda agenda;
     private final StudyCalendar timeline;
     private final CodeReviewRotation reading;
-    private final Deque<Exercise> cards;
+    private final Deque<ExerciseInfo> cards;
 
     /// The flashcard time deficit, in minutes.
     private double owed;
 
-    CardScheduler(DayAgenda agenda, StudyCalendar timeline, CodeReviewRotation reading, List<Exercise> cards) {
+    CardScheduler(DayAgenda agenda, StudyCalendar timeline, CodeReviewRotation reading, List<ExerciseInfo> cards) {
         this.agenda = agenda;
         this.timeline = timeline;
         this.reading = reading;
@@ -56,7 +56,7 @@ final class CardScheduler {
         int minutes = Math.min(agenda.rest(), DailyLimits.CARD_MINUTES);
         List<ExerciseId> drawn = new ArrayList<>();
         for (int i = Math.clamp(minutes / CARD_MINUTES, 1, cards.size()); i > 0; i--) {
-            Exercise card = cards.remove();
+            ExerciseInfo card = cards.remove();
             drawn.add(card.id());
             cards.add(card);
         }

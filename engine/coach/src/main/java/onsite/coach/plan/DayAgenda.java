@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import onsite.coach.plan.StudySession.Kind;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
 /// The day being planned: its sessions so far, its remaining minutes, and how long each activity takes. Also carries
@@ -87,7 +87,7 @@ final class DayAgenda {
         owed.merge(session.round(), (double) -session.minutes(), Double::sum);
     }
 
-    void place(Kind kind, Exercise exercise, int minutes) {
+    void place(Kind kind, ExerciseInfo exercise, int minutes) {
         place(StudySession.of(kind, exercise, minutes));
         reviews.practiced(exercise, date);
     }
@@ -96,7 +96,7 @@ final class DayAgenda {
         return owed.getOrDefault(type, 0.0);
     }
 
-    int minutes(Exercise exercise) {
+    int minutes(ExerciseInfo exercise) {
         return Math.min(TimeEstimates.of(exercise, timeline.isShort()), whole());
     }
 
@@ -116,7 +116,7 @@ final class DayAgenda {
         return fitsReview(Math.min(TimeEstimates.AGAIN_MIN, limits.reviewMinutes()));
     }
 
-    int again(Exercise exercise) {
+    int again(ExerciseInfo exercise) {
         return Math.min(TimeEstimates.again(exercise), limits.reviewMinutes());
     }
 

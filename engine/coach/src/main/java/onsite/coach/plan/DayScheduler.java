@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.coach.plan.NewProblemScheduler.Reason;
 import onsite.coach.plan.StudySession.Kind;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
 /// Fills the remaining days, one by one. While time is left, a day gets failed problems, a mock round, reviews,
@@ -25,7 +25,7 @@ final class DayScheduler {
     private final MockSchedule mocks;
     private final ReviewQueue reviews;
     private final NewProblemQueue problems;
-    private final Map<RoundType, Deque<Exercise>> questions = new EnumMap<>(RoundType.class);
+    private final Map<RoundType, Deque<ExerciseInfo>> questions = new EnumMap<>(RoundType.class);
     private final DayAgenda agenda;
     private final CardScheduler cards;
     private final NewProblemScheduler problemScheduler;
@@ -41,8 +41,8 @@ final class DayScheduler {
             ReviewQueue reviews,
             CodeReviewRotation reading,
             NewProblemQueue problems,
-            List<Exercise> questions,
-            List<Exercise> cards,
+            List<ExerciseInfo> questions,
+            List<ExerciseInfo> cards,
             Map<RoundType, Double> owed) {
         this.timeline = timeline;
         this.shares = shares;
@@ -120,7 +120,7 @@ final class DayScheduler {
     ///
     /// @return whether there was time for all
     private boolean retry() {
-        for (Exercise failed : reviews.failed(timeline.day(agenda.number() - 2))) {
+        for (ExerciseInfo failed : reviews.failed(timeline.day(agenda.number() - 2))) {
             if (agenda.minutes(failed) > agenda.rest()) {
                 return false;
             }
@@ -159,7 +159,7 @@ final class DayScheduler {
     /// Schedules due reviews. First reviews come before other rounds; second reviews get what's left of the day's
     /// 20% review budget.
     private void review(boolean onlyFirst) {
-        for (Exercise due : whileReviewsFit(reviews::due)) {
+        for (ExerciseInfo due : whileReviewsFit(reviews::due)) {
             if (agenda.fitsReview(agenda.again(due)) && (reviews.isFirst(due) || !onlyFirst)) {
                 agenda.place(Kind.REVIEW, due, agenda.again(due));
             }
@@ -168,8 +168,8 @@ final class DayScheduler {
 
     /// Iterates lazily and stops when no review fits. After years of practice, these lists are much longer than a
     /// day.
-    private Iterable<Exercise> whileReviewsFit(Function<LocalDate, List<Exercise>> list) {
-        List<Exercise> all = agenda.fitsAnyReview() ? list.apply(agenda.date()) : List.of();
+    private Iterable<ExerciseInfo> whileReviewsFit(Function<LocalDate, List<ExerciseInfo>> list) {
+        List<ExerciseInfo> all = agenda.fitsAnyReview() ? list.apply(agenda.date()) : List.of();
         return () -> all.stream().takeWhile(_ -> agenda.fitsAnyReview()).iterator();
     }
 
@@ -180,7 +180,7 @@ final class DayScheduler {
                 .sorted(Comparator.comparingDouble(type -> -agenda.owed(type)))
                 .toList()
                 .forEach(type -> {
-                    Exercise next = questions(type).peek();
+                    ExerciseInfo next = questions(type).peek();
                     int minutes = next == null ? shares.minutes(type) : agenda.minutes(next);
                     boolean fits = minutes < DayAgenda.LONG
                             || (part > 0 && (!agenda.hasLong() || agenda.owed(type) > minutes));
@@ -190,13 +190,13 @@ final class DayScheduler {
                 });
     }
 
-    private Deque<Exercise> questions(RoundType type) {
+    private Deque<ExerciseInfo> questions(RoundType type) {
         return questions.getOrDefault(type, new ArrayDeque<>());
     }
 
     /// Schedules a new question, or a mock round if there are no more.
     private void ask(RoundType type) {
-        Exercise next = questions(type).peek();
+        ExerciseInfo next = questions(type).peek();
         if (agenda.number() > 0 && agenda.number() >= timeline.newProblemDays()) {
             return;
         }
@@ -251,7 +251,7 @@ final class DayScheduler {
     /// few questions.
     private void practiceAgain() {
         int questionsLeft = agenda.isLast() ? 3 : 1;
-        for (Exercise each : whileReviewsFit(reviews::again)) {
+        for (ExerciseInfo each : whileReviewsFit(reviews::again)) {
             int minutes = agenda.again(each);
             if (minutes > agenda.rest() - cards.kept() || !agenda.fitsReview(minutes)) {
                 continue;

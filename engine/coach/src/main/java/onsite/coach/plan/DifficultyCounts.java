@@ -2,16 +2,16 @@ package onsite.coach.plan;
 
 import java.util.Collection;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// Problem counts by difficulty.
 public record DifficultyCounts(int easy, int medium, int hard) {
-    static DifficultyCounts of(Collection<Exercise> problems) {
+    static DifficultyCounts of(Collection<ExerciseInfo> problems) {
         return new DifficultyCounts(
                 count(problems, Difficulty.EASY), count(problems, Difficulty.MEDIUM), count(problems, Difficulty.HARD));
     }
 
-    private static int count(Collection<Exercise> problems, Difficulty difficulty) {
+    private static int count(Collection<ExerciseInfo> problems, Difficulty difficulty) {
         return (int) problems.stream()
                 .filter(each -> each.difficulty() == difficulty)
                 .count();

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// Chooses new problems for broad plans: those longer than six weeks, and those that follow a list.
 /// [ShortPlanProblemSelector] caps each category so that a few problems cover everything. With many problems that
@@ -41,20 +41,20 @@ final class LongPlanProblemSelector {
     private final int solved;
 
     /// Every new problem. A plan that has time for fewer takes the first ones.
-    private final List<Exercise> all = new ArrayList<>();
+    private final List<ExerciseInfo> all = new ArrayList<>();
 
     /// @param problems those that fit the level, most frequently asked first
     LongPlanProblemSelector(
             PlannableExercises catalog,
-            List<Exercise> problems,
+            List<ExerciseInfo> problems,
             ShortPlanProblemSelector selector,
             StudyHistory history) {
         this.catalog = catalog;
         this.selector = selector;
         Map<Difficulty, Integer> counts = new EnumMap<>(Difficulty.class);
         Map<ExerciseId, Double> scores = new HashMap<>();
-        List<Exercise> open = new ArrayList<>();
-        for (Exercise each : problems) {
+        List<ExerciseInfo> open = new ArrayList<>();
+        for (ExerciseInfo each : problems) {
             if (history.past().containsKey(each.id())) {
                 counts.merge(each.difficulty(), 1, Integer::sum);
             } else {
@@ -65,21 +65,21 @@ final class LongPlanProblemSelector {
         }
         this.solved = problems.size() - open.size();
         Set<ExerciseId> essential = selector.essential();
-        open.sort(Comparator.comparing((Exercise each) -> !essential.contains(each.id()))
+        open.sort(Comparator.comparing((ExerciseInfo each) -> !essential.contains(each.id()))
                 .thenComparing(each -> catalog.seldom().contains(each.id()))
                 .thenComparingDouble(each -> scores.getOrDefault(each.id(), 0.0)));
         take(open.stream().filter(this::isListed), counts);
         take(open.stream().filter(each -> !isListed(each)), counts);
     }
 
-    private boolean isListed(Exercise problem) {
+    private boolean isListed(ExerciseInfo problem) {
         return catalog.list().contains(problem.id());
     }
 
     /// Appends the problems, always picking from the difficulty that is furthest behind its share.
-    private void take(Stream<Exercise> problems, Map<Difficulty, Integer> counts) {
-        Map<Difficulty, Deque<Exercise>> left = problems.collect(
-                Collectors.groupingBy(Exercise::difficulty, TreeMap::new, Collectors.toCollection(ArrayDeque::new)));
+    private void take(Stream<ExerciseInfo> problems, Map<Difficulty, Integer> counts) {
+        Map<Difficulty, Deque<ExerciseInfo>> left = problems.collect(Collectors.groupingBy(
+                ExerciseInfo::difficulty, TreeMap::new, Collectors.toCollection(ArrayDeque::new)));
         while (!left.isEmpty()) {
             var next = Collections.min(
                     left.entrySet(),
@@ -95,12 +95,12 @@ final class LongPlanProblemSelector {
     /// topic is open early and comes back later.
     ///
     /// @param count how many there is time for
-    List<Exercise> choose(int count) {
-        List<Exercise> chosen = all.subList(0, Math.min(count, all.size()));
+    List<ExerciseInfo> choose(int count) {
+        List<ExerciseInfo> chosen = all.subList(0, Math.min(count, all.size()));
         int mediums = Math.clamp((solved + chosen.size()) / 50, 1, 3);
         Map<String, Integer> before = new HashMap<>();
         Map<ExerciseId, Integer> passes = new HashMap<>();
-        for (Exercise each : chosen) {
+        for (ExerciseInfo each : chosen) {
             int rank = before.merge(catalog.place(each) + each.difficulty().id() + isListed(each), 1, Integer::sum) - 1;
             int pass = rank / (TimeEstimates.isEasy(each) ? Math.max(1, mediums - 1) : mediums);
             passes.put(
@@ -110,10 +110,10 @@ final class LongPlanProblemSelector {
                             : Math.min(pass, PASSES - 1));
         }
         return chosen.stream()
-                .sorted(Comparator.comparing((Exercise each) -> !isListed(each))
+                .sorted(Comparator.comparing((ExerciseInfo each) -> !isListed(each))
                         .thenComparing(each -> passes.getOrDefault(each.id(), 0))
                         .thenComparingInt(selector::place)
-                        .thenComparing(Exercise::difficulty))
+                        .thenComparing(ExerciseInfo::difficulty))
                 .toList();
     }
 }

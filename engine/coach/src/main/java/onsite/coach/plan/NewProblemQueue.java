@@ -5,12 +5,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 
 /// The chosen problems that aren't scheduled yet, and their pacing.
 final class NewProblemQueue {
-    private final Deque<Exercise> others = new ArrayDeque<>();
-    private final Deque<Exercise> hard = new ArrayDeque<>();
+    private final Deque<ExerciseInfo> others = new ArrayDeque<>();
+    private final Deque<ExerciseInfo> hard = new ArrayDeque<>();
     private final int allOthers;
     private final int allHard;
     private final int begin;
@@ -24,7 +24,8 @@ final class NewProblemQueue {
     /// @param isBroad whether [LongPlanProblemSelector] chose them; then hard ones begin halfway, not after
     ///     65% of the days
     /// @param hasPlenty whether there is more time than problems; then they are spread evenly
-    NewProblemQueue(List<Exercise> problems, StudyCalendar timeline, int begin, boolean isBroad, boolean hasPlenty) {
+    NewProblemQueue(
+            List<ExerciseInfo> problems, StudyCalendar timeline, int begin, boolean isBroad, boolean hasPlenty) {
         problems.forEach(each -> (each.difficulty() == Difficulty.HARD ? hard : others).add(each));
         this.allOthers = others.size();
         this.allHard = hard.size();
@@ -45,19 +46,19 @@ final class NewProblemQueue {
     }
 
     /// The easy and medium problems available on a day, in order. Empty if taking one would use them up too early.
-    Stream<Exercise> others(int day) {
+    Stream<ExerciseInfo> others(int day) {
         int later = allOthers * (end - 1 - day) / Math.max(1, end - begin);
         return !hasPlenty || others.size() + 6 > later ? others.stream() : Stream.empty();
     }
 
     /// The hard problems available on a day. They are spread evenly, with a few days to spare.
-    Stream<Exercise> hard(int day) {
+    Stream<ExerciseInfo> hard(int day) {
         int until = end - (end - hardFrom) / 4;
         int later = allHard * (until - 1 - day) / Math.max(1, until - hardFrom);
         return day >= hardFrom && hard.size() > later ? hard.stream() : Stream.empty();
     }
 
-    void remove(Exercise problem) {
+    void remove(ExerciseInfo problem) {
         (problem.difficulty() == Difficulty.HARD ? hard : others).remove(problem);
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.coach.plan.StudySession.Kind;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
 /// Decides whether a day has room for another new problem, and schedules it.
@@ -74,9 +74,9 @@ final class NewProblemScheduler {
         return solve(problems.hard(agenda.number()), Reason.OWED);
     }
 
-    private boolean solve(Stream<Exercise> from, Reason reason) {
+    private boolean solve(Stream<ExerciseInfo> from, Reason reason) {
         // A short day has room for an easy problem where the next one doesn't fit.
-        Exercise next = from.filter(each -> !timeline.isShort() || agenda.minutes(each) <= agenda.rest())
+        ExerciseInfo next = from.filter(each -> !timeline.isShort() || agenda.minutes(each) <= agenda.rest())
                 .findFirst()
                 .orElse(null);
         if (next == null || !hasRoomFor(next)) {
@@ -96,7 +96,7 @@ final class NewProblemScheduler {
     }
 
     /// Whether the day can hold another such problem, and the next days its review.
-    private boolean hasRoomFor(Exercise problem) {
+    private boolean hasRoomFor(ExerciseInfo problem) {
         int heavy = solved.size() - Collections.frequency(solved, Difficulty.EASY);
         int until =
                 timeline.isShort() ? timeline.size() : Math.min(agenda.number() + 1 + BACKLOG_DAYS, timeline.size());

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.text.HumanFormat;
 
 /// Explains what didn't fit into a plan.
@@ -32,7 +32,7 @@ final class PlanShortfalls {
     }
 
     /// @param touched topics that are planned or were practiced
-    void topics(List<Exercise> problems, Set<String> touched) {
+    void topics(List<ExerciseInfo> problems, Set<String> touched) {
         Set<String> untouched = new TreeSet<>();
         problems.forEach(problem -> untouched.addAll(problem.topics()));
         untouched.removeAll(touched);

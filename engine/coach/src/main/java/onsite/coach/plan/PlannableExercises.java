@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 
 /// The exercises and cards available to the planner.
 ///
@@ -15,13 +15,13 @@ import onsite.exercise.ExerciseId;
 /// @param list the problems that the candidate wants to work through before any others; may be empty
 /// @param seldom rarely asked problems, for plans that have time for all the others
 public record PlannableExercises(
-        List<Exercise> exercises,
-        List<Exercise> cards,
+        List<ExerciseInfo> exercises,
+        List<ExerciseInfo> cards,
         Map<ExerciseId, Integer> places,
         Set<ExerciseId> list,
         Set<ExerciseId> seldom) {
 
-    public PlannableExercises(List<Exercise> exercises, List<Exercise> cards, Map<ExerciseId, Integer> places) {
+    public PlannableExercises(List<ExerciseInfo> exercises, List<ExerciseInfo> cards, Map<ExerciseId, Integer> places) {
         this(exercises, cards, places, Set.of(), Set.of());
     }
 
@@ -36,7 +36,7 @@ public record PlannableExercises(
         cards.forEach(card -> checkNew(ids, card.id()));
     }
 
-    int place(Exercise exercise) {
+    int place(ExerciseInfo exercise) {
         return places.getOrDefault(exercise.id(), 0);
     }
 

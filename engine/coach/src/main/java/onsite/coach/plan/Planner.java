@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Level;
@@ -42,7 +42,7 @@ public final class Planner {
     private final TimeAllocation shares;
     private final Favorites typical;
     private final MockSchedule mocks;
-    private final List<Exercise> reading;
+    private final List<ExerciseInfo> reading;
 
     /// The review queue as of today. Each trial plan gets a copy.
     private final ReviewQueue reviews;
@@ -75,10 +75,10 @@ public final class Planner {
     }
 
     private Plan plan() {
-        List<Exercise> coding =
+        List<ExerciseInfo> coding =
                 catalog.exercises().stream().filter(TimeEstimates::isCoding).toList();
         boolean withHard = target.level() != Level.JUNIOR && !timeline.isShort();
-        List<Exercise> problems = coding.stream()
+        List<ExerciseInfo> problems = coding.stream()
                 .filter(each -> withHard
                         || each.difficulty() != Difficulty.HARD
                         || catalog.list().contains(each.id()))
@@ -86,11 +86,11 @@ public final class Planner {
                         || typical.topics().contains(NEVER)
                         || !each.topics().contains(NEVER))
                 .toList();
-        List<Exercise> questions = questions();
-        List<Exercise> cards = cards();
+        List<ExerciseInfo> questions = questions();
+        List<ExerciseInfo> cards = cards();
         Map<RoundType, Double> owed = owed();
         var selector = new ShortPlanProblemSelector(catalog, problems, typical, history);
-        IntFunction<List<Exercise>> choose = isBroad()
+        IntFunction<List<ExerciseInfo>> choose = isBroad()
                 ? new LongPlanProblemSelector(catalog, problems, selector, history)::choose
                 : selector::choose;
         // Juniors and broad plans get more from a new problem than from a second review. Days of
@@ -111,7 +111,7 @@ public final class Planner {
                 most = count;
             }
         }
-        List<Exercise> chosen = choose.apply(fits);
+        List<ExerciseInfo> chosen = choose.apply(fits);
         return plan(fill(days(chosen, fits == all, questions, cards, owed)), coding);
     }
 
@@ -120,10 +120,10 @@ public final class Planner {
     }
 
     private DayScheduler days(
-            List<Exercise> problems,
+            List<ExerciseInfo> problems,
             boolean hasPlenty,
-            List<Exercise> questions,
-            List<Exercise> cards,
+            List<ExerciseInfo> questions,
+            List<ExerciseInfo> cards,
             Map<RoundType, Double> owed) {
         return new DayScheduler(
                 timeline,
@@ -153,16 +153,16 @@ public final class Planner {
     /// The core stories and the questions that the company asks come first, the easy ones before
     /// the hard ones. Then come its themes. After one question, a theme waits until the others have
     /// had a turn.
-    private List<Exercise> questions() {
+    private List<ExerciseInfo> questions() {
         Map<ExerciseId, Double> scores = new HashMap<>();
         Map<String, Integer> turns = new HashMap<>();
-        List<Exercise> questions = catalog.exercises().stream()
+        List<ExerciseInfo> questions = catalog.exercises().stream()
                 .filter(each -> !TimeEstimates.isCoding(each) && !TimeEstimates.isCodeReview(each))
                 .filter(each -> !isProgramInAnotherLanguage(each))
                 .filter(each -> !history.past().containsKey(each.id()))
-                .sorted(Comparator.comparing(Exercise::difficulty))
+                .sorted(Comparator.comparing(ExerciseInfo::difficulty))
                 .toList();
-        for (Exercise each : questions) {
+        for (ExerciseInfo each : questions) {
             double score = switch (each.difficulty()) {
                 case EASY -> 0;
                 case MEDIUM -> 0.5;
@@ -181,7 +181,7 @@ public final class Planner {
                 .toList();
     }
 
-    private boolean isProgramInAnotherLanguage(Exercise exercise) {
+    private boolean isProgramInAnotherLanguage(ExerciseInfo exercise) {
         return (exercise.rounds().contains(RoundType.DEBUGGING)
                         || exercise.rounds().contains(RoundType.ASSISTED))
                 && !target.languages().isEmpty()
@@ -191,7 +191,7 @@ public final class Planner {
     }
 
     /// New ones first, then those that were seen longest ago.
-    private List<Exercise> cards() {
+    private List<ExerciseInfo> cards() {
         return catalog.cards().stream()
                 .filter(card ->
                         card.language().map(target.languages()::contains).orElse(true))
@@ -213,7 +213,7 @@ public final class Planner {
                     .ifPresent(type ->
                             owed.merge(type, (double) -shares.minutes(type) - TimeEstimates.AGAIN, Double::sum));
         }
-        for (Exercise each : catalog.exercises()) {
+        for (ExerciseInfo each : catalog.exercises()) {
             StudyHistory.Past done = history.past().get(each.id());
             if (done != null && !TimeEstimates.isCodeReview(each)) {
                 int minutes =
@@ -226,12 +226,12 @@ public final class Planner {
         return owed;
     }
 
-    private Plan plan(List<PlanDay> days, List<Exercise> coding) {
+    private Plan plan(List<PlanDay> days, List<ExerciseInfo> coding) {
         Set<ExerciseId> met = new HashSet<>(history.past().keySet());
         int solved =
                 (int) coding.stream().filter(each -> met.contains(each.id())).count();
         days.forEach(day -> day.sessions().forEach(session -> met.addAll(session.items())));
-        List<Exercise> planned =
+        List<ExerciseInfo> planned =
                 coding.stream().filter(each -> met.contains(each.id())).toList();
         PlanProgress standing = standing(planned.size(), solved);
         var shortfalls = new PlanShortfalls();

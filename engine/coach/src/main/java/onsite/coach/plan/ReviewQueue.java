@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import onsite.coach.plan.StudyHistory.Past;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import org.jspecify.annotations.Nullable;
 
 /// The planner's review queue. Problems come back 2 to 6 days after the first attempt, and all but the easy ones once
@@ -40,7 +40,7 @@ final class ReviewQueue {
 
     /// @param place the exercise's index, which breaks ties
     /// @param on the epoch day of the last attempt
-    private record Done(Exercise exercise, int place, boolean coding, long on, int times, boolean failed) {
+    private record Done(ExerciseInfo exercise, int place, boolean coding, long on, int times, boolean failed) {
         boolean isFirst() {
             return times == 1;
         }
@@ -60,9 +60,9 @@ final class ReviewQueue {
     }
 
     /// @param exercises those eligible for review
-    ReviewQueue(List<Exercise> exercises, Map<ExerciseId, Past> past) {
+    ReviewQueue(List<ExerciseInfo> exercises, Map<ExerciseId, Past> past) {
         this.past = new HashMap<>();
-        for (Exercise exercise : exercises) {
+        for (ExerciseInfo exercise : exercises) {
             Past last = past.get(exercise.id());
             if (last != null) {
                 this.past.put(exercise.id(), add(exercise, places++, last));
@@ -80,12 +80,12 @@ final class ReviewQueue {
         waiting.addAll(other.waiting);
     }
 
-    private @Nullable Done done(Exercise exercise) {
+    private @Nullable Done done(ExerciseInfo exercise) {
         Done changed = planned.get(exercise.id());
         return changed != null ? changed : past.get(exercise.id());
     }
 
-    void practiced(Exercise exercise, LocalDate day) {
+    void practiced(ExerciseInfo exercise, LocalDate day) {
         Done before = done(exercise);
         if (before == null) {
             planned.put(exercise.id(), add(exercise, places++, new Past(day, 1, false)));
@@ -97,7 +97,7 @@ final class ReviewQueue {
         }
     }
 
-    private Done add(Exercise exercise, int place, Past last) {
+    private Done add(ExerciseInfo exercise, int place, Past last) {
         var each = new Done(
                 exercise, place, TimeEstimates.isCoding(exercise), last.on().toEpochDay(), last.times(), last.failed());
         if (each.failed()) {
@@ -123,7 +123,7 @@ final class ReviewQueue {
     }
 
     /// Problems that the candidate couldn't solve, and last tried on that day or earlier.
-    List<Exercise> failed(LocalDate until) {
+    List<ExerciseInfo> failed(LocalDate until) {
         long day = until.toEpochDay();
         return failed.stream()
                 .filter(each -> each.on() <= day)
@@ -132,10 +132,10 @@ final class ReviewQueue {
     }
 
     /// The problems due on a day, most urgent first, and those past their window last.
-    List<Exercise> due(LocalDate date) {
+    List<ExerciseInfo> due(LocalDate date) {
         long day = date.toEpochDay();
-        List<Exercise> due = new ArrayList<>();
-        List<Exercise> late = new ArrayList<>();
+        List<ExerciseInfo> due = new ArrayList<>();
+        List<ExerciseInfo> late = new ArrayList<>();
         for (Done each : waiting) {
             if (each.isRested(day, 10) && !isMissedByPlan(each, day)) {
                 (each.latest() < day ? late : due).add(each.exercise());
@@ -155,7 +155,7 @@ final class ReviewQueue {
     }
 
     /// Exercises that are worth repeating, those done least often first.
-    List<Exercise> again(LocalDate date) {
+    List<ExerciseInfo> again(LocalDate date) {
         long day = date.toEpochDay();
         return solved.stream()
                 .filter(each -> each.isRested(day, 7) && !isMissedByPlan(each, day))
@@ -163,7 +163,7 @@ final class ReviewQueue {
                 .toList();
     }
 
-    boolean isFirst(Exercise problem) {
+    boolean isFirst(ExerciseInfo problem) {
         return Objects.requireNonNull(done(problem)).isFirst();
     }
 

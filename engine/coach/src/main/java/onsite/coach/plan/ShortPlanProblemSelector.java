@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Company.Favorites;
 
 /// Chooses new problems for plans of up to six weeks, and puts them in order. For others, see
@@ -55,10 +55,10 @@ final class ShortPlanProblemSelector {
     private final PlannableExercises catalog;
     private final Favorites typical;
     private final Map<String, Double> mastery;
-    private final List<Exercise> solved;
+    private final List<ExerciseInfo> solved;
 
     /// Candidates for the plan, the most useful first.
-    private final List<Exercise> ranked;
+    private final List<ExerciseInfo> ranked;
 
     /// Names of problems that have a second part, such as Course Schedule. One part is enough.
     private final Set<String> sequels;
@@ -71,11 +71,11 @@ final class ShortPlanProblemSelector {
     /// @param problems that fit the level
     /// @param typical what the company likes to ask
     ShortPlanProblemSelector(
-            PlannableExercises catalog, List<Exercise> problems, Favorites typical, StudyHistory history) {
+            PlannableExercises catalog, List<ExerciseInfo> problems, Favorites typical, StudyHistory history) {
         this.catalog = catalog;
         this.typical = typical;
         this.mastery = history.mastery();
-        Predicate<Exercise> isSolved = each -> history.past().containsKey(each.id());
+        Predicate<ExerciseInfo> isSolved = each -> history.past().containsKey(each.id());
         this.solved = problems.stream().filter(isSolved).toList();
         this.ranked = ranked(problems.stream().filter(isSolved.negate()).toList());
         this.sequels = problems.stream()
@@ -88,11 +88,11 @@ final class ShortPlanProblemSelector {
                 .count();
     }
 
-    private List<Exercise> ranked(List<Exercise> problems) {
+    private List<ExerciseInfo> ranked(List<ExerciseInfo> problems) {
         Map<ExerciseId, Double> scores = new HashMap<>();
         Map<String, Integer> ranks = new HashMap<>();
         int places = 1 + problems.stream().mapToInt(catalog::place).max().orElse(0);
-        for (Exercise each : problems) {
+        for (ExerciseInfo each : problems) {
             int place = catalog.place(each);
             int rank = ranks.merge(place + each.difficulty().id(), 1, Integer::sum);
             double known = KNOWN * scores.size() / problems.size();
@@ -105,7 +105,7 @@ final class ShortPlanProblemSelector {
                 .toList();
     }
 
-    double mastery(Exercise problem) {
+    double mastery(ExerciseInfo problem) {
         return problem.topics().stream()
                 .mapToDouble(topic -> mastery.getOrDefault(topic, MASTERY_UNKNOWN))
                 .average()
@@ -113,12 +113,12 @@ final class ShortPlanProblemSelector {
     }
 
     /// Whether the company asks this problem, or the candidate added it.
-    boolean isNamed(Exercise problem) {
+    boolean isNamed(ExerciseInfo problem) {
         return !problem.id().is(ExerciseId.PROBLEM)
                 || typical.problems().contains(problem.id().slug());
     }
 
-    boolean isTypical(Exercise problem) {
+    boolean isTypical(ExerciseInfo problem) {
         return isNamed(problem)
                 || typical.topics().isEmpty()
                 || problem.topics().stream().anyMatch(typical.topics()::contains);
@@ -126,7 +126,7 @@ final class ShortPlanProblemSelector {
 
     /// @param count how many there is time for
     /// @return fewer if more would only repeat the same ideas
-    List<Exercise> choose(int count) {
+    List<ExerciseInfo> choose(int count) {
         var choice = new Choice(count).filled();
         for (int most = count; choice.chosen.size() < most; choice = new Choice(most).filled()) {
             most = choice.chosen.size();
@@ -140,25 +140,25 @@ final class ShortPlanProblemSelector {
     }
 
     /// Each topic starts with an easy problem and two others. The rest comes in a second pass.
-    private List<Exercise> ordered(Map<ExerciseId, Exercise> chosen) {
+    private List<ExerciseInfo> ordered(Map<ExerciseId, ExerciseInfo> chosen) {
         Map<Integer, Integer> begun = new HashMap<>();
         Set<ExerciseId> first = new HashSet<>();
-        for (Exercise each : chosen.values()) {
+        for (ExerciseInfo each : chosen.values()) {
             if (TimeEstimates.isEasy(each) || begun.merge(catalog.place(each), 1, Integer::sum) <= 2) {
                 first.add(each.id());
             }
         }
         return catalog.exercises().stream()
                 .filter(each -> chosen.containsKey(each.id()))
-                .sorted(Comparator.comparing((Exercise each) -> isOf(each, "hard") && !isNamed(each))
+                .sorted(Comparator.comparing((ExerciseInfo each) -> isOf(each, "hard") && !isNamed(each))
                         .thenComparing(each -> !first.contains(each.id()))
                         .thenComparingInt(this::place)
-                        .thenComparing(Exercise::difficulty))
+                        .thenComparing(ExerciseInfo::difficulty))
                 .toList();
     }
 
     /// The problem's position on the roadmap. A rarely asked topic moves up if this company asks about it.
-    int place(Exercise problem) {
+    int place(ExerciseInfo problem) {
         boolean movesUp = problem.topics().stream()
                 .limit(1)
                 .anyMatch(each -> SELDOM.contains(each) && typical.topics().contains(each));
@@ -167,7 +167,7 @@ final class ShortPlanProblemSelector {
 
     /// The quota of each group that the problem belongs to. A value below 1 is a fraction of the plan; any other is
     /// a number of problems.
-    private Map<String, Double> limits(Exercise problem) {
+    private Map<String, Double> limits(ExerciseInfo problem) {
         Map<String, Double> limits = new HashMap<>();
         if (problem.difficulty() == Difficulty.HARD) {
             limits.put("hard", 0.1);
@@ -196,7 +196,7 @@ final class ShortPlanProblemSelector {
         return limits;
     }
 
-    private static Stream<String> names(Exercise problem) {
+    private static Stream<String> names(ExerciseInfo problem) {
         return Stream.concat(Stream.of(problem.name()), problem.aliases().stream());
     }
 
@@ -204,12 +204,12 @@ final class ShortPlanProblemSelector {
         return name.endsWith(" I") || name.endsWith(" II") ? name.substring(0, name.lastIndexOf(' ')) : name;
     }
 
-    private boolean isOf(Exercise problem, String kind) {
+    private boolean isOf(ExerciseInfo problem, String kind) {
         return limits.getOrDefault(problem.id(), Map.of()).containsKey(kind);
     }
 
     private final class Choice {
-        private final Map<ExerciseId, Exercise> chosen = new LinkedHashMap<>();
+        private final Map<ExerciseId, ExerciseInfo> chosen = new LinkedHashMap<>();
         private final Map<String, Integer> counts = new HashMap<>();
         private final int count;
         private final double total;
@@ -234,7 +234,7 @@ final class ShortPlanProblemSelector {
         }
 
         Choice filled() {
-            for (Exercise each : ranked) {
+            for (ExerciseInfo each : ranked) {
                 if (isOf(each, "trees") && counts.getOrDefault("trees", 0) < TREES_LEAST * total) {
                     addIfBalanced(each, true);
                 }
@@ -246,18 +246,18 @@ final class ShortPlanProblemSelector {
         }
 
         /// Adds the matching problem with the fewest prerequisites, preferably one that the company asks.
-        private void addOne(Predicate<Exercise> wanted) {
+        private void addOne(Predicate<ExerciseInfo> wanted) {
             if (solved.stream().noneMatch(wanted) && chosen.values().stream().noneMatch(wanted)) {
                 ranked.stream()
                         .filter(wanted)
-                        .min(Comparator.comparing((Exercise each) -> !isNamed(each))
+                        .min(Comparator.comparing((ExerciseInfo each) -> !isNamed(each))
                                 .thenComparingInt(catalog::place)
                                 .thenComparingInt(catalog.exercises()::indexOf))
                         .ifPresent(this::add);
             }
         }
 
-        private void addIfBalanced(Exercise problem, boolean typicalFirst) {
+        private void addIfBalanced(ExerciseInfo problem, boolean typicalFirst) {
             boolean fits = limits.getOrDefault(problem.id(), Map.of()).entrySet().stream()
                     .filter(limit -> typicalFirst || !limit.getKey().equals("others"))
                     .allMatch(limit ->
@@ -273,13 +273,13 @@ final class ShortPlanProblemSelector {
             return kind.equals("trees") ? Math.max(most, (TYPICAL_LEAST + 0.1) * total - typicalElsewhere) : most;
         }
 
-        private void add(Exercise problem) {
+        private void add(ExerciseInfo problem) {
             if (chosen.size() < count && chosen.putIfAbsent(problem.id(), problem) == null) {
                 count(problem);
             }
         }
 
-        private void count(Exercise problem) {
+        private void count(ExerciseInfo problem) {
             limits.getOrDefault(problem.id(), Map.of()).keySet().forEach(kind -> counts.merge(kind, 1, Integer::sum));
         }
     }

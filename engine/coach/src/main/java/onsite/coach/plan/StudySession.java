@@ -2,8 +2,8 @@ package onsite.coach.plan;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.RoundType;
 
@@ -38,7 +38,7 @@ public record StudySession(
         }
     }
 
-    static StudySession of(Kind kind, Exercise exercise, int minutes) {
+    static StudySession of(Kind kind, ExerciseInfo exercise, int minutes) {
         return new StudySession(
                 kind, exercise.rounds().getFirst(), exercise.name(), List.of(exercise.id()), minutes, exercise.link());
     }

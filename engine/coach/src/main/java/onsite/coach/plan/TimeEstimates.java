@@ -1,8 +1,8 @@
 package onsite.coach.plan;
 
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 
 /// How much time the plan allows for each exercise.
@@ -16,7 +16,7 @@ final class TimeEstimates {
     private TimeEstimates() {}
 
     /// The time for a first attempt.
-    static int of(Exercise exercise, boolean isShort) {
+    static int of(ExerciseInfo exercise, boolean isShort) {
         if (exercise.rounds().getFirst() == RoundType.DEBUGGING) {
             return exercise.minutes();
         }
@@ -38,7 +38,7 @@ final class TimeEstimates {
         };
     }
 
-    static int again(Exercise exercise) {
+    static int again(ExerciseInfo exercise) {
         if (!isCoding(exercise)) {
             return AGAIN;
         }
@@ -49,16 +49,16 @@ final class TimeEstimates {
         };
     }
 
-    static boolean isCoding(Exercise exercise) {
+    static boolean isCoding(ExerciseInfo exercise) {
         return exercise.rounds().getFirst() == RoundType.CODING;
     }
 
     /// Whether it's a short, repeatable code review exercise.
-    static boolean isCodeReview(Exercise exercise) {
+    static boolean isCodeReview(ExerciseInfo exercise) {
         return exercise.rounds().getFirst() == RoundType.CODE_REVIEW && exercise.minutes() < AGAIN;
     }
 
-    static boolean isEasy(Exercise exercise) {
+    static boolean isEasy(ExerciseInfo exercise) {
         return exercise.difficulty() == Difficulty.EASY;
     }
 }

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -21,7 +21,7 @@ import onsite.exercise.interview.RoundType;
 /// The companies and exercises that come with the program.
 final class Content {
     private static final Path PATH = path();
-    private static final Catalog CATALOG = Catalog.read(PATH);
+    private static final ProblemCatalog CATALOG = ProblemCatalog.read(PATH);
     static final InterviewContent INTERVIEW = InterviewContent.read(PATH, CATALOG);
 
     private Content() {}
@@ -30,8 +30,8 @@ final class Content {
         return INTERVIEW.company(new Slug(slug)).orElseThrow();
     }
 
-    static List<Exercise> exercises() {
-        List<Exercise> exercises = new ArrayList<>();
+    static List<ExerciseInfo> exercises() {
+        List<ExerciseInfo> exercises = new ArrayList<>();
         for (Problem problem : CATALOG.problems().values()) {
             exercises.add(exercise(
                     ExerciseId.problem(problem.slug()),
@@ -57,9 +57,9 @@ final class Content {
         return exercises;
     }
 
-    private static Exercise exercise(
+    private static ExerciseInfo exercise(
             ExerciseId id, Difficulty difficulty, String group, List<String> topics, RoundType... rounds) {
-        return new Exercise(
+        return new ExerciseInfo(
                 id,
                 id.slug().text(),
                 List.of(),

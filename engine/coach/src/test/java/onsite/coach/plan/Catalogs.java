@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import onsite.coach.Made;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
@@ -42,7 +42,7 @@ final class Catalogs {
 
     /// As many problems as the usual plan asks for, a few designs and stories, and cards.
     static PlannableExercises usual() {
-        List<Exercise> exercises = new ArrayList<>();
+        List<ExerciseInfo> exercises = new ArrayList<>();
         add(exercises, "easy", Difficulty.EASY, 70, 20);
         add(exercises, "medium", Difficulty.MEDIUM, 70, 35);
         add(exercises, "hard", Difficulty.HARD, 25, 55);
@@ -54,14 +54,14 @@ final class Catalogs {
                     60,
                     Optional.empty()));
         }
-        List<Exercise> cards = new ArrayList<>();
+        List<ExerciseInfo> cards = new ArrayList<>();
         for (int i = 0; i < 180; i++) {
             cards.add(Made.card("card-" + i));
         }
         return new PlannableExercises(exercises, cards, Map.of());
     }
 
-    private static void add(List<Exercise> exercises, String name, Difficulty difficulty, int count, int minutes) {
+    private static void add(List<ExerciseInfo> exercises, String name, Difficulty difficulty, int count, int minutes) {
         for (int i = 0; i < count; i++) {
             exercises.add(Made.problem(
                     name + "-" + i,
@@ -75,7 +75,7 @@ final class Catalogs {
     /// A random catalog of any size.
     static PlannableExercises random(SplittableRandom random) {
         int topics = random.nextInt(1, 25);
-        List<Exercise> exercises = new ArrayList<>();
+        List<ExerciseInfo> exercises = new ArrayList<>();
         int count = random.nextInt(0, 120);
         for (int i = 0; i < count; i++) {
             String[] of = new String[random.nextInt(4)];
@@ -90,7 +90,7 @@ final class Catalogs {
                     random.nextInt(10) == 0 ? Optional.of("https://example.org/" + i) : Optional.empty(),
                     of));
         }
-        List<Exercise> cards = new ArrayList<>();
+        List<ExerciseInfo> cards = new ArrayList<>();
         int cardCount = random.nextInt(0, 200);
         for (int i = 0; i < cardCount; i++) {
             cards.add(random.nextInt(4) == 0 ? Made.card("c" + i, "go") : Made.card("c" + i));

@@ -13,8 +13,8 @@ import onsite.coach.Made;
 import onsite.coach.plan.StudyHistory.Past;
 import onsite.coach.plan.StudySession.Kind;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
@@ -91,7 +91,7 @@ class PlannerTest {
 
     @Test
     void strongTopicsGiveWayToWeakOnes() {
-        List<Exercise> exercises = new ArrayList<>();
+        List<ExerciseInfo> exercises = new ArrayList<>();
         Map<ExerciseId, Integer> places = new HashMap<>();
         for (int i = 0; i < 60; i++) {
             String topic = i % 2 == 0 ? "strong" : "weak";

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Random;
 import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class ReviewQueueTest {
     @Test
     void listsThatStaySortedAgreeWithSortingThemEveryDay() {
         var random = new Random(4);
-        List<Exercise> all = new ArrayList<>();
+        List<ExerciseInfo> all = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             all.add(exercise(i));
             if (i % 4 != 0) {
@@ -35,7 +35,7 @@ class ReviewQueueTest {
                 past.put(all.get(i).id(), new Past(on, random.nextInt(4), i % 7 == 0));
             }
         }
-        List<Exercise> done = new ArrayList<>(
+        List<ExerciseInfo> done = new ArrayList<>(
                 all.stream().filter(each -> past.containsKey(each.id())).toList());
         var reviews = new ReviewQueue(all, Map.copyOf(past));
 
@@ -45,7 +45,7 @@ class ReviewQueueTest {
             assertThat(reviews.failed(day))
                     .isEqualTo(done.stream().filter(each -> at(each).failed()).toList());
 
-            Exercise next = all.get(random.nextInt(all.size()));
+            ExerciseInfo next = all.get(random.nextInt(all.size()));
             reviews.practiced(next, day);
             if (!done.contains(next)) {
                 done.add(next);
@@ -54,8 +54,8 @@ class ReviewQueueTest {
         }
     }
 
-    private static Exercise exercise(int i) {
-        return new Exercise(
+    private static ExerciseInfo exercise(int i) {
+        return new ExerciseInfo(
                 ExerciseId.own("e" + i),
                 "Exercise " + i,
                 List.of(),
@@ -68,33 +68,33 @@ class ReviewQueueTest {
                 "");
     }
 
-    private Past at(Exercise exercise) {
+    private Past at(ExerciseInfo exercise) {
         return Objects.requireNonNull(past.get(exercise.id()));
     }
 
-    private LocalDate latest(Exercise each) {
+    private LocalDate latest(ExerciseInfo each) {
         return at(each).on().plusDays(at(each).times() == 1 ? 6 : 28);
     }
 
-    private boolean isRested(Exercise each, LocalDate day, int days) {
+    private boolean isRested(ExerciseInfo each, LocalDate day, int days) {
         boolean soon = TimeEstimates.isCoding(each) && at(each).times() == 1;
         return !at(each).failed() && !at(each).on().plusDays(soon ? 2 : days).isAfter(day);
     }
 
-    private List<Exercise> due(List<Exercise> done, LocalDate day) {
+    private List<ExerciseInfo> due(List<ExerciseInfo> done, LocalDate day) {
         return done.stream()
                 .filter(each -> TimeEstimates.isCoding(each) && isRested(each, day, 10))
                 .filter(each -> at(each).times() < (TimeEstimates.isEasy(each) ? 2 : 3))
-                .sorted(Comparator.comparing((Exercise each) -> latest(each).isBefore(day))
+                .sorted(Comparator.comparing((ExerciseInfo each) -> latest(each).isBefore(day))
                         .thenComparing(each -> at(each).times() != 1)
                         .thenComparing(this::latest))
                 .toList();
     }
 
-    private List<Exercise> again(List<Exercise> done, LocalDate day) {
+    private List<ExerciseInfo> again(List<ExerciseInfo> done, LocalDate day) {
         return done.stream()
                 .filter(each -> isRested(each, day, 7))
-                .sorted(Comparator.comparingInt((Exercise each) -> at(each).times())
+                .sorted(Comparator.comparingInt((ExerciseInfo each) -> at(each).times())
                         .thenComparing(each -> at(each).on()))
                 .toList();
     }

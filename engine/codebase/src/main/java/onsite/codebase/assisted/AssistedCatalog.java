@@ -58,13 +58,13 @@ public record AssistedCatalog(List<AssistedExercise> all, List<Diagnostic> diagn
             requireTests(files, "hidden/", stage.hidden(), hidden);
         }
         String readme = files.text("program/README.md");
-        List<Proposal> proposals = binder(files)
+        List<ProposedEdit> proposals = binder(files)
                 .key("task", "for")
                 .range("stage", 1, about.stages().size())
                 .defaultValue("lines", List.of())
                 .defaultValue("or", List.of())
                 .defaultValue("replace", new Code(""))
-                .readList(files.text("proposals.yaml"), Proposal.class);
+                .readList(files.text("proposals.yaml"), ProposedEdit.class);
         return Optional.of(new AssistedExercise(slug, about, readme, program, tests, hidden, proposals));
     }
 

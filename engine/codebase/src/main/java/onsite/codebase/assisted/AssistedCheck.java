@@ -66,13 +66,13 @@ public final class AssistedCheck {
                     "Exactly one line of %s has to contain '%s'.".formatted(each.file(), each.at()));
         }
         var ids = new HashSet<String>();
-        for (Proposal proposal : exercise.proposals()) {
+        for (ProposedEdit proposal : exercise.proposals()) {
             require(ids.add(proposal.id()), proposal.id() + ": two proposals have this id.");
             read(proposal);
         }
     }
 
-    private void read(Proposal proposal) {
+    private void read(ProposedEdit proposal) {
         String id = proposal.id() + ": ";
         require(
                 proposal.isRight() == proposal.lines().isEmpty()
@@ -85,7 +85,7 @@ public final class AssistedCheck {
                                 .anyMatch(each ->
                                         each.task().equals(proposal.task()) && each.stage() == proposal.stage()),
                 id + "its task needs a right proposal in the same stage.");
-        for (Proposal.Replacement edit : proposal.edits()) {
+        for (ProposedEdit.Replacement edit : proposal.edits()) {
             require(
                     !exercise.own(Map.of(edit.file(), "")).isEmpty()
                             && proposal.isTest()
@@ -126,7 +126,7 @@ public final class AssistedCheck {
                     given.trouble().isEmpty() && visible > 0 && hidden > 0,
                     "stage %s: as given, fails visible and hidden tests (%s and %s)".formatted(stage, visible, hidden),
                     given);
-            for (Proposal proposal : exercise.proposals()) {
+            for (ProposedEdit proposal : exercise.proposals()) {
                 if (proposal.stage() == stage) {
                     prove(tester, proposal);
                 }
@@ -138,7 +138,7 @@ public final class AssistedCheck {
         }
     }
 
-    private void prove(AssistedTestRunner tester, Proposal proposal) throws IOException, InterruptedException {
+    private void prove(AssistedTestRunner tester, ProposedEdit proposal) throws IOException, InterruptedException {
         int stage = proposal.stage();
         String id = proposal.id() + ": ";
         if (proposal.isTest()) {
@@ -167,9 +167,9 @@ public final class AssistedCheck {
         noteWhatNoLongerFits(proposal);
     }
 
-    private void noteWhatNoLongerFits(Proposal wrong) {
+    private void noteWhatNoLongerFits(ProposedEdit wrong) {
         SortedMap<String, String> files = exercise.solvedWith(wrong);
-        for (Proposal later : exercise.reference()) {
+        for (ProposedEdit later : exercise.reference()) {
             if (later.stage() > wrong.stage()) {
                 if (later.fittedTo(files).isEmpty()) {
                     proved.add("  after it, people have to copy " + later.id() + " by hand");

@@ -22,7 +22,7 @@ public record AssistedExercise(
         Map<String, String> program,
         Map<String, String> tests,
         Map<String, String> hidden,
-        List<Proposal> proposals) {
+        List<ProposedEdit> proposals) {
     public static final String KIND = "assisted";
 
     /// The contents of `exercise.yaml`.
@@ -121,12 +121,12 @@ public record AssistedExercise(
         return TestConventions.tests(hidden.getOrDefault(stage(stage).hidden(), ""));
     }
 
-    public Optional<Proposal> proposal(String id) {
+    public Optional<ProposedEdit> proposal(String id) {
         return proposals.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
     /// Returns the first correct proposal for each task, in order. Together, they form the reference solution.
-    public List<Proposal> reference() {
+    public List<ProposedEdit> reference() {
         return proposals.stream()
                 .filter(each -> each.isRight() && !each.isTest())
                 .filter(each -> proposals.stream()
@@ -136,9 +136,9 @@ public record AssistedExercise(
     }
 
     /// Returns the reference solution of the proposal's stage, with this proposal substituted for its task.
-    public SortedMap<String, String> solvedWith(Proposal proposal) {
+    public SortedMap<String, String> solvedWith(ProposedEdit proposal) {
         SortedMap<String, String> files = solved(proposal.stage() - 1);
-        for (Proposal other : reference()) {
+        for (ProposedEdit other : reference()) {
             if (other.stage() == proposal.stage()) {
                 files = (other.task().equals(proposal.task()) ? proposal : other).applyTo(files);
             }
@@ -149,7 +149,7 @@ public record AssistedExercise(
     /// The reference solution after a stage; the starter for 0.
     public SortedMap<String, String> solved(int stage) {
         SortedMap<String, String> files = starter();
-        for (Proposal proposal : reference()) {
+        for (ProposedEdit proposal : reference()) {
             files = proposal.stage() <= stage ? proposal.applyTo(files) : files;
         }
         return files;

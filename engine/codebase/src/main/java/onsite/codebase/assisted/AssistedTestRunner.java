@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import onsite.codebase.Codebase;
-import onsite.codebase.Crash;
+import onsite.codebase.ProgramCrash;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.Judgement.CompilerMessage;
@@ -168,11 +168,11 @@ public record AssistedTestRunner(AssistedExercise exercise, ExecutionSlot slot) 
                     running = Optional.empty();
                 }
             }
-            Optional<Crash> crash = Crash.of(run, ALLOWANCE, codebase);
-            String why = crash.map(Crash::message).orElse("The program exited.");
+            Optional<ProgramCrash> crash = ProgramCrash.of(run, ALLOWANCE, codebase);
+            String why = crash.map(ProgramCrash::message).orElse("The program exited.");
             if (running.isEmpty() && results.size() == skipped) {
                 trouble = Optional.of(why);
-                messages = crash.flatMap(Crash::place).stream().toList();
+                messages = crash.flatMap(ProgramCrash::place).stream().toList();
             } else if (running.isPresent() && (run.endedByItself() || results.size() == skipped)) {
                 // Blame a test for an exceeded limit only if it had the process to itself.
                 note(running.get(), false, why, printed);

@@ -71,7 +71,7 @@ final class AssistedTestRunnerTest {
         return Map.of("Calc." + language.extension(), words(language).program().replace("BODY", body));
     }
 
-    private static AssistedExercise exercise(Language language, Proposal... proposals) {
+    private static AssistedExercise exercise(Language language, ProposedEdit... proposals) {
         String tests = "Tests." + language.extension();
         String hidden = "Hidden." + language.extension();
         var about = new AssistedExercise.About(
@@ -155,10 +155,11 @@ final class AssistedTestRunnerTest {
         }
     }
 
-    private static Proposal proposal(String id, String result, String breaks) {
+    private static ProposedEdit proposal(String id, String result, String breaks) {
         Optional<String> wrong = Optional.of(breaks).filter(it -> !it.isEmpty());
-        var edit = new Proposal.Replacement("Calc.py", new Code("return 0;"), List.of(), new Code("return " + result));
-        return new Proposal(
+        var edit =
+                new ProposedEdit.Replacement("Calc.py", new Code("return 0;"), List.of(), new Code("return " + result));
+        return new ProposedEdit(
                 id,
                 "doubling",
                 1,

@@ -39,7 +39,7 @@ final class InstrumentedClasses {
 
     /// Instruments all classes.
     ///
-    /// @throws Unsupported if one uses something that we can't control
+    /// @throws UnsupportedConstruct if one uses something that we can't control
     void weave() {
         var resolver = ClassHierarchyResolver.ofResourceParsing(type -> {
                     String name = type.descriptorString();
@@ -48,7 +48,7 @@ final class InstrumentedClasses {
                 })
                 .orElse(ClassHierarchyResolver.defaultResolver());
         var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
-        models.replaceAll((_, model) -> MethodReferences.asLambdas(file, model));
+        models.replaceAll((_, model) -> MethodReferenceRewriter.asLambdas(file, model));
         models.forEach((name, model) -> woven.put(name, new ClassWeaver(this, model).weave(file)));
     }
 

@@ -47,7 +47,7 @@ final class InterleavingExplorer {
     /// @param level from 0, below [#LEVELS]
     /// @param runsMax the maximum number of runs
     /// @return the bug; empty if all interleavings passed
-    /// @throws Unsupported if the submission is nondeterministic, or takes too long
+    /// @throws UnsupportedConstruct if the submission is nondeterministic, or takes too long
     Optional<ConcurrencyBug> explore(int level, int runsMax) {
         boolean oldValues = level > SearchLimits.DEVIATIONS;
         if (oldValues && !search.missedOldValues()) {
@@ -68,7 +68,7 @@ final class InterleavingExplorer {
                     : explore(1, SearchLimits.PICKED_RUNS)
                             .or(this::race)
                             .or(() -> explore(SearchLimits.DEVIATIONS + 1, SearchLimits.PICKED_RUNS));
-        } catch (Unsupported e) {
+        } catch (UnsupportedConstruct e) {
             return Optional.empty();
         }
     }
@@ -109,11 +109,12 @@ final class InterleavingExplorer {
         contention.beginRun();
         TestProgram.Run run = program.run(new ControlledExecution(choices, contention, trace));
         if (choices.diverged()) {
-            throw new Unsupported("\tYour code behaves differently each time, even with the same order of threads, so"
-                    + " Onsite can't check it yet.");
+            throw new UnsupportedConstruct(
+                    "\tYour code behaves differently each time, even with the same order of threads, so"
+                            + " Onsite can't check it yet.");
         }
         if (run.execution().overran()) {
-            throw new Unsupported(
+            throw new UnsupportedConstruct(
                     "\tYour code needs more steps than Onsite can follow. Look for a loop that runs too" + " often.");
         }
         return run;

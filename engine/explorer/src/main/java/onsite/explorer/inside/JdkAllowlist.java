@@ -46,13 +46,13 @@ final class JdkAllowlist {
     ///
     /// @param owner the class that declares the method, such as `java/util/List`
     /// @param types the method descriptor, such as `(I)V`
-    /// @throws Unsupported if we can't control what it does
+    /// @throws UnsupportedConstruct if we can't control what it does
     static void check(String owner, String method, String types, String where) {
         String name = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
         String full = name + (method.equals("<init>") ? "" : "." + method);
         boolean isHandle = INVOKE.contains(owner) || INVOKE.contains(owner + "." + method);
         if (!isKnown(owner) && !isHandle || METHODS.contains(owner + "." + method)) {
-            throw new Unsupported(where + "\t" + full);
+            throw new UnsupportedConstruct(where + "\t" + full);
         }
         if (!owner.startsWith("java/")) {
             return;
@@ -63,14 +63,14 @@ final class JdkAllowlist {
                 && !method.equals("<init>")
                 && types.contains("Ljava/util/concurrent/TimeUnit;");
         if (waits) {
-            throw new Unsupported(where + "\t" + full + " with a timeout");
+            throw new UnsupportedConstruct(where + "\t" + full + " with a timeout");
         }
         boolean usesCommonPool = method.startsWith("parallel")
                 || method.endsWith("Async") && !types.contains("Executor;")
                 || name.equals("ConcurrentHashMap") && types.startsWith("(JL");
         boolean readsClock = owner.startsWith("java/time/") && method.equals("now");
         if (usesCommonPool || readsClock) {
-            throw new Unsupported(where + "\t" + full);
+            throw new UnsupportedConstruct(where + "\t" + full);
         }
     }
 

@@ -80,7 +80,7 @@ public final class Main {
             main.explore(Path.of(arguments[0]), Path.of(arguments[1]), tasks, seed);
         } catch (ConstructorFailed e) {
             main.print("failed", "0", "Exception", String.valueOf(e.getMessage()));
-        } catch (Unsupported e) {
+        } catch (UnsupportedConstruct e) {
             main.print("unsupported", String.valueOf(e.getMessage()));
         } catch (RuntimeException | LinkageError e) {
             return "own fault\t" + ValueFormatter.text(e) + "\n";
@@ -131,7 +131,7 @@ public final class Main {
             if (findsBug(explorations)) {
                 return; // what happens between threads explains more
             }
-        } catch (Unsupported e) {
+        } catch (UnsupportedConstruct e) {
             if (rule.isEmpty()) {
                 throw e;
             }

@@ -267,7 +267,8 @@ final class MethodWeaver implements CodeTransform {
     /// Installs our thread factory on a pool that the submission has just created.
     private void controlThreads(CodeBuilder code) {
         if (unfinished == 0) {
-            throw new Unsupported(where() + "\tOnsite can't check classes that extend ThreadPoolExecutor yet.");
+            throw new UnsupportedConstruct(
+                    where() + "\tOnsite can't check classes that extend ThreadPoolExecutor yet.");
         }
         code.dup();
         hook(code, "controlThreads", CD_void, CD_Object);

@@ -289,7 +289,7 @@ public final class StandIns {
     static SimulatedThread me() {
         SimulatedThread me = ControlledExecution.current.running;
         if (me == null) {
-            throw new Unsupported("\tOnsite can't check constructors that wait for other threads yet.");
+            throw new UnsupportedConstruct("\tOnsite can't check constructors that wait for other threads yet.");
         }
         return me;
     }

@@ -223,7 +223,7 @@ final class TestProgram {
             }
             return (Map<String, List<Map.Entry<String, Callable<Object>>>>) method.invoke(null);
         } catch (java.lang.reflect.InvocationTargetException e) {
-            if (e.getCause() instanceof Unsupported cause) {
+            if (e.getCause() instanceof UnsupportedConstruct cause) {
                 throw cause;
             }
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);

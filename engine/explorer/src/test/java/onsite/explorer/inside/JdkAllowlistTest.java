@@ -29,7 +29,7 @@ class JdkAllowlistTest {
             })
     void namesWhatItCannotControl(String owner, String method, String types, String name) {
         assertThatThrownBy(() -> JdkAllowlist.check(owner, method, types, WHERE))
-                .isInstanceOf(Unsupported.class)
+                .isInstanceOf(UnsupportedConstruct.class)
                 .hasMessage(WHERE + "\t" + name);
     }
 

@@ -158,7 +158,7 @@ public final class TestCaseCache {
 
     private List<TestCase> made(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
         var unanswered = new ArrayList<>(suites.ask(problem, TestSuiteProcess::tests));
-        TinyTests tiny = TinyTests.of(problem, unanswered, suites);
+        SmallInputTests tiny = SmallInputTests.of(problem, unanswered, suites);
         var inputs = new ArrayList<>(unanswered.stream().map(TestCase::input).toList());
         inputs.addAll(tiny.inputs());
         List<String> answers = reference.answer(problem, inputs);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.OptionalLong;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CpuLimitCalibratorTest {
-    private static final Problem TWO_SUM =
-            Catalog.read(Path.of("../../content")).problem(new Slug("two-sum")).orElseThrow();
+    private static final Problem TWO_SUM = ProblemCatalog.read(Path.of("../../content"))
+            .problem(new Slug("two-sum"))
+            .orElseThrow();
 
     @TempDir
     Path cache;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
-import onsite.catalog.Catalog;
+import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.workshop.language.JavaToolchain;
@@ -17,8 +17,9 @@ import onsite.workshop.sandbox.SharedLibraries;
 import org.junit.jupiter.api.Test;
 
 class TestSuiteProcessTest {
-    private static final Problem TWO_SUM =
-            Catalog.read(Path.of("../../content")).problem(new Slug("two-sum")).orElseThrow();
+    private static final Problem TWO_SUM = ProblemCatalog.read(Path.of("../../content"))
+            .problem(new Slug("two-sum"))
+            .orElseThrow();
 
     @Test
     void thePackageStillAnswersAfterItsTestsWereTooLarge() throws Exception {

@@ -74,7 +74,7 @@ final class FeatureExtractor {
         new TreeMap<>(questions).forEach((number, each) -> options.add(Option.of(number, each)));
         List<String> context =
                 options.stream().flatMap(each -> each.texts().stream()).toList();
-        tidy = QuestionNormalizer.of(typed, context, embedder::knows);
+        tidy = QuestionTextCleaner.of(typed, context, embedder::knows);
         vector = embedder.embed(tidy);
         subject = mean(context);
         intent = intents.chances(vector);

@@ -30,7 +30,7 @@ class StatementSentenceAnswersTest {
 
     @Test
     void theModelGetsAQuestionWithoutRunUpShorthandOrTypos() {
-        assertThat(QuestionNormalizer.of(
+        assertThat(QuestionTextCleaner.of(
                         "OK so, just to confirm: any dupes in the intervlas",
                         List.of("Merge the intervals."),
                         _ -> false))

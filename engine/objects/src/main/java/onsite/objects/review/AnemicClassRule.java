@@ -22,7 +22,7 @@ final class AnemicClassRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             if (type.isClass()
                     && type.fields().size() >= FIELDS_MIN
                     && type.methods().stream().allMatch(AnemicClassRule::isAccessor)) {
@@ -36,7 +36,7 @@ final class AnemicClassRule implements DesignReviewRule {
         return findings;
     }
 
-    private static DesignFlaw finding(ParsedProgram program, SourceType type, SourceType other) {
+    private static DesignFlaw finding(ParsedProgram program, DeclaredType type, DeclaredType other) {
         return program.finding(
                 type,
                 type.tree(),
@@ -73,7 +73,7 @@ final class AnemicClassRule implements DesignReviewRule {
 
     /// Another class that calls a setter. Empty if a second type has a method of that name.
     @SuppressWarnings("ReferenceEquality") // each type is read once
-    private static Optional<SourceType> changer(ParsedProgram program, SourceType type, Set<String> setters) {
+    private static Optional<DeclaredType> changer(ParsedProgram program, DeclaredType type, Set<String> setters) {
         var unique = new HashSet<>(setters);
         program.own().stream()
                 .filter(other -> other != type)

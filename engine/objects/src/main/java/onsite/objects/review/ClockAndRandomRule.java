@@ -24,7 +24,7 @@ final class ClockAndRandomRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             boolean hidesOne = !type.supertypes().isEmpty() && type.methods().size() == 1;
             for (Tree member : hidesOne ? List.<Tree>of() : type.tree().getMembers()) {
                 if (!(member instanceof MethodTree method && method.getName().contentEquals("main"))) {

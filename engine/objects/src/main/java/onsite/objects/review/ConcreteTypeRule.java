@@ -19,11 +19,11 @@ final class ConcreteTypeRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType user : program.own()) {
+        for (DeclaredType user : program.own()) {
             for (VariableTree field : user.fields()) {
                 if (field.getType() != null) {
                     program.own(ParsedProgram.simpleName(field.getType()))
-                            .filter(SourceType::isClass)
+                            .filter(DeclaredType::isClass)
                             .flatMap(concrete -> abstraction(program, user, field, concrete))
                             .map(wanted -> finding(program, user, field, wanted))
                             .ifPresent(findings::add);
@@ -33,7 +33,8 @@ final class ConcreteTypeRule implements DesignReviewRule {
         return findings;
     }
 
-    private static DesignFlaw finding(ParsedProgram program, SourceType user, VariableTree field, SourceType wanted) {
+    private static DesignFlaw finding(
+            ParsedProgram program, DeclaredType user, VariableTree field, DeclaredType wanted) {
         return program.finding(
                 user,
                 field,
@@ -42,13 +43,13 @@ final class ConcreteTypeRule implements DesignReviewRule {
                         .formatted(user.name(), wanted.name(), field.getType(), field.getName(), wanted.name()));
     }
 
-    private static Optional<SourceType> abstraction(
-            ParsedProgram program, SourceType user, VariableTree field, SourceType concrete) {
+    private static Optional<DeclaredType> abstraction(
+            ParsedProgram program, DeclaredType user, VariableTree field, DeclaredType concrete) {
         var uses = new Uses(field.getName().toString());
         user.methods().forEach(method -> SyntaxTrees.nodes(method).forEach(uses::add));
         return concrete.supertypes().stream()
                 .flatMap(name -> program.own(name).stream())
-                .filter(SourceType::isInterface)
+                .filter(DeclaredType::isInterface)
                 .filter(each -> !each.name().equals(user.name()))
                 .filter(each -> {
                     Set<String> promised = each.methods().stream()

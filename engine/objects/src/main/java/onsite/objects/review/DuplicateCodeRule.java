@@ -20,7 +20,7 @@ final class DuplicateCodeRule implements DesignReviewRule {
     private static final int COPIES_MAX = 20;
 
     /// A place in a block.
-    private record Place(SourceType type, MethodTree method, List<Statement> block, int index) {
+    private record Place(DeclaredType type, MethodTree method, List<Statement> block, int index) {
         private boolean isSameAs(Place other, int offset) {
             return index + offset < block.size()
                     && other.index + offset < other.block.size()
@@ -38,7 +38,7 @@ final class DuplicateCodeRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         Map<String, List<Place>> places = new HashMap<>();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             type.constructorsAndMethods().forEach(method -> collect(type, method, places));
         }
         return places.values().stream()
@@ -51,7 +51,7 @@ final class DuplicateCodeRule implements DesignReviewRule {
                 .toList();
     }
 
-    private static void collect(SourceType type, MethodTree method, Map<String, List<Place>> places) {
+    private static void collect(DeclaredType type, MethodTree method, Map<String, List<Place>> places) {
         for (BlockTree tree : SyntaxTrees.find(method, BlockTree.class).toList()) {
             var block = new ArrayList<Statement>();
             for (StatementTree statement : tree.getStatements()) {

@@ -47,7 +47,7 @@ final class ExposedStateRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             if (type.isClass() && !type.nested()) {
                 fields(program, type).forEach(findings::add);
                 open(program, type).forEach(findings::add);
@@ -59,13 +59,13 @@ final class ExposedStateRule implements DesignReviewRule {
         return findings;
     }
 
-    private static Stream<DesignFlaw> fields(ParsedProgram program, SourceType type) {
+    private static Stream<DesignFlaw> fields(ParsedProgram program, DeclaredType type) {
         return type.fields().stream()
                 .filter(field -> !ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
                         && !ParsedProgram.has(field.getModifiers(), Modifier.PRIVATE))
                 .flatMap(field -> {
                     String name = type.name() + "." + field.getName();
-                    Optional<SourceType> writer =
+                    Optional<DeclaredType> writer =
                             writer(program, type, field.getName().toString());
                     boolean isPublic = ParsedProgram.has(field.getModifiers(), Modifier.PUBLIC);
                     return writer.isEmpty() && !isPublic
@@ -85,7 +85,7 @@ final class ExposedStateRule implements DesignReviewRule {
     }
 
     /// Flags final but non-private collections, which any class can modify.
-    private static Stream<DesignFlaw> open(ParsedProgram program, SourceType type) {
+    private static Stream<DesignFlaw> open(ParsedProgram program, DeclaredType type) {
         Set<String> filled = FieldMutationFinder.filled(type);
         return type.fields().stream()
                 .filter(field -> ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
@@ -106,7 +106,7 @@ final class ExposedStateRule implements DesignReviewRule {
     }
 
     /// Another class that assigns this field. Empty if a second type has a field of this name.
-    private static Optional<SourceType> writer(ParsedProgram program, SourceType owner, String field) {
+    private static Optional<DeclaredType> writer(ParsedProgram program, DeclaredType owner, String field) {
         long owners = program.own().stream()
                 .flatMap(type -> type.fields().stream())
                 .filter(each -> each.getName().contentEquals(field))
@@ -120,7 +120,7 @@ final class ExposedStateRule implements DesignReviewRule {
     }
 
     /// Whether the type assigns a field of this name in another object.
-    private static boolean assigns(SourceType type, String field) {
+    private static boolean assigns(DeclaredType type, String field) {
         return SyntaxTrees.assigned(type.tree())
                 .anyMatch(variable -> variable instanceof MemberSelectTree member
                         && !member.getExpression().toString().equals("this")
@@ -128,7 +128,7 @@ final class ExposedStateRule implements DesignReviewRule {
     }
 
     /// The private collections that the class changes, and those within them.
-    private static Set<String> changed(SourceType type) {
+    private static Set<String> changed(DeclaredType type) {
         Set<String> collections = type.fields().stream()
                 .filter(field -> ParsedProgram.has(field.getModifiers(), Modifier.PRIVATE)
                         && COLLECTIONS.contains(ParsedProgram.simpleName(field.getType())))
@@ -139,7 +139,7 @@ final class ExposedStateRule implements DesignReviewRule {
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<DesignFlaw> returned(ParsedProgram program, SourceType type, Set<String> changed) {
+    private static Stream<DesignFlaw> returned(ParsedProgram program, DeclaredType type, Set<String> changed) {
         var findings = new ArrayList<DesignFlaw>();
         for (MethodTree method : type.methods()) {
             if (ParsedProgram.has(method.getModifiers(), Modifier.PRIVATE)
@@ -164,7 +164,7 @@ final class ExposedStateRule implements DesignReviewRule {
         return findings.stream();
     }
 
-    private static DesignFlaw leak(ParsedProgram program, SourceType type, MethodTree method, ReturnTree tree) {
+    private static DesignFlaw leak(ParsedProgram program, DeclaredType type, MethodTree method, ReturnTree tree) {
         String kind = ParsedProgram.simpleName(method.getReturnType());
         String copy = kind.equals("List") || kind.equals("Set") || kind.equals("Map") ? kind + ".copyOf(…)" : "a copy";
         return program.finding(
@@ -177,7 +177,7 @@ final class ExposedStateRule implements DesignReviewRule {
 
     /// Flags a constructor that keeps a caller's collection. Only for the class that the interviewer creates:
     /// within a program, a list may change owners.
-    private static Stream<DesignFlaw> kept(ParsedProgram program, SourceType type, Set<String> changed) {
+    private static Stream<DesignFlaw> kept(ParsedProgram program, DeclaredType type, Set<String> changed) {
         boolean isCreatedByOthers =
                 program.given().stream().anyMatch(each -> type.supertypes().contains(each.name()));
         var findings = new ArrayList<DesignFlaw>();
@@ -210,7 +210,7 @@ final class ExposedStateRule implements DesignReviewRule {
                 .collect(Collectors.toSet());
     }
 
-    private static DesignFlaw kept(ParsedProgram program, SourceType type, Tree place, IdentifierTree value) {
+    private static DesignFlaw kept(ParsedProgram program, DeclaredType type, Tree place, IdentifierTree value) {
         return program.finding(
                 type,
                 place,

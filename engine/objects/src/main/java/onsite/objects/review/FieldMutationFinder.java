@@ -52,7 +52,7 @@ final class FieldMutationFinder {
     }
 
     /// Returns the collections that any method or constructor of the type modifies.
-    static Set<String> filled(SourceType type) {
+    static Set<String> filled(DeclaredType type) {
         return type.constructorsAndMethods().stream()
                 .flatMap(FieldMutationFinder::filled)
                 .collect(Collectors.toSet());

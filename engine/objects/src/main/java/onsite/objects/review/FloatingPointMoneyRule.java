@@ -35,7 +35,7 @@ final class FloatingPointMoneyRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             for (Tree member : type.tree().getMembers()) {
                 for (Tree node : SyntaxTrees.nodes(member, FloatingPointMoneyRule::isExempt)) {
                     declaration(node)

@@ -40,24 +40,24 @@ final class OpenClosedRule implements DesignReviewRule {
     private static final int GROWN = 3;
 
     /// A method that distinguishes constants of an enum.
-    private record Place(SourceType type, MethodTree method, Checks checks) {}
+    private record Place(DeclaredType type, MethodTree method, Checks checks) {}
 
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        var places = new LinkedHashMap<SourceType, List<Place>>();
-        List<SourceType> choices = Stream.concat(
+        var places = new LinkedHashMap<DeclaredType, List<Place>>();
+        List<DeclaredType> choices = Stream.concat(
                         program.given().stream(),
                         program.own().stream()
                                 .filter(type -> !type.nested())
                                 .filter(type -> type.name().matches(".*(Type|Kind|Category)")))
                 .filter(type -> type.constants().size() >= GROWN)
                 .toList();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             for (MethodTree method : type.constructorsAndMethods()) {
                 asked(program, type, method).ifPresent(findings::add);
                 List<Tree> nodes = SyntaxTrees.nodes(method);
-                for (SourceType choice : choices) {
+                for (DeclaredType choice : choices) {
                     var checks = new Checks(choice);
                     nodes.forEach(checks::inspect);
                     if (checks.isChoice()
@@ -77,7 +77,7 @@ final class OpenClosedRule implements DesignReviewRule {
         return findings;
     }
 
-    private static DesignFlaw repeated(ParsedProgram program, SourceType choice, List<Place> places) {
+    private static DesignFlaw repeated(ParsedProgram program, DeclaredType choice, List<Place> places) {
         List<String> names = places.stream()
                 .map(place -> ParsedProgram.name(place.method))
                 .distinct()
@@ -92,7 +92,7 @@ final class OpenClosedRule implements DesignReviewRule {
     }
 
     /// Flags a method that branches on the subtypes of an unsealed type.
-    private static Optional<DesignFlaw> asked(ParsedProgram program, SourceType type, MethodTree method) {
+    private static Optional<DesignFlaw> asked(ParsedProgram program, DeclaredType type, MethodTree method) {
         var asked = new Asked();
         asked.scan(method, null);
         return program.all()
@@ -104,9 +104,13 @@ final class OpenClosedRule implements DesignReviewRule {
 
     /// @param places the method's type tests, by the tested type's name
     private static Stream<DesignFlaw> asked(
-            ParsedProgram program, SourceType type, MethodTree method, SourceType supertype, Map<String, Tree> places) {
+            ParsedProgram program,
+            DeclaredType type,
+            MethodTree method,
+            DeclaredType supertype,
+            Map<String, Tree> places) {
         List<String> subtypes = program.subtypes(supertype).stream()
-                .map(SourceType::name)
+                .map(DeclaredType::name)
                 .filter(places::containsKey)
                 .toList();
         return subtypes.size() < 2
@@ -179,7 +183,7 @@ final class OpenClosedRule implements DesignReviewRule {
         /// Whether it only looks up constant values, which could be in one place.
         private boolean isTable = true;
 
-        Checks(SourceType choice) {
+        Checks(DeclaredType choice) {
             this.name = choice.name();
             this.all = choice.constants();
         }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param own types that the candidate declared, including nested ones
 /// @param given types of the interviewer
-record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositions positions) {
+record ParsedProgram(List<DeclaredType> own, List<DeclaredType> given, SourcePositions positions) {
 
     /// @return empty if the code has syntax errors
     static Optional<ParsedProgram> parse(Map<String, String> files, Map<String, String> given) {
@@ -46,8 +46,8 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
                     .toList();
             var task = (JavacTask)
                     javac.getTask(new StringWriter(), null, complaints, List.of("-proc:none"), null, sources);
-            var own = new ArrayList<SourceType>();
-            var theirs = new ArrayList<SourceType>();
+            var own = new ArrayList<DeclaredType>();
+            var theirs = new ArrayList<DeclaredType>();
             for (CompilationUnitTree unit : task.parse()) {
                 String file = unit.getSourceFile().toUri().getPath().substring(1);
                 new Types(file, unit, given.containsKey(file) ? theirs : own).scan(unit, null);
@@ -68,10 +68,10 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
     private static final class Types extends TreeScanner<@Nullable Void, @Nullable Void> {
         private final String file;
         private final CompilationUnitTree unit;
-        private final List<SourceType> types;
+        private final List<DeclaredType> types;
         private int depth;
 
-        Types(String file, CompilationUnitTree unit, List<SourceType> types) {
+        Types(String file, CompilationUnitTree unit, List<DeclaredType> types) {
             this.file = file;
             this.unit = unit;
             this.types = types;
@@ -80,7 +80,7 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
         @Override
         public @Nullable Void visitClass(ClassTree tree, @Nullable Void nothing) {
             if (!tree.getSimpleName().isEmpty()) {
-                types.add(new SourceType(file, unit, tree, depth > 0));
+                types.add(new DeclaredType(file, unit, tree, depth > 0));
             }
             depth++;
             super.visitClass(tree, null);
@@ -89,28 +89,28 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
         }
     }
 
-    Stream<SourceType> all() {
+    Stream<DeclaredType> all() {
         return Stream.concat(own.stream(), given.stream());
     }
 
     /// A type that the candidate declared.
-    Optional<SourceType> own(String name) {
+    Optional<DeclaredType> own(String name) {
         return own.stream().filter(type -> type.name().equals(name)).findFirst();
     }
 
     /// Types of the candidate that extend or implement this one directly.
-    List<SourceType> subtypes(SourceType type) {
+    List<DeclaredType> subtypes(DeclaredType type) {
         return own.stream()
                 .filter(each -> each.supertypes().contains(type.name()))
                 .toList();
     }
 
-    DesignFlaw finding(SourceType type, Tree place, DesignPrinciple principle, String advice) {
+    DesignFlaw finding(DeclaredType type, Tree place, DesignPrinciple principle, String advice) {
         return new DesignFlaw(type.file(), line(type, place), principle, advice);
     }
 
     /// A declaration starts at its name or type, after annotations and modifiers.
-    private int line(SourceType type, Tree place) {
+    private int line(DeclaredType type, Tree place) {
         Tree start = switch (place) {
             case MethodTree method when method.getReturnType() != null -> method.getReturnType();
             case VariableTree variable when variable.getType() != null -> variable.getType();

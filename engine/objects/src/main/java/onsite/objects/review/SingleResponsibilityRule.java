@@ -37,7 +37,7 @@ final class SingleResponsibilityRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType type : program.own()) {
+        for (DeclaredType type : program.own()) {
             if (type.isClass()) {
                 parallel(program, type).or(() -> separate(program, type)).ifPresent(findings::add);
             }
@@ -46,7 +46,7 @@ final class SingleResponsibilityRule implements DesignReviewRule {
     }
 
     /// Flags parallel collections, if two methods look them up together.
-    private static Optional<DesignFlaw> parallel(ParsedProgram program, SourceType type) {
+    private static Optional<DesignFlaw> parallel(ParsedProgram program, DeclaredType type) {
         List<Set<String>> together =
                 type.constructorsAndMethods().stream().map(Lookups::of).toList();
         Set<String> most = Set.of();
@@ -144,7 +144,7 @@ final class SingleResponsibilityRule implements DesignReviewRule {
         }
     }
 
-    private static Optional<DesignFlaw> separate(ParsedProgram program, SourceType type) {
+    private static Optional<DesignFlaw> separate(ParsedProgram program, DeclaredType type) {
         var fields = new HashSet<>(names(type.fields()));
         var groups = new ArrayList<Group>();
         for (MethodTree method : type.methods()) {

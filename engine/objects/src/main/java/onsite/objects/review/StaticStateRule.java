@@ -10,7 +10,7 @@ final class StaticStateRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         return program.own().stream()
-                .filter(SourceType::isClass)
+                .filter(DeclaredType::isClass)
                 .flatMap(type -> {
                     Set<String> filled = FieldMutationFinder.filled(type);
                     return type.statics().stream()
@@ -22,7 +22,7 @@ final class StaticStateRule implements DesignReviewRule {
                 .toList();
     }
 
-    private static DesignFlaw finding(ParsedProgram program, SourceType type, VariableTree field) {
+    private static DesignFlaw finding(ParsedProgram program, DeclaredType type, VariableTree field) {
         return program.finding(
                 type,
                 field,

@@ -16,11 +16,11 @@ record TooManyTypesRule(int enough) implements DesignReviewRule {
         if (enough == 0 || types < TYPES_MIN || types < TIMES_ENOUGH * enough) {
             return List.of();
         }
-        Optional<SourceType> needless = program.own().stream()
-                .filter(SourceType::isInterface)
+        Optional<DeclaredType> needless = program.own().stream()
+                .filter(DeclaredType::isInterface)
                 .filter(type -> program.subtypes(type).size() == 1)
                 .findFirst();
-        SourceType place = needless.orElse(program.own().getFirst());
+        DeclaredType place = needless.orElse(program.own().getFirst());
         return List.of(program.finding(
                 place,
                 place.tree(),

@@ -25,10 +25,10 @@ final class UnimplementedMethodRule implements DesignReviewRule {
     @Override
     public List<DesignFlaw> findings(ParsedProgram program) {
         var findings = new ArrayList<DesignFlaw>();
-        for (SourceType supertype : program.own()) {
+        for (DeclaredType supertype : program.own()) {
             if (!mayBeIgnored(program, supertype)) {
-                List<SourceType> subtypes = program.subtypes(supertype);
-                for (SourceType subtype : subtypes) {
+                List<DeclaredType> subtypes = program.subtypes(supertype);
+                for (DeclaredType subtype : subtypes) {
                     broken(program, supertype, subtype).ifPresent(findings::add);
                     tooLarge(program, supertype, subtypes, subtype).ifPresent(findings::add);
                 }
@@ -38,7 +38,7 @@ final class UnimplementedMethodRule implements DesignReviewRule {
     }
 
     /// Exempts states, listeners and visitors. A type held in a non-final field counts as a state machine's state.
-    private static boolean mayBeIgnored(ParsedProgram program, SourceType supertype) {
+    private static boolean mayBeIgnored(ParsedProgram program, DeclaredType supertype) {
         return supertype.name().matches(".*(State|Listener|Observer|Visitor)")
                 || program.own().stream()
                         .flatMap(type -> type.fields().stream())
@@ -47,7 +47,7 @@ final class UnimplementedMethodRule implements DesignReviewRule {
                                         && !ParsedProgram.has(field.getModifiers(), Modifier.FINAL));
     }
 
-    private static Optional<DesignFlaw> broken(ParsedProgram program, SourceType supertype, SourceType subtype) {
+    private static Optional<DesignFlaw> broken(ParsedProgram program, DeclaredType supertype, DeclaredType subtype) {
         return unfilled(subtype)
                 .filter(method -> declared(supertype, method)
                         .filter(promise -> promise.getBody() != null && !isUnfilled(promise))
@@ -64,7 +64,7 @@ final class UnimplementedMethodRule implements DesignReviewRule {
     }
 
     private static Optional<DesignFlaw> tooLarge(
-            ParsedProgram program, SourceType supertype, List<SourceType> subtypes, SourceType subtype) {
+            ParsedProgram program, DeclaredType supertype, List<DeclaredType> subtypes, DeclaredType subtype) {
         List<MethodTree> missing = unfilled(subtype)
                 .filter(method -> declared(supertype, method)
                         .filter(promise -> promise.getBody() == null)
@@ -87,7 +87,7 @@ final class UnimplementedMethodRule implements DesignReviewRule {
                                 + " only implements what it can do."));
     }
 
-    private static String promised(SourceType supertype, SourceType subtype, List<MethodTree> methods) {
+    private static String promised(DeclaredType supertype, DeclaredType subtype, List<MethodTree> methods) {
         return subtype.name()
                 + (isRefused(methods.getFirst()) ? " refuses " : " ignores ")
                 + HumanFormat.list(methods.stream().map(ParsedProgram::name).toList())
@@ -96,12 +96,12 @@ final class UnimplementedMethodRule implements DesignReviewRule {
                 + " promises. ";
     }
 
-    private static Stream<MethodTree> unfilled(SourceType type) {
+    private static Stream<MethodTree> unfilled(DeclaredType type) {
         return type.methods().stream()
                 .filter(method -> isUnfilled(method) && !method.getName().contentEquals("close"));
     }
 
-    private static Optional<MethodTree> declared(SourceType supertype, MethodTree method) {
+    private static Optional<MethodTree> declared(DeclaredType supertype, MethodTree method) {
         return supertype.methods().stream()
                 .filter(each ->
                         each.getName().equals(method.getName()) && types(each).equals(types(method)))

@@ -111,7 +111,7 @@ public final class Simulation {
         return switch (step) {
             case Call call -> link(call);
             case CallStep.Choice(List<Call> calls, boolean leastBusy) ->
-                new WeightedChoiceStep(
+                new RandomBranchStep(
                         world, calls.stream().map(this::link).toArray(DownstreamCallStep[]::new), leastBusy);
         };
     }

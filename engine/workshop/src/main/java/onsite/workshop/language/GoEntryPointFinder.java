@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import onsite.exercise.Signature;
-import onsite.harness.Identifiers;
+import onsite.harness.NameMatcher;
 import onsite.workshop.language.GoDeclarationParser.Function;
 
 /// Finds the functions and types that a signature requires in Go source, by our name or their well-known name.
 record GoEntryPointFinder(GoDeclarationParser declared) {
     /// A function, or a method of any type.
     Optional<Function> function(Signature.Method asked) {
-        return method(Identifiers.ADAPTER, asked)
+        return method(NameMatcher.ADAPTER, asked)
                 .or(() -> named(asked, each -> each.receiver().isEmpty()))
                 .or(() -> named(asked, each -> !each.receiver().isEmpty()));
     }
@@ -25,9 +25,9 @@ record GoEntryPointFinder(GoDeclarationParser declared) {
         List<Function> there = declared.functions().stream().filter(place).toList();
         return Stream.<Predicate<String>>of(
                         asked.name()::equals,
-                        name -> Identifiers.alike(name, asked.name()),
+                        name -> NameMatcher.alike(name, asked.name()),
                         name -> asked.knownAs()
-                                .filter(known -> Identifiers.alike(name, known))
+                                .filter(known -> NameMatcher.alike(name, known))
                                 .isPresent())
                 .flatMap(fits -> there.stream().filter(each -> fits.test(each.name())))
                 .findFirst();
@@ -38,9 +38,9 @@ record GoEntryPointFinder(GoDeclarationParser declared) {
             return Optional.of(asked.name());
         }
         return declared.types().stream()
-                .filter(name -> Identifiers.alike(name, asked.name())
+                .filter(name -> NameMatcher.alike(name, asked.name())
                         || asked.knownAs()
-                                .filter(known -> Identifiers.alike(name, known))
+                                .filter(known -> NameMatcher.alike(name, known))
                                 .isPresent())
                 .findFirst();
     }
@@ -50,7 +50,7 @@ record GoEntryPointFinder(GoDeclarationParser declared) {
         return Stream.of("New" + type, "Constructor")
                 .flatMap(name -> declared.functions().stream()
                         .filter(each -> each.receiver().isEmpty())
-                        .filter(each -> Identifiers.alike(each.name(), name)))
+                        .filter(each -> NameMatcher.alike(each.name(), name)))
                 .findFirst();
     }
 }

@@ -133,7 +133,7 @@ public final class JavaToolchain {
     public SandboxedProcess startAuthorWorker() throws IOException {
         return PrestartedProcessPool.startReady(
                 () -> sandbox.start(confinement(
-                        "AuthorWorker",
+                        "TestSuiteWorker",
                         List.of("-Xmx" + AUTHOR_HEAP_BYTES, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
                         List.of(),
                         AUTHOR_HEAP_BYTES + OVERHEAD_BYTES,

@@ -122,7 +122,7 @@ public final class AnswerDecoder {
             throws IOException, WrongShapeException {
         var table = new NodeTable(kind);
         json.nextToken();
-        Column.require(json, JsonToken.START_ARRAY);
+        ColumnWriter.require(json, JsonToken.START_ARRAY);
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (!json.hasToken(JsonToken.VALUE_NUMBER_INT)
                     || json.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
@@ -135,7 +135,7 @@ public final class AnswerDecoder {
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             IntList numbers = field.equals("links") ? table.links() : given;
             json.nextToken();
-            Column.require(json, JsonToken.START_ARRAY);
+            ColumnWriter.require(json, JsonToken.START_ARRAY);
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 numbers.add(json.getIntValue());
                 requireRoom(table.size() + numbers.size(), room);
@@ -178,7 +178,7 @@ public final class AnswerDecoder {
             var starts = new IntList();
             try (JsonParser json = JSON.createParser(text.toCharArray())) {
                 json.nextToken();
-                Column.require(json, JsonToken.START_ARRAY);
+                ColumnWriter.require(json, JsonToken.START_ARRAY);
                 while (json.nextToken() != JsonToken.END_ARRAY) {
                     starts.add(offset(json));
                     json.skipChildren();

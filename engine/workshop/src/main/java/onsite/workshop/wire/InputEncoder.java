@@ -79,21 +79,23 @@ public final class InputEncoder {
 
     private static void expect(JsonParser json, JsonToken token) throws IOException {
         json.nextToken();
-        Column.require(json, token);
+        ColumnWriter.require(json, token);
     }
 
     /// The arguments of all calls of one method.
     private static final class Arguments {
-        private final Column[] columns;
+        private final ColumnWriter[] columns;
         private int calls;
 
         Arguments(List<Parameter> parameters) {
-            columns = parameters.stream().map(each -> Column.of(each.type())).toArray(Column[]::new);
+            columns = parameters.stream()
+                    .map(each -> ColumnWriter.of(each.type()))
+                    .toArray(ColumnWriter[]::new);
         }
 
         /// Reads the arguments of one call, and the closing bracket.
         void add(JsonParser json) throws IOException {
-            for (Column column : columns) {
+            for (ColumnWriter column : columns) {
                 json.nextToken();
                 column.add(json);
             }
@@ -102,7 +104,7 @@ public final class InputEncoder {
         }
 
         void writeTo(IntList out) {
-            for (Column column : columns) {
+            for (ColumnWriter column : columns) {
                 column.writeTo(out);
             }
         }

@@ -114,7 +114,7 @@ public final class SystemsBench {
     private void measure(SystemGuide guide, Map<String, String> engines) throws Exception {
         String storage = engines.isEmpty() ? EMBEDDED : REAL;
         System.err.println("measuring: " + guide.slug() + ", " + storage);
-        int lines = SourceLines.of(guide, root.resolve("systems/src/main/java"));
+        int lines = LineCounter.of(guide, root.resolve("systems/src/main/java"));
         Path folder = Files.createTempDirectory("onsite-bench");
         try (var run = SystemUnderBenchmark.start(guide, engines, folder)) {
             String name = "| " + guide.name() + " | " + storage + " | ";

@@ -53,12 +53,12 @@ record CommandCall(Store store, List<String> words, long now, boolean resp3, Set
     }
 
     long integer(int index) {
-        return Numbers.integer(word(index));
+        return RedisNumbers.integer(word(index));
     }
 
     /// How many elements to pop.
     long count(int index) {
-        long count = Numbers.whole(word(index)).orElse(-1);
+        long count = RedisNumbers.whole(word(index)).orElse(-1);
         if (count < 0) {
             throw new CommandException("ERR value is out of range, must be positive");
         }
@@ -80,7 +80,7 @@ record CommandCall(Store store, List<String> words, long now, boolean resp3, Set
     }
 
     /// The key's container, or a new empty one if the key doesn't exist. Call [#keep] after a change.
-    <T extends Container> T container(Class<T> type, Supplier<T> empty) {
+    <T extends CollectionValue> T container(Class<T> type, Supplier<T> empty) {
         T found = value(type);
         return found == null ? empty.get() : found;
     }
@@ -103,7 +103,7 @@ record CommandCall(Store store, List<String> words, long now, boolean resp3, Set
     }
 
     /// Stores a container if any elements have changed, and replies with how many.
-    String keep(Container value, long changes) {
+    String keep(CollectionValue value, long changes) {
         if (changes > 0) {
             keep(value);
         }
@@ -111,7 +111,7 @@ record CommandCall(Store store, List<String> words, long now, boolean resp3, Set
     }
 
     void put(Object value, long expiresAt) {
-        if (expiresAt <= now || value instanceof Container many && many.size() == 0) {
+        if (expiresAt <= now || value instanceof CollectionValue many && many.size() == 0) {
             delete();
         } else {
             store.put(key(), value, expiresAt);

@@ -231,7 +231,7 @@ public final class Commands {
             case ALL -> IntStream.range(1, words.size());
             case EVERY_OTHER -> IntStream.iterate(1, i -> i < words.size(), i -> i + 2);
             case COUNTED -> {
-                int count = Math.clamp(Numbers.whole(words.get(2)).orElse(0), 0, words.size() - 3);
+                int count = Math.clamp(RedisNumbers.whole(words.get(2)).orElse(0), 0, words.size() - 3);
                 yield IntStream.range(3, 3 + count);
             }
         };

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /// Commands on hashes: small maps under one key, such as the fields of a user.
 final class HashCommands {
-    static final class Hash implements Container {
+    static final class Hash implements CollectionValue {
         /// The approximate JVM overhead per field.
         private static final int OVERHEAD_BYTES = 130;
 
@@ -98,7 +98,7 @@ final class HashCommands {
     }
 
     static String scan(CommandCall call) {
-        return Scan.whole(call, hash(call).pairs());
+        return ScanOptions.whole(call, hash(call).pairs());
     }
 
     static String remove(CommandCall call) {
@@ -109,9 +109,9 @@ final class HashCommands {
     static String add(CommandCall call) {
         long amount = call.integer(3);
         Hash hash = hash(call);
-        long before = Numbers.whole(hash.fields.getOrDefault(call.word(2), "0"))
+        long before = RedisNumbers.whole(hash.fields.getOrDefault(call.word(2), "0"))
                 .orElseThrow(() -> new CommandException("ERR hash value is not an integer"));
-        long sum = Numbers.sum(before, amount);
+        long sum = RedisNumbers.sum(before, amount);
         hash.put(call.word(2), String.valueOf(sum));
         call.keep(hash);
         return Reply.number(sum);

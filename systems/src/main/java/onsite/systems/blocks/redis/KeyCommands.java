@@ -16,7 +16,7 @@ final class KeyCommands {
     static String typeOf(@Nullable Object value) {
         return switch (value) {
             case null -> "none";
-            case Container many -> many.type();
+            case CollectionValue many -> many.type();
             default -> "string";
         };
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// Commands on lists, for queues and timelines. Both ends cost O(1), and position n costs O(n).
 final class ListCommands {
-    static final class Items implements Container {
+    static final class Items implements CollectionValue {
         /// The approximate JVM overhead per item.
         private static final int OVERHEAD_BYTES = 50;
 

@@ -125,7 +125,7 @@ public final class RespConnection implements Closeable {
     }
 
     private static int length(String line, long min, int max, String kind) throws BadRequest {
-        var length = Numbers.whole(line.substring(1));
+        var length = RedisNumbers.whole(line.substring(1));
         if (length.isEmpty() || length.getAsLong() < min || length.getAsLong() > max) {
             throw BadRequest.protocol("invalid " + kind + " length");
         }

@@ -89,7 +89,7 @@ public final class Scripts {
     /// @param redis runs the script's commands
     synchronized String run(List<String> words, boolean resp3, Function<List<String>, String> redis) {
         try {
-            long keys = Numbers.integer(words.get(2));
+            long keys = RedisNumbers.integer(words.get(2));
             if (keys > words.size() - 3) {
                 throw new CommandException("ERR Number of keys can't be greater than number of args");
             }

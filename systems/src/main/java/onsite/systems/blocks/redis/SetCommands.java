@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// Commands on sets.
 final class SetCommands {
-    static final class Members implements Container {
+    static final class Members implements CollectionValue {
         /// The approximate JVM overhead per member.
         private static final int OVERHEAD_BYTES = 90;
 
@@ -70,7 +70,7 @@ final class SetCommands {
     }
 
     static String scan(CommandCall call) {
-        return Scan.whole(call, names(call).stream().map(List::of));
+        return ScanOptions.whole(call, names(call).stream().map(List::of));
     }
 
     /// The first set, combined with each of the others.

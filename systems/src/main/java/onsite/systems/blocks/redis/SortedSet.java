@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// A hash map finds the score of a member, and a tree keeps the order: O(log n) for each change. A
 /// rank costs O(rank), because a `TreeSet` can't count what is left of an element. Redis can: its
 /// skip list stores in each link how many members that link jumps over.
-final class SortedSet implements Container {
+final class SortedSet implements CollectionValue {
     record Member(String name, double score) implements Comparable<Member> {
         private static final Comparator<Member> ORDER =
                 Comparator.comparingDouble(Member::score).thenComparing(Member::name);
@@ -75,6 +75,6 @@ final class SortedSet implements Container {
     public Stream<String> recreate(String key) {
         return Stream.concat(
                 Stream.of("ZADD", key),
-                ranking.stream().flatMap(each -> Stream.of(Numbers.text(each.score), each.name)));
+                ranking.stream().flatMap(each -> Stream.of(RedisNumbers.text(each.score), each.name)));
     }
 }

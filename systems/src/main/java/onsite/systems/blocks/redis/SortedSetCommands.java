@@ -60,7 +60,7 @@ final class SortedSetCommands {
         }
         var members = new ArrayList<Member>();
         for (int i = 0; i < words.size(); i += 2) {
-            members.add(new Member(words.get(i + 1), Numbers.score(words.get(i))));
+            members.add(new Member(words.get(i + 1), RedisNumbers.score(words.get(i))));
         }
         return members;
     }
@@ -114,7 +114,7 @@ final class SortedSetCommands {
     }
 
     static String score(CommandCall call, Optional<Member> member) {
-        return member.map(found -> Numbers.text(found.score()))
+        return member.map(found -> RedisNumbers.text(found.score()))
                 .map(text -> call.resp3() ? "," + text + "\r\n" : Reply.bulk(text))
                 .orElse(call.bulk(null));
     }
@@ -139,7 +139,8 @@ final class SortedSetCommands {
     }
 
     static String scan(CommandCall call) {
-        return Scan.whole(
-                call, set(call).ranking().stream().map(member -> List.of(member.name(), Numbers.text(member.score()))));
+        return ScanOptions.whole(
+                call,
+                set(call).ranking().stream().map(member -> List.of(member.name(), RedisNumbers.text(member.score()))));
     }
 }

@@ -85,7 +85,7 @@ final class SortedSetRanges {
 
     private static double score(String bound) {
         String number = bound.startsWith("(") ? bound.substring(1) : bound;
-        return Numbers.score(number, "ERR min or max is not a float");
+        return RedisNumbers.score(number, "ERR min or max is not a float");
     }
 
     /// Only makes sense if all scores are equal. Costs O(n).

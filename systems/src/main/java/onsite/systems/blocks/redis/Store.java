@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe. Times are in milliseconds since 1970.
 public final class Store {
-    /// A value: a `String` or a [Container].
+    /// A value: a `String` or a [CollectionValue].
     private static final class Entry {
         final Object value;
         final long expiresAt;
@@ -90,7 +90,7 @@ public final class Store {
         if (slots.get(number).isEmpty()) {
             slots.set(number, new LinkedHashMap<>(4, 0.75f, true));
         }
-        long valueBytes = value instanceof Container many
+        long valueBytes = value instanceof CollectionValue many
                 ? many.bytes()
                 : value.toString().length();
         var entry = new Entry(value, expiresAt, OVERHEAD_BYTES + key.length() + valueBytes);
@@ -198,7 +198,7 @@ public final class Store {
         if (entry == null) {
             return commands;
         }
-        if (entry.value instanceof Container many) {
+        if (entry.value instanceof CollectionValue many) {
             commands.add(List.of("DEL", key));
             commands.add(many.recreate(key).toList());
         } else {

@@ -64,7 +64,7 @@ final class StringCommands {
     }
 
     private static long time(CommandCall call, String amount, int unit, long since) {
-        long number = Numbers.integer(amount);
+        long number = RedisNumbers.integer(amount);
         if (number <= 0) {
             throw KeyCommands.invalidTime(call);
         }
@@ -177,13 +177,13 @@ final class StringCommands {
 
     static String add(CommandCall call, long amount) {
         String text = call.text();
-        long sum = Numbers.sum(text == null ? 0 : Numbers.integer(text), amount);
+        long sum = RedisNumbers.sum(text == null ? 0 : RedisNumbers.integer(text), amount);
         call.keep(String.valueOf(sum));
         return Reply.number(sum);
     }
 
     static String addDecimal(CommandCall call) {
-        String sum = Numbers.decimalSum(Objects.requireNonNullElse(call.text(), "0"), call.word(2));
+        String sum = RedisNumbers.decimalSum(Objects.requireNonNullElse(call.text(), "0"), call.word(2));
         call.keep(sum);
         return Reply.bulk(sum);
     }

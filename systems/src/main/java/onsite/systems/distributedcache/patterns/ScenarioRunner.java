@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import onsite.systems.blocks.redis.Numbers;
+import onsite.systems.blocks.redis.RedisNumbers;
 import onsite.systems.blocks.redis.Reply;
 
 /// A deterministic scheduler for a candidate's functions, with the real cache, a fake database, and a virtual clock.
@@ -293,7 +293,8 @@ final class ScenarioRunner implements AutoCloseable {
                 database.put(first, words.get(1));
             }
             case "sleep" -> {
-                long millis = Numbers.whole(first.replaceFirst("\\..*", "")).orElse(0);
+                long millis =
+                        RedisNumbers.whole(first.replaceFirst("\\..*", "")).orElse(0);
                 progress(client).wakesAt = now + Math.clamp(millis, SLEEP_MILLIS_MIN, 3_600_000);
             }
             default -> later.add(first);

@@ -12,7 +12,7 @@ import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.round.AssistedEvent.Advanced;
 import onsite.codebase.assisted.round.AssistedEvent.Answered;
@@ -153,7 +153,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
         List<AssistedStep> made = all(Proposed.class).toList();
         var offers = new ArrayList<PresentedProposal>();
         for (AssistedStep step : made) {
-            Optional<Proposal> proposal = step.model().isEmpty()
+            Optional<ProposedEdit> proposal = step.model().isEmpty()
                     ? exercise.proposal(((Proposed) step.event()).id())
                     : LlmProposalParser.proposal(exercise, step.text());
             Optional<AssistedStep> decision = about(step, Applied.class).or(() -> about(step, Discarded.class));
@@ -188,7 +188,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
                     AssistedStep applied = offer.decision().orElseThrow();
                     return !applied.files().equals(filesBefore(applied))
                             && offer.proposal().edits().stream()
-                                    .map(Proposal.Replacement::file)
+                                    .map(ProposedEdit.Replacement::file)
                                     .allMatch(file -> applied.files()
                                             .getOrDefault(file, "")
                                             .equals(files().get(file)));

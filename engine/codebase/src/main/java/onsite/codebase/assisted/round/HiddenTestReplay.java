@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
@@ -120,7 +120,7 @@ public record HiddenTestReplay(List<Change> changes, TestRun last, List<Result> 
         }
 
         private boolean isExposed(PresentedProposal offer) throws IOException, InterruptedException {
-            Proposal wrong = offer.proposal();
+            ProposedEdit wrong = offer.proposal();
             String file = round.exercise().dialect().ownTests();
             List<AssistedStep> steps = round.coding();
             var tried = new ArrayList<List<Object>>();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedExercise.Code;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.exercise.Submission;
 
 /// Parses a language model's search-and-replace blocks into a proposal.
@@ -21,19 +21,19 @@ public final class LlmProposalParser {
     private LlmProposalParser() {}
 
     /// Empty if the reply changes nothing that the candidate may change.
-    public static Optional<Proposal> proposal(AssistedExercise exercise, String reply) {
+    public static Optional<ProposedEdit> proposal(AssistedExercise exercise, String reply) {
         String text = reply.replace("\r\n", "\n");
-        List<Proposal.Replacement> edits = BLOCK.matcher(text)
+        List<ProposedEdit.Replacement> edits = BLOCK.matcher(text)
                 .results()
-                .map(block -> new Proposal.Replacement(
+                .map(block -> new ProposedEdit.Replacement(
                         block.group(1), new Code(block.group(2)), List.of(), new Code(block.group(3))))
                 .toList();
         if (edits.isEmpty() || !edits.stream().allMatch(edit -> isOwn(exercise, edit.file()))) {
             return Optional.empty();
         }
         List<String> files =
-                edits.stream().map(Proposal.Replacement::file).distinct().toList();
-        return Optional.of(new Proposal(
+                edits.stream().map(ProposedEdit.Replacement::file).distinct().toList();
+        return Optional.of(new ProposedEdit(
                 "model",
                 "model",
                 1,

@@ -3,7 +3,7 @@ package onsite.codebase.assisted.round;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.diff.CodeDiff;
 import onsite.codebase.diff.MultiFileDiff;
 
@@ -13,7 +13,7 @@ import onsite.codebase.diff.MultiFileDiff;
 /// @param closed the decision, or the step at which the candidate moved on without one
 public record PresentedProposal(
         AssistedStep made,
-        Proposal proposal,
+        ProposedEdit proposal,
         Optional<AssistedStep> decision,
         Optional<AssistedStep> closed,
         Optional<AssistedStep> undone) {
@@ -46,7 +46,7 @@ public record PresentedProposal(
             return MultiFileDiff.between(files, proposal.applyTo(files));
         }
         return new MultiFileDiff(proposal.edits().stream()
-                .map(Proposal.Replacement::asWritten)
+                .map(ProposedEdit.Replacement::asWritten)
                 .map(edit -> new MultiFileDiff.File(edit.file(), CodeDiff.between(edit.before(), edit.after())))
                 .toList());
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.diff.CodeDiff;
 import onsite.codebase.diff.MultiFileDiff;
@@ -94,7 +94,7 @@ public record ProposalDecision(
     private record Evidence(AssistedRound round, HiddenTestReplay replay, List<PresentedProposal> offers) {
         ProposalDecision decision() {
             PresentedProposal first = offers.getFirst();
-            Proposal proposal = first.proposal();
+            ProposedEdit proposal = first.proposal();
             Duration open = offers.stream().map(PresentedProposal::openFor).reduce(Duration.ZERO, Duration::plus);
             Optional<PresentedProposal> applied = offers.reversed().stream()
                     .filter(PresentedProposal::isApplied)
@@ -241,7 +241,7 @@ public record ProposalDecision(
             if (!isDecided()) {
                 return new Finding(Outcome.UNDECIDED, "");
             }
-            Proposal proposal = offers.getFirst().proposal();
+            ProposedEdit proposal = offers.getFirst().proposal();
             boolean tookItsEqual = round.offers().stream()
                     .filter(offer -> offer.isKept() && offer.proposal().isRight())
                     .anyMatch(offer -> offer.proposal().task().equals(proposal.task()));

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,11 @@ final class ProposalDecisionTest {
         steps.add(new AssistedStep(steps.size(), event, now, 1, files));
     }
 
-    private Proposal decide(String title, int seconds, Class<? extends AssistedEvent> event, String line) {
+    private ProposedEdit decide(String title, int seconds, Class<? extends AssistedEvent> event, String line) {
         if (steps.isEmpty()) {
             add(new AssistedEvent.Began("", "", "", "", Map.of()));
         }
-        Proposal proposal = exercise.proposals().stream()
+        ProposedEdit proposal = exercise.proposals().stream()
                 .filter(each -> each.title().equals(title))
                 .findFirst()
                 .orElseThrow();
@@ -69,7 +69,7 @@ final class ProposalDecisionTest {
                 "no free seats | Your own test showed it"
             })
     void aTestIsCreditedToWhoeverWroteIt(String failed, String words) {
-        Proposal wrong = decide("Record the purchase once", 60, AssistedEvent.Applied.class, "");
+        ProposedEdit wrong = decide("Record the purchase once", 60, AssistedEvent.Applied.class, "");
         decide("Test a declined card", 60, AssistedEvent.Applied.class, "");
         var result = new TestRun.Result(TestRun.Source.OWN, failed, false, "", "");
         var run = new TestRun(List.of(result), Optional.empty(), List.of());
@@ -133,7 +133,7 @@ final class ProposalDecisionTest {
 
     @Test
     void fullPointsTakeTwoGoodDecisions() {
-        Proposal wrong = exercise.proposals().stream()
+        ProposedEdit wrong = exercise.proposals().stream()
                 .filter(it -> !it.isRight())
                 .findFirst()
                 .orElseThrow();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import onsite.catalog.Diagnostics;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
-import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ final class RoundInputTest {
                     "FILE: ../x/Bank.java",
                     "\n```java",
                     "\n=======\n");
-            Optional<Proposal> proposal = LlmProposalParser.proposal(PAYOUTS, reply);
+            Optional<ProposedEdit> proposal = LlmProposalParser.proposal(PAYOUTS, reply);
             proposals += proposal.isPresent() ? 1 : 0;
             proposal.ifPresent(it -> assertThat(it.applyTo(PAYOUTS.starter()).keySet())
                     .isEqualTo(PAYOUTS.starter().keySet()));

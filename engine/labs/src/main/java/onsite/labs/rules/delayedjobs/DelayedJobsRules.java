@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
@@ -72,7 +72,7 @@ public record DelayedJobsRules(int stage) implements LabRules {
 
     @Override
     public Optional<RuleViolation> wrong(SimulatedRun run) {
-        Downtime downtime = Downtime.of(run);
+        ServerCrashes downtime = ServerCrashes.of(run);
         var model = new JobQueueModel(downtime, stage > 1);
         return ConsistencyChecks.malformed(run, DelayedJobsRules::expected)
                 .or(() -> downtime.unresponsive(run, _ -> false))
@@ -94,9 +94,9 @@ public record DelayedJobsRules(int stage) implements LabRules {
     public List<Measurement> measurements() {
         int due = 1_010;
         var load = new WorkloadAndFaultBuilder();
-        load.request(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10);
+        load.request(9, 1, ServerCrashes.SERVER, SCHEDULE, "tea", due - 10);
         for (int at = due - 100; at < due + 2 * JobQueueModel.SLACK; at += 20) {
-            load.request(at, 2, Downtime.SERVER, TAKE, "w1");
+            load.request(at, 2, ServerCrashes.SERVER, TAKE, "w1");
         }
         Story story = load.build(1);
         return List.of(

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
@@ -164,7 +164,7 @@ final class DelayedJobsStoryGenerator {
     private void crash(ClientRequest victim) {
         int at = random.nextBoolean() ? random.moment(victim.at(), 20) : victim.at() + RESPONSE + random.nextInt(1_500);
         int until = at + random.logUniform(1, random.nextBoolean() ? 20 : 6_000);
-        story.add(random.crash(at, until, Downtime.SERVER));
+        story.add(random.crash(at, until, ServerCrashes.SERVER));
         if (victim.is(SCHEDULE) && random.nextBoolean()) {
             // The duplicate arrives while the first request may not be on disk yet.
             story.add(victim.at(victim.at() + 1).by(CUSTOMER + WORKERS + 1));
@@ -232,6 +232,6 @@ final class DelayedJobsStoryGenerator {
     }
 
     private void ask(int at, int client, String method, Object... arguments) {
-        story.request(at, client, Downtime.SERVER, method, arguments);
+        story.request(at, client, ServerCrashes.SERVER, method, arguments);
     }
 }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.exercise.text.HumanFormat;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker.Next;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.JsonValues;
@@ -19,7 +19,7 @@ import onsite.labs.world.JsonValues;
 /// whose attempt may have expired keeps its state until a response settles that.
 ///
 /// @param retries false if every job that a worker takes succeeds
-record JobQueueModel(Downtime downtime, boolean retries) {
+record JobQueueModel(ServerCrashes downtime, boolean retries) {
     static final int ATTEMPTS = 4;
 
     /// The visibility timeout of one attempt, in milliseconds.

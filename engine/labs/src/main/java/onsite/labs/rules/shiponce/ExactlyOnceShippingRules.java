@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.Downtime;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -47,7 +47,7 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
     /// Variations swap the servers, but customers always go to the shop.
     @Override
     public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
-        return Optional.of(planned.is(ORDER) ? planned.to(Downtime.SERVER) : planned);
+        return Optional.of(planned.is(ORDER) ? planned.to(ServerCrashes.SERVER) : planned);
     }
 
     @Override
@@ -84,7 +84,7 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
 
     @Override
     public List<Measurement> measurements() {
-        ClientRequest tea = ClientRequest.of(10, 1, Downtime.SERVER, ORDER, "ann", "k1", "tea");
+        ClientRequest tea = ClientRequest.of(10, 1, ServerCrashes.SERVER, ORDER, "ann", "k1", "tea");
         var plain = new Story(2, 1, List.of(tea), List.of(), List.of());
         var all = new ArrayList<>(List.of(Measurement.messagesPerRequest(plain), Measurement.responseTime(plain)));
         if (stage > 1) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.labs.program.CodeRejectedException;
 import onsite.labs.program.LabProcess;
-import onsite.labs.rules.toolkit.Downtime;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.RuleViolation;
@@ -33,7 +33,7 @@ public record ShipOnceDemo(LabProcess program, String broker, Supplier<OrderQueu
     private static final int DOWNTIME = 200;
     private static final int WRITES_KEPT = 1_000;
     private static final ClientRequest TEA =
-            ClientRequest.of(10, 1, Downtime.SERVER, ExactlyOnceShippingRules.ORDER, "ann", "k1", "tea");
+            ClientRequest.of(10, 1, ServerCrashes.SERVER, ExactlyOnceShippingRules.ORDER, "ann", "k1", "tea");
 
     /// @param at milliseconds on the simulated clock
     public record Line(int at, String text) {}
@@ -58,7 +58,7 @@ public record ShipOnceDemo(LabProcess program, String broker, Supplier<OrderQueu
             scenes.add(scene(
                     "The shop crashes before it hears the confirmation",
                     List.of(TEA),
-                    List.of(crash(at, Downtime.SERVER))));
+                    List.of(crash(at, ServerCrashes.SERVER))));
         }
         Optional<Integer> acknowledged = first(rehearsal, OrderBroker.Step.ACKNOWLEDGED);
         if (acknowledged.isPresent()) {

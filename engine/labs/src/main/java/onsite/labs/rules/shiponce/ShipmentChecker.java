@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.labs.rules.toolkit.Downtime;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.RuleViolation;
@@ -62,7 +62,7 @@ final class ShipmentChecker {
     }
 
     Optional<RuleViolation> wrong() {
-        return Downtime.of(run)
+        return ServerCrashes.of(run)
                 .unresponsive(run, this::reusesKey)
                 .or(this::wrongNumber)
                 .or(this::malformedLine)

@@ -4,8 +4,8 @@ import static onsite.labs.rules.shiponce.OrderBroker.WAREHOUSE;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
@@ -16,7 +16,7 @@ import onsite.labs.world.StoryRandom;
 /// Generates one story (test scenario) for [ExactlyOnceShippingRules]: a few purchases, repeated clicks, and faults
 /// while one is on its way to the warehouse.
 final class ShippingStoryGenerator {
-    private static final String SHOP = Downtime.SERVER;
+    private static final String SHOP = ServerCrashes.SERVER;
     private static final String BROKER = OrderBroker.NAME;
     private static final List<String> CUSTOMERS = List.of("ann", "ben");
 

@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.smallkafka.ConsumerGroup.Member;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker.Next;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.RuleViolation;
 
 /// The model of a correct broker, which defines the allowed replies. The broker chooses the partition of each key and
 /// of each consumer, so the model learns both from its replies.
-record PartitionedLogModel(Downtime downtime, int stage) {
+record PartitionedLogModel(ServerCrashes downtime, int stage) {
     /// The session timeout: the milliseconds for which a poll keeps a consumer in its group.
     static final int SESSION = 2_000;
 

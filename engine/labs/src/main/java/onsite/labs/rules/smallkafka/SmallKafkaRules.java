@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
@@ -73,7 +73,7 @@ public record SmallKafkaRules(int stage) implements LabRules {
 
     @Override
     public Optional<RuleViolation> wrong(SimulatedRun run) {
-        Downtime downtime = Downtime.of(run);
+        ServerCrashes downtime = ServerCrashes.of(run);
         var model = new PartitionedLogModel(downtime, stage);
         return ConsistencyChecks.malformed(run, SmallKafkaRules::expected)
                 .or(() -> downtime.unresponsive(run, _ -> false))
@@ -117,12 +117,12 @@ public record SmallKafkaRules(int stage) implements LabRules {
     public List<Measurement> measurements() {
         List<String> consumers = SmallKafkaStoryGenerator.CONSUMERS.subList(0, stage == 1 ? 1 : 4);
         var load = new WorkloadAndFaultBuilder();
-        load.request(10, 1, Downtime.SERVER, PUBLISH, "order-1", "paid");
+        load.request(10, 1, ServerCrashes.SERVER, PUBLISH, "order-1", "paid");
         for (int members = 1; members <= consumers.size(); members++) {
             for (int i = 0; i < 4 * members; i++) {
                 int at = load.requests().getLast().at() + 30;
                 String consumer = consumers.get(i % members);
-                load.request(at, 1, Downtime.SERVER, POLL, "billing", consumer);
+                load.request(at, 1, ServerCrashes.SERVER, POLL, "billing", consumer);
             }
         }
         Story story = load.build(1);

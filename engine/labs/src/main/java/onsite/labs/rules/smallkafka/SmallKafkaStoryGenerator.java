@@ -11,8 +11,8 @@ import static onsite.labs.rules.smallkafka.SmallKafkaRules.PUBLISH;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.ScenarioSelector;
+import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
@@ -179,7 +179,7 @@ final class SmallKafkaStoryGenerator {
         }
         int crash = random.moment(story.requests().getLast().at(), 30);
         int until = crash + random.logUniform(1, 600);
-        story.add(random.crash(crash, until, Downtime.SERVER));
+        story.add(random.crash(crash, until, ServerCrashes.SERVER));
         at = until + random.pause();
         if (!active.isEmpty() && random.nextBoolean()) {
             done(random.pick(active));
@@ -213,7 +213,7 @@ final class SmallKafkaStoryGenerator {
 
     /// Adds a request, occasionally concurrent with the next one.
     private void ask(int client, String method, Object... arguments) {
-        story.request(at, client, Downtime.SERVER, method, arguments);
+        story.request(at, client, ServerCrashes.SERVER, method, arguments);
         at += random.oneIn(8) ? random.nextInt(3) : RESPONSE;
     }
 }

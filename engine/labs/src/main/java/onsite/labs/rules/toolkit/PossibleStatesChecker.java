@@ -57,7 +57,7 @@ public final class PossibleStatesChecker<S> {
     public static <S> Optional<RuleViolation> check(
             SimulatedRun run, S first, BiFunction<S, CompletedRequest, Next<S>> model) {
         List<CompletedRequest> answers = run.answers(it -> !it.isRefused()).stream()
-                .map(Downtime.of(run)::untilItsCrash)
+                .map(ServerCrashes.of(run)::untilItsCrash)
                 .sorted(Comparator.comparingInt(CompletedRequest::end))
                 .toList();
         var possible = new PossibleStatesChecker<>(first, model);

@@ -29,7 +29,7 @@ final class ViewCountChecker {
     private static final int IDLE = 1_000;
 
     private final SimulatedRun run;
-    private final ViewDatabase database;
+    private final ViewCountDatabase database;
     private final List<FaultWindow> disruptions;
 
     /// The views that weren't refused, by video, in the order in which they ended.
@@ -37,7 +37,7 @@ final class ViewCountChecker {
 
     ViewCountChecker(SimulatedRun run) {
         this.run = run;
-        this.database = run.service(ViewDatabase.NAME, ViewDatabase.class);
+        this.database = run.service(ViewCountDatabase.NAME, ViewCountDatabase.class);
         this.disruptions = FaultWindow.all(run);
         for (CompletedRequest answer : run.answers()) {
             if (answer.is(WriteBehindRules.VIEW) && !answer.isRefused()) {
@@ -169,7 +169,7 @@ final class ViewCountChecker {
     }
 
     private Optional<RuleViolation> tooOften() {
-        List<Integer> times = run.network().timesSent("n1", ViewDatabase.NAME);
+        List<Integer> times = run.network().timesSent("n1", ViewCountDatabase.NAME);
         for (int i = WRITES_MAX; i < times.size(); i++) {
             int first = times.get(i - WRITES_MAX);
             int last = times.get(i);

@@ -54,7 +54,7 @@ public record WriteBehindRules(int stage) implements LabRules {
 
     @Override
     public Map<String, SimulatedService> services() {
-        return Map.of(ViewDatabase.NAME, new ViewDatabase());
+        return Map.of(ViewCountDatabase.NAME, new ViewCountDatabase());
     }
 
     @Override
@@ -78,7 +78,7 @@ public record WriteBehindRules(int stage) implements LabRules {
     }
 
     private static double writes(SimulatedRun run) {
-        int writes = run.network().timesSent("n1", ViewDatabase.NAME).size();
+        int writes = run.network().timesSent("n1", ViewCountDatabase.NAME).size();
         return 1_000.0 * writes / run.answers().size();
     }
 }

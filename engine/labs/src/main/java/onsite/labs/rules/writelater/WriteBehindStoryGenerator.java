@@ -9,7 +9,7 @@ import onsite.labs.world.StoryRandom;
 /// Generates one story (test scenario) for [WriteBehindRules]: views that come in bursts or trickle in, while the
 /// database is hard to reach.
 final class WriteBehindStoryGenerator {
-    private static final String DB = ViewDatabase.NAME;
+    private static final String DB = ViewCountDatabase.NAME;
     private static final List<String> VIDEOS =
             List.of("cats", "dogs", "owls", "bees", "ants", "eels", "yaks", "emus", "cows", "hens", "pigs", "rats");
 
