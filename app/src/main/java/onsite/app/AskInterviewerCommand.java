@@ -24,6 +24,7 @@ import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
+import onsite.exercise.text.HumanFormat;
 import onsite.listening.questions.KeywordMatcher;
 import onsite.listening.questions.KeywordMatcher.Match;
 import onsite.listening.questions.QuestionMatcher;
@@ -119,12 +120,12 @@ final class AskInterviewerCommand implements Runnable {
     }
 
     private static List<String> says(String answer) {
-        return List.of("  says    " + answer.strip().replaceAll("\\s+", " "));
+        return List.of("  says    " + HumanFormat.oneLine(answer));
     }
 
     private static List<String> offers(Stream<String> choices) {
-        List<String> lines = choices.map(each -> "  offers  " + each.strip().replaceAll("\\s+", " "))
-                .toList();
+        List<String> lines =
+                choices.map(each -> "  offers  " + HumanFormat.oneLine(each)).toList();
         return lines.isEmpty() ? List.of("  has no answer") : lines;
     }
 }

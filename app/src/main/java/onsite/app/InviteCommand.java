@@ -23,7 +23,7 @@ final class InviteCommand implements Runnable {
     private @Nullable String address;
 
     @Option(names = "--role", paramLabel = "ROLE", description = "member (the default), teacher or administrator")
-    private String role = Role.MEMBER.word();
+    private String role = Role.MEMBER.id();
 
     @Option(names = "--count", paramLabel = "N", description = "default: 1")
     private int count = 1;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.practice.ContentCheckTask.Inputs;
+import onsite.catalog.file.Sha256Builder;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.sandbox.CacheFile;

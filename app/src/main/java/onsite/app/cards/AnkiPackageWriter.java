@@ -3,7 +3,6 @@ package onsite.app.cards;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import onsite.catalog.file.TextResource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -165,13 +165,6 @@ public final class AnkiPackageWriter {
     }
 
     private static String resource(String name) {
-        try (InputStream in = AnkiPackageWriter.class.getResourceAsStream("/onsite/anki/" + name)) {
-            if (in == null) {
-                throw new IllegalStateException("the program was built without " + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new IllegalStateException(name + " can't be read from the program", e);
-        }
+        return TextResource.read(AnkiPackageWriter.class, "/onsite/anki/" + name);
     }
 }

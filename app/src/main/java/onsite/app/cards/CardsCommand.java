@@ -98,11 +98,8 @@ public final class CardsCommand implements Callable<Integer> {
 
     private void print(Card card) {
         var terminal = context.terminal();
-        String start = "  "
-                + TextLayout.padded(card.id().text(), ID_WIDTH)
-                + " "
-                + TextLayout.padded(card.kind().id(), KIND_WIDTH)
-                + " ";
+        String id = TextLayout.padded(card.id().text(), ID_WIDTH);
+        String start = "  " + id + " " + TextLayout.padded(card.kind().id(), KIND_WIDTH) + " ";
         String question =
                 TextLayout.cut(card.question().replaceAll("\\s+", " "), Math.max(10, Terminal.WIDTH - start.length()));
         terminal.out().println(start + terminal.paint().faint(question));

@@ -68,11 +68,8 @@ public record BoardView(
 
         public String words() {
             return own.confidenceInterval()
-                            .map(likely -> "Your real odds are probably between "
-                                    + percent(likely.low())
-                                    + " and "
-                                    + percent(likely.high())
-                                    + ".")
+                            .map(likely -> "Your real odds are probably between %s and %s."
+                                    .formatted(percent(likely.low()), percent(likely.high())))
                             .orElse("")
                     + typical.map(rate -> " Typical is " + percent(rate) + ".").orElse("");
         }

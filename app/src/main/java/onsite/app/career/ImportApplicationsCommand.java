@@ -126,13 +126,9 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     private ApplicationImport readable() {
         ApplicationImport table = table();
         if (table.refusal().isPresent()) {
-            throw new BadInputException(table.refusal().get()
-                    + (table.lacksCompany() ? " Add --column NAME=company" : "")
-                    + (table.lacksCompany() && table.isHeaderUnsure()
-                            ? ", or --no-header if that line is an application"
-                            : "")
-                    + (table.lacksCompany() ? "." : "")
-                    + " Nothing was added.");
+            String noHeader = table.isHeaderUnsure() ? ", or --no-header if that line is an application" : "";
+            String advice = table.lacksCompany() ? " Add --column NAME=company" + noHeader + "." : "";
+            throw new BadInputException(table.refusal().get() + advice + " Nothing was added.");
         }
         return table;
     }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 
 /// The user's overrides for the guessed columns, statuses, date order and header of an imported table.
 final class ImportMappingOverrides {
@@ -17,7 +18,7 @@ final class ImportMappingOverrides {
 
     /// Normalizes case and whitespace.
     static String key(String name) {
-        return name.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+        return HumanFormat.oneLine(name).toLowerCase(Locale.ROOT);
     }
 
     void column(String name, ImportColumn column) {

@@ -32,12 +32,9 @@ final class KattisPackageJudge {
 
     private static BadInputException refusal(Path folder, KattisReadResult reading) {
         int more = reading.obstacles().size() - 1;
-        return new BadInputException("The package "
-                + folder
-                + " can't be judged with: "
-                + reading.obstacles().getFirst()
-                + (more > 0 ? " (and " + more + " more; ./onsite content check lists them)" : "")
-                + ".");
+        String rest = more > 0 ? " (and " + more + " more; ./onsite content check lists them)" : "";
+        return new BadInputException("The package %s can't be judged with: %s%s."
+                .formatted(folder, reading.obstacles().getFirst(), rest));
     }
 
     Verdict print(SubmittedFiles files, boolean json) throws InterruptedException {

@@ -3,6 +3,7 @@ package onsite.app.coding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
@@ -24,13 +25,10 @@ public record ProblemFinder(CommandContext context) {
             return found.get();
         }
         ProblemCatalog catalog = context.loadContent().catalog();
-        throw new BadInputException("There's no problem called "
-                + ErrorText.quoted(slug)
-                + ErrorText.nearest(
-                                slug,
-                                catalog.problems().keySet().stream()
-                                        .map(Slug::text)
-                                        .toList())
+        List<String> slugs =
+                catalog.problems().keySet().stream().map(Slug::text).toList();
+        throw new BadInputException("There's no problem called " + ErrorText.quoted(slug)
+                + ErrorText.nearest(slug, slugs)
                         .map(near -> "; did you mean " + near + "?")
                         .orElse(". To list all problems, run ./onsite problems."));
     }
@@ -81,15 +79,9 @@ public record ProblemFinder(CommandContext context) {
         PackageReadResult reading = ProblemPackage.read(directory);
         return reading.problem().orElseThrow(() -> {
             Diagnostic first = reading.diagnostics().getFirst();
-            return new BadInputException("The problem "
-                    + directory.getFileName()
-                    + " has a mistake: "
-                    + first
-                    + (reading.diagnostics().size() > 1
-                            ? " (and "
-                                    + (reading.diagnostics().size() - 1)
-                                    + " more; ./onsite content check lists them)"
-                            : ""));
+            int more = reading.diagnostics().size() - 1;
+            String rest = more > 0 ? " (and " + more + " more; ./onsite content check lists them)" : "";
+            return new BadInputException("The problem " + directory.getFileName() + " has a mistake: " + first + rest);
         });
     }
 

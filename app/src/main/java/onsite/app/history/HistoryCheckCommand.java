@@ -141,10 +141,8 @@ public final class HistoryCheckCommand implements Callable<Integer> {
         switch (result) {
             case LinearizabilityResult.Linearizable _ ->
                 terminal.out()
-                        .println(terminal.paint().good("Linearizable")
-                                + ": an order of all "
-                                + operations
-                                + " operations explains every result.");
+                        .println("%s: an order of all %s operations explains every result."
+                                .formatted(terminal.paint().good("Linearizable"), operations));
             case LinearizabilityResult.Undecided _ -> {
                 terminal.out()
                         .println(terminal.paint().warning("Undecided")

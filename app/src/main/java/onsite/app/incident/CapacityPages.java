@@ -132,13 +132,8 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
         if (!text.matches("\\d{1,4}")
                 || Integer.parseInt(text) < field.least()
                 || Integer.parseInt(text) > field.most()) {
-            throw OnCallActions.refusal("For “"
-                    + field.label()
-                    + "”, type a whole number from "
-                    + field.least()
-                    + " to "
-                    + field.most()
-                    + ".");
+            throw OnCallActions.refusal("For “%s”, type a whole number from %s to %s."
+                    .formatted(field.label(), field.least(), field.most()));
         }
         return Integer.parseInt(text);
     }

@@ -69,11 +69,8 @@ public record CapacityView(CapacityExercise exercise, String address, List<Shift
         }
         if (answer().isPresent()) {
             int runs = exercise.checks(answer().get()).size();
-            return "Checking your answer: run "
-                    + Math.min(runs, checks().size() + 1)
-                    + " of "
-                    + runs
-                    + ". Each takes about half a minute.";
+            return "Checking your answer: run %s of %s. Each takes about half a minute."
+                    .formatted(Math.min(runs, checks().size() + 1), runs);
         }
         return isBusy() ? "Measuring. That takes about half a minute." : "The shop is ready.";
     }

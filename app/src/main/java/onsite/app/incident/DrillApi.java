@@ -119,7 +119,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         ObjectNode failing = json.putObject("failing");
         for (UserJourney journey : shift.troubled(shift.now())) {
             failing.put(
-                    journey.word(),
+                    journey.id(),
                     shift.impact()
                                     .of(journey, shift.now() - RECENT, shift.now())
                                     .percent()

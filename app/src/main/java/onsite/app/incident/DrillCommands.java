@@ -9,7 +9,6 @@ import java.util.Optional;
 import onsite.app.command.CommandContext;
 import onsite.app.web.JsonResponses;
 import onsite.incident.drill.UserJourney;
-import onsite.incident.shift.CustomerImpact;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -116,17 +115,17 @@ public final class DrillCommands {
                     + answer.path("customers").asText());
             lines.add(
                     answer.hasNonNull("page")
-                            ? "The pager first rang at "
-                                    + answer.path("page").asText()
-                                    + ". Its latest message: "
-                                    + answer.path("pager").asText()
+                            ? "The pager first rang at %s. Its latest message: %s"
+                                    .formatted(
+                                            answer.path("page").asText(),
+                                            answer.path("pager").asText())
                             : "The pager hasn't rung.");
             answer.path("failing")
                     .properties()
                     .forEach(each -> lines.add("Failing or slow right now: "
                             + Math.round(100 * each.getValue().asDouble())
                             + "% of "
-                            + CustomerImpact.journey(each.getKey())
+                            + UserJourney.of(each.getKey())
                                     .map(UserJourney::plural)
                                     .orElse(each.getKey())));
             answer.path("did")

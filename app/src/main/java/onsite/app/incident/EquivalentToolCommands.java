@@ -32,11 +32,8 @@ public record EquivalentToolCommands(String command, List<Way> atWork) {
                 "grep -hF '" + part + "' *.jsonl | jq .",
                 List.of(new Way(
                         "Grafana Loki counts log lines with LogQL:",
-                        "sum(count_over_time({service_name=\""
-                                + safe(group.service())
-                                + "\"} |= \""
-                                + part
-                                + "\" [1m]))")));
+                        "sum(count_over_time({service_name=\"%s\"} |= \"%s\" [1m]))"
+                                .formatted(safe(group.service()), part))));
     }
 
     static EquivalentToolCommands trace(RequestTrace trace) {

@@ -177,8 +177,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
     /// @param about the names of the affected journeys, or `nothing`; may be empty
     /// @param next minutes until the next update; may be empty
     void tell(String text, List<String> about, String next) {
-        List<String> known = Stream.concat(
-                        UserJourney.OF_CUSTOMERS.stream().map(UserJourney::word), Stream.of("nothing"))
+        List<String> known = Stream.concat(UserJourney.OF_CUSTOMERS.stream().map(UserJourney::id), Stream.of("nothing"))
                 .toList();
         if (!known.containsAll(about)) {
             throw refusal("Say what's affected with " + ErrorText.either(known) + ".");

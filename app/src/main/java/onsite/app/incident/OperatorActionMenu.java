@@ -55,8 +55,7 @@ public record OperatorActionMenu(String id, String label, List<Item> items) {
             case SERVICE, JOB -> chosen(verb, choices);
             case SWITCH ->
                 Stream.of(FeatureFlag.values())
-                        .map(it -> new Item(
-                                verb.words() + " " + it.word(), it.word(), "", "When it's on: " + it.meaning()))
+                        .map(it -> new Item(verb.words() + " " + it.id(), it.id(), "", "When it's on: " + it.meaning()))
                         .toList();
             case SETTING ->
                 Stream.of(ShopSetting.values())
@@ -67,7 +66,7 @@ public record OperatorActionMenu(String id, String label, List<Item> items) {
 
     private static Stream<Item> settings(ShopSetting setting) {
         return setting.defaults().keySet().stream()
-                .map(service -> setting.word() + " of " + service.word())
+                .map(service -> setting.id() + " of " + service.id())
                 .map(name -> new Item(
                         "set " + name + " to", name, setting.least() + " to " + setting.most(), setting.meaning()));
     }

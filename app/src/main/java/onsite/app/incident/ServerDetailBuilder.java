@@ -22,20 +22,13 @@ record ServerDetailBuilder(OnCallShift shift, ShopTelemetry telemetry) {
         List<SignalDetail> parts = new ArrayList<>();
         for (Gauge gauge : telemetry.gauges()) {
             if (gauge.server().equals(name)) {
+                String limit = gauge.limit().map(it -> " of " + Math.round(it)).orElse("");
+                String latest = Math.round(IncidentCharts.latest(gauge)) + limit;
+                String caption = latest + " at " + shift.clock(shift.now()) + ", up to " + Math.round(gauge.highest());
                 parts.add(new SignalDetail(
                         gauge.label(),
                         gauge.evidence(),
-                        SignalDetailBuilder.curve(
-                                shift,
-                                Math.round(IncidentCharts.latest(gauge))
-                                        + gauge.limit()
-                                                .map(it -> " of " + Math.round(it))
-                                                .orElse("")
-                                        + " at "
-                                        + shift.clock(shift.now())
-                                        + ", up to "
-                                        + Math.round(gauge.highest()),
-                                IncidentCharts.gauge(gauge, shift.now()))));
+                        SignalDetailBuilder.curve(shift, caption, IncidentCharts.gauge(gauge, shift.now()))));
             }
         }
         if (!parts.isEmpty()) {
@@ -44,14 +37,14 @@ record ServerDetailBuilder(OnCallShift shift, ShopTelemetry telemetry) {
         if (name.equals(ConsolePanelBuilder.DATABASE)) {
             SignalDetailBuilder.table(telemetry::jobs).forEach(parts::add);
         }
-        if (name.equals(ConsolePanelBuilder.DATABASE) || name.startsWith(ShopService.MAILER.word())) {
+        if (name.equals(ConsolePanelBuilder.DATABASE) || name.startsWith(ShopService.MAILER.id())) {
             SignalDetailBuilder.table(telemetry::queue).forEach(parts::add);
         }
         telemetry.servers().stream()
                 .filter(server -> server.name().equals(name))
                 .forEach(server -> {
                     String settings = server.settings().entrySet().stream()
-                            .map(each -> each.getKey().word() + " " + each.getValue())
+                            .map(each -> each.getKey().id() + " " + each.getValue())
                             .collect(Collectors.joining(", "));
                     parts.add(new SignalDetail("Settings: " + settings, server.evidence(), new SignalDetail.Nothing()));
                     parts.add(new SignalDetail(

@@ -172,7 +172,7 @@ final class SignalDetailBuilder {
 
     private SignalDetail switches() {
         List<List<String>> rows = Stream.of(FeatureFlag.values())
-                .map(it -> List.of(it.word(), shop.isOn(it) ? "on" : "off", it.meaning()))
+                .map(it -> List.of(it.id(), shop.isOn(it) ? "on" : "off", it.meaning()))
                 .toList();
         return new SignalDetail(
                 "For the whole shop", new SignalDetail.Rows(List.of("Switch", "State", "When it's on"), rows));

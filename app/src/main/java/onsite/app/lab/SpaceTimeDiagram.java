@@ -70,11 +70,8 @@ record SpaceTimeDiagram(ReplayNarrative story) {
                 }
             }
         }
-        messages.forEach((shape, rows) -> shapes.add("<g data-rows=\""
-                + rows.stream().map(String::valueOf).collect(Collectors.joining(" "))
-                + "\">"
-                + shape
-                + "</g>"));
+        messages.forEach((shape, rows) -> shapes.add("<g data-rows=\"%s\">%s</g>"
+                .formatted(rows.stream().map(String::valueOf).collect(Collectors.joining(" ")), shape)));
         List<Mark> marks = story.rows().get(row).marks();
         marks.forEach(mark -> shapes.add(pill(mark, marks.size() <= LABELS_MAX)));
         return svg(shapes);
@@ -159,10 +156,7 @@ record SpaceTimeDiagram(ReplayNarrative story) {
     private Html svg(Set<String> shapes) {
         int lanes = story.lanes().size();
         int width = lanes * (lanes <= 4 ? 64 : lanes <= 7 ? 50 : 28);
-        return new Html("<svg class=\"lanes\" width=\""
-                + width
-                + "\" aria-hidden=\"true\">"
-                + String.join("", shapes)
-                + "</svg>");
+        return new Html("<svg class=\"lanes\" width=\"%s\" aria-hidden=\"true\">%s</svg>"
+                .formatted(width, String.join("", shapes)));
     }
 }

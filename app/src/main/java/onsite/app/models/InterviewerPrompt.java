@@ -3,6 +3,7 @@ package onsite.app.models;
 import java.util.List;
 import java.util.stream.Collectors;
 import onsite.app.models.LanguageModelClient.Message;
+import onsite.exercise.text.HumanFormat;
 
 /// The prompt for one interviewer remark.
 ///
@@ -47,10 +48,10 @@ public record InterviewerPrompt(Task task, String facts, List<String> transcript
 
     /// Truncates the input to fit a small model's context window.
     public InterviewerPrompt {
-        facts = cut(facts.strip(), FACTS_MAX);
+        facts = HumanFormat.truncate(facts.strip(), FACTS_MAX);
         transcript = transcript.stream()
                 .skip(Math.max(0, transcript.size() - LINES_MAX))
-                .map(line -> cut(line, LINE_MAX))
+                .map(line -> HumanFormat.truncate(line, LINE_MAX))
                 .toList();
     }
 
@@ -67,9 +68,5 @@ public record InterviewerPrompt(Task task, String facts, List<String> transcript
 
     String known() {
         return transcript.stream().collect(Collectors.joining("\n", facts + "\n", ""));
-    }
-
-    private static String cut(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most) + "…";
     }
 }

@@ -98,11 +98,8 @@ public record NegotiationResultView(
                 setup().alternative()
                         .map(other -> other.compareTo(most) >= 0
                                 ? "They couldn’t have beaten your " + setup().words(other) + " a year."
-                                : "They could have beaten your "
-                                        + setup().words(other)
-                                        + " with "
-                                        + setup().words(most)
-                                        + " a year.")
+                                : "They could have beaten your %s with %s a year."
+                                        .formatted(setup().words(other), setup().words(most)))
                         .orElse("They could have paid " + setup().words(most) + " a year."));
     }
 
@@ -213,10 +210,7 @@ public record NegotiationResultView(
         long gap = rival.average().minus(average).cents();
         return gap == 0
                 ? "That matches " + rival.company() + "."
-                : "That’s "
-                        + setup().words(new Money(Math.abs(gap)))
-                        + (gap > 0 ? " less than " : " more than ")
-                        + rival.company()
-                        + ".";
+                : "That’s %s %s than %s."
+                        .formatted(setup().words(new Money(Math.abs(gap))), gap > 0 ? "less" : "more", rival.company());
     }
 }

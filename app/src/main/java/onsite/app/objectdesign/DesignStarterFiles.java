@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 
@@ -82,9 +83,10 @@ final class DesignStarterFiles {
                 .matcher(source)
                 .results()
                 .findFirst()
-                .ifPresent(constructor -> members.add("    " + type + "(" + oneLine(constructor.group(1)) + ") {}\n"));
+                .ifPresent(constructor ->
+                        members.add("    " + type + "(" + HumanFormat.oneLine(constructor.group(1)) + ") {}\n"));
         Stream.of(body.split(";"))
-                .map(DesignStarterFiles::oneLine)
+                .map(HumanFormat::oneLine)
                 .filter(method -> method.endsWith(")"))
                 .forEach(method ->
                         members.add("    @Override\n    public " + method + " {\n        " + UNFINISHED + "\n    }\n"));
@@ -97,9 +99,5 @@ final class DesignStarterFiles {
                 .sorted()
                 .collect(Collectors.joining("\n"));
         return imports.isEmpty() ? code : imports + "\n\n" + code;
-    }
-
-    private static String oneLine(String text) {
-        return text.strip().replaceAll("\\s+", " ");
     }
 }

@@ -157,12 +157,9 @@ public final class CompareOffersCommand implements Callable<Integer> {
                 .distinct()
                 .toList();
         if (rest.size() != 1 || prices.containsKey(rest.getFirst())) {
-            throw new BadInputException("Give a --rate for every currency except the one to compare in"
-                    + (rest.size() > 1
-                            ? ". These have none: "
-                                    + rest.stream().map(Currency::toString).collect(Collectors.joining(", "))
-                                    + "."
-                            : "."));
+            String names = rest.stream().map(Currency::toString).collect(Collectors.joining(", "));
+            throw new BadInputException("Give a --rate for every currency except the one to compare in."
+                    + (rest.size() > 1 ? " These have none: " + names + "." : ""));
         }
         Currency base = rest.getFirst();
         LocalDate on = value(

@@ -62,12 +62,9 @@ final class ComparisonSummary {
     String basis(Stream<Currency> currencies) {
         List<Currency> used = currencies.distinct().toList();
         List<String> rates = used.size() == 1 ? List.of() : ExchangeRateForm.words(comparison.rates(), used.stream());
-        return "Averages cover "
-                + years()
-                + ". All amounts are before taxes, which Onsite doesn't estimate."
-                + (rates.isEmpty()
-                        ? ""
-                        : (rates.size() == 1 ? " Your rate: " : " Your rates: ") + String.join("; ", rates) + ".");
+        String note = (rates.size() == 1 ? " Your rate: " : " Your rates: ") + String.join("; ", rates) + ".";
+        return "Averages cover %s. All amounts are before taxes, which Onsite doesn't estimate.%s"
+                .formatted(years(), rates.isEmpty() ? "" : note);
     }
 
     /// In one or two parts, such as `Amazon pays more,` and `but not in year one.`
@@ -120,11 +117,8 @@ final class ComparisonSummary {
                 .ifPresent(last ->
                         notes.add("The stock runs out after year " + last + ". If they renew it, add a refresher."));
         if (pay.later().cents() > 0) {
-            notes.add("Another "
-                    + amount(pay, pay.later())
-                    + " comes after year "
-                    + pay.years().size()
-                    + " and isn't counted.");
+            notes.add("Another %s comes after year %s and isn't counted."
+                    .formatted(amount(pay, pay.later()), pay.years().size()));
         }
         pay.offer().options().ifPresent(options -> notes.add(hope(pay, options)));
         return notes;
@@ -141,25 +135,16 @@ final class ComparisonSummary {
         if (isAlsoFirst(pay)) {
             notes.add("Best first year.");
         } else if (!comparison.isBehind(pay)) {
-            notes.add("To match "
-                    + name(first)
-                    + " in year 1, ask for "
-                    + amount(
-                            pay,
-                            comparison
-                                    .convert(first.first().total(), first, pay)
-                                    .minus(pay.first().total()))
-                    + " more in sign-on.");
+            var missing = comparison
+                    .convert(first.first().total(), first, pay)
+                    .minus(pay.first().total());
+            notes.add(
+                    "To match %s in year 1, ask for %s more in sign-on.".formatted(name(first), amount(pay, missing)));
         }
         OfferShortfall gap = comparison.gap(pay);
         if (comparison.isBehind(pay)) {
-            notes.add("Over "
-                    + years()
-                    + ", "
-                    + amount(pay, gap.total())
-                    + " less than "
-                    + name(comparison.best())
-                    + ".");
+            notes.add(
+                    "Over %s, %s less than %s.".formatted(years(), amount(pay, gap.total()), name(comparison.best())));
         }
     }
 

@@ -68,16 +68,12 @@ public record OptionPayoutTable(String id, String name, Offer offer, StockOption
         String rounds = options.dilution().stream()
                 .map(each -> MoneyFormat.plain(each) + "%")
                 .collect(Collectors.joining(", then "));
-        return "Amounts are after the strike price and before taxes, assuming "
-                + MoneyFormat.count(options.fullyDilutedShares())
-                + " shares and "
-                + (rounds.isEmpty()
-                        ? "no new rounds."
-                        : "new rounds that sell "
-                                + rounds
-                                + (options.preferredPrice().signum() == 0
-                                        ? " without preferences of their own."
-                                        : " at the latest price and on the same terms."));
+        String terms = options.preferredPrice().signum() == 0
+                ? " without preferences of their own."
+                : " at the latest price and on the same terms.";
+        String dilution = rounds.isEmpty() ? "no new rounds." : "new rounds that sell " + rounds + terms;
+        return "Amounts are after the strike price and before taxes, assuming %s shares and %s"
+                .formatted(MoneyFormat.count(options.fullyDilutedShares()), dilution);
     }
 
     private String investors() {

@@ -13,7 +13,7 @@ public record AuthTokenListItem(long n, String note, String role, String until) 
                 .map(ticket -> new AuthTokenListItem(
                         ticket.n(),
                         ticket.note().isEmpty() ? "Unnamed" : ticket.note(),
-                        ticket.role().word(),
+                        ticket.role().id(),
                         app.formatted(ticket.expires()).day()))
                 .toList();
     }

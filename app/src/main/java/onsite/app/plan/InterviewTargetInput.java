@@ -130,11 +130,8 @@ public record InterviewTargetInput(
                 .findFirst()
                 .orElseThrow(() -> new InvalidTargetException(
                         "list",
-                        "There's no list called "
-                                + ErrorText.quoted(list.strip())
-                                + ". Use "
-                                + String.join(", ", ids)
-                                + " or none.")));
+                        "There's no list called %s. Use %s or none."
+                                .formatted(ErrorText.quoted(list.strip()), String.join(", ", ids)))));
     }
 
     private Optional<Slug> company(Optional<StoredInterviewTarget> before, Collection<Company> companies) {
@@ -156,20 +153,15 @@ public record InterviewTargetInput(
                 .filter(company -> company.slug().text().equals(asked)
                         || company.name().toLowerCase(Locale.ROOT).equals(asked))
                 .findFirst()
-                .orElseThrow(() -> new InvalidTargetException("There's no company called "
-                        + ErrorText.quoted(word)
-                        + ErrorText.nearest(
-                                        asked,
-                                        companies.stream()
-                                                .map(each -> each.slug().text())
-                                                .toList())
-                                .map(near -> "; did you mean " + near + "?")
-                                .orElse(".")
-                        + " Choose one of "
-                        + companies.stream()
-                                .map(company -> company.slug().text())
-                                .collect(Collectors.joining(", "))
-                        + "."));
+                .orElseThrow(() -> {
+                    List<String> slugs =
+                            companies.stream().map(each -> each.slug().text()).toList();
+                    String hint = ErrorText.nearest(asked, slugs)
+                            .map(near -> "; did you mean " + near + "?")
+                            .orElse(".");
+                    return new InvalidTargetException("There's no company called %s%s Choose one of %s."
+                            .formatted(ErrorText.quoted(word), hint, String.join(", ", slugs)));
+                });
     }
 
     private Level level(Optional<StoredInterviewTarget> before) {

@@ -55,11 +55,7 @@ public final class PlanCalendar {
     }
 
     private static String line(StudySession session) {
-        return session.minutes()
-                + " min, "
-                + session.kind().id()
-                + ": "
-                + session.title()
-                + session.link().map(link -> " " + link).orElse("");
+        String link = session.link().map(it -> " " + it).orElse("");
+        return session.minutes() + " min, " + session.kind().id() + ": " + session.title() + link;
     }
 }

@@ -69,14 +69,11 @@ public final class PlanPrinter {
 
     private static void standing(Plan plan, PrintStream out) {
         var standing = plan.standing();
-        out.println(TextLayout.padded("so far", LABEL)
-                + InterviewTarget.time(standing.actualMinutes())
-                + " of "
-                + InterviewTarget.time(standing.expectedMinutes())
-                + ", "
-                + standing.actualExercises()
-                + " of "
-                + HumanFormat.count(standing.expectedExercises(), "problem"));
+        String time = InterviewTarget.time(standing.actualMinutes()) + " of "
+                + InterviewTarget.time(standing.expectedMinutes());
+        String problems =
+                standing.actualExercises() + " of " + HumanFormat.count(standing.expectedExercises(), "problem");
+        out.println(TextLayout.padded("so far", LABEL) + time + ", " + problems);
     }
 
     private static void paragraphs(String label, List<String> sentences, PrintStream out) {

@@ -170,12 +170,9 @@ public final class TerminalWriter {
 
     /// The footer: exercise, language, compile time, and whether it ran without a sandbox.
     public static String circumstances(JudgeResult judgement, String exercise, TerminalColors paint) {
-        String words = exercise
-                + " in "
-                + judgement.language().label()
-                + (judgement.timings().compile().isZero()
-                        ? ""
-                        : " · compiled in " + duration(judgement.timings().compile()))
+        var compile = judgement.timings().compile();
+        String words = exercise + " in " + judgement.language().label()
+                + (compile.isZero() ? "" : " · compiled in " + duration(compile))
                 + (judgement.sandbox().startsWith("none") ? " · without a sandbox" : "");
         return "  " + paint.faint(TextLayout.cut(words, Terminal.WIDTH - 2));
     }

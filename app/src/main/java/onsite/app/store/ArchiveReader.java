@@ -165,11 +165,8 @@ final class ArchiveReader implements AutoCloseable {
         // An export leaves out a damaged submission, but not its verdict.
         handle.execute("delete from judgements where submission not in (select id from submissions)");
         Optional<String> orphans = handle.createQuery("pragma foreign_key_check")
-                .map((row, _) -> "a row of '"
-                        + row.getString("table")
-                        + "' belongs to one that's missing from '"
-                        + row.getString("parent")
-                        + "'")
+                .map((row, _) -> "a row of '%s' belongs to one that's missing from '%s'"
+                        .formatted(row.getString("table"), row.getString("parent")))
                 .findFirst();
         if (orphans.isPresent()) {
             throw damaged(": " + orphans.get());
@@ -256,15 +253,8 @@ final class ArchiveReader implements AutoCloseable {
     /// @param line on which the row begins; 0 if that's unknown
     private StoreException damaged(String list, int index, int line, String kind, String sentence) {
         String words = TextLayout.cut(sentence, SENTENCE_MAX); // it may quote the file
-        return damaged(" at "
-                + list
-                + "["
-                + index
-                + "]"
-                + kind
-                + ": "
-                + words
-                + (line == 0 ? "" : (words.endsWith(".") ? "" : ".") + " Fix or delete the record at line " + line));
+        String fix = line == 0 ? "" : (words.endsWith(".") ? "" : ".") + " Fix or delete the record at line " + line;
+        return damaged(" at " + list + "[" + index + "]" + kind + ": " + words + fix);
     }
 
     private StoreException damaged(String what) {

@@ -2,8 +2,8 @@ package onsite.app.store;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
+import onsite.exercise.KebabCaseEnum;
 
 /// The metadata of an invitation, reset link, session cookie or API token. The secret itself isn't stored.
 ///
@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param note its creator's description
 public record AuthToken(long n, Optional<PersonId> person, Role role, String note, Instant at, Instant expires) {
 
-    public enum Kind {
+    public enum Kind implements KebabCaseEnum {
         INVITATION(14),
         /// Lets a member choose a new password.
         RESET(2),
@@ -30,10 +30,6 @@ public record AuthToken(long n, Optional<PersonId> person, Role role, String not
 
         public Duration life() {
             return Duration.ofDays(days);
-        }
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

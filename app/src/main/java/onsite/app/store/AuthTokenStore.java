@@ -1,8 +1,6 @@
 package onsite.app.store;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,6 +8,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import onsite.catalog.file.Sha256Builder;
 import org.jdbi.v3.core.statement.StatementContext;
 
 /// Stores invitations, reset links, session cookies and API tokens. The database has only their hashes, so a leaked
@@ -43,7 +42,7 @@ public final class AuthTokenStore {
         Long owner = person.map(PersonId::n).orElse(null);
         store.inTransaction(() -> {
             store.update("delete from tickets where expires <= ?", now);
-            store.update(insert, hash(secret), kind.word(), owner, role.word(), note, now, now.plus(kind.life()));
+            store.update(insert, hash(secret), kind.id(), owner, role.id(), note, now, now.plus(kind.life()));
         });
         return secret;
     }
@@ -70,7 +69,7 @@ public final class AuthTokenStore {
 
     private List<AuthToken> valid(AuthToken.Kind kind, Instant now, String condition, Object value) {
         String query = "select * from tickets where kind = ? and expires > ? and " + condition + " order by n desc";
-        return store.list(query, AuthTokenStore::ticket, kind.word(), now, value);
+        return store.list(query, AuthTokenStore::ticket, kind.id(), now, value);
     }
 
     private static AuthToken ticket(ResultSet row, StatementContext unused) throws SQLException {
@@ -89,20 +88,15 @@ public final class AuthTokenStore {
     }
 
     public void withdrawAll(PersonId person, AuthToken.Kind kind) {
-        store.update("delete from tickets where person = ? and kind = ?", person.n(), kind.word());
+        store.update("delete from tickets where person = ? and kind = ?", person.n(), kind.id());
     }
 
     /// Revokes everyone's tokens of this kind.
     public void withdrawAll(AuthToken.Kind kind) {
-        store.update("delete from tickets where kind = ?", kind.word());
+        store.update("delete from tickets where kind = ?", kind.id());
     }
 
     static String hash(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256Builder.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8)));
     }
 }

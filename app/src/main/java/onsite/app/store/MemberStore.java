@@ -37,7 +37,7 @@ public final class MemberStore {
     /// Finds the owner of an unexpired token.
     public Optional<Member> holding(AuthToken.Kind kind, String secret, Instant now) {
         String owner = "person = (select person from tickets where hash = ? and kind = ? and expires > ?)";
-        return where(owner, AuthTokenStore.hash(secret), kind.word(), now);
+        return where(owner, AuthTokenStore.hash(secret), kind.id(), now);
     }
 
     private Optional<Member> where(String condition, Object... values) {
@@ -59,7 +59,7 @@ public final class MemberStore {
         return store.callInTransaction(() -> {
             PersonId person = store.person(UUID.randomUUID().toString(), now);
             String insert = "insert into members (person, name, role, at) values (?, ?, ?, ?)";
-            store.update(insert, person.n(), name, role.word(), now);
+            store.update(insert, person.n(), name, role.id(), now);
             return find(person).orElseThrow();
         });
     }
@@ -86,7 +86,7 @@ public final class MemberStore {
     }
 
     public void setRole(PersonId person, Role role) {
-        store.update("update members set role = ? where person = ?", role.word(), person.n());
+        store.update("update members set role = ? where person = ?", role.id(), person.n());
     }
 
     /// Erases the account, the journal, and dependent rows. The person's id is never reused.

@@ -1,21 +1,16 @@
 package onsite.app.store;
 
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import onsite.exercise.KebabCaseEnum;
 
 /// A member's permissions in a group. Each role includes the ones before it. No role can read another person's journal.
-public enum Role {
+public enum Role implements KebabCaseEnum {
     MEMBER,
     TEACHER,
     ADMINISTRATOR;
 
     public static Optional<Role> of(String word) {
-        return Stream.of(values()).filter(role -> role.word().equals(word)).findFirst();
-    }
-
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return KebabCaseEnum.of(Role.class, word);
     }
 
     public boolean includes(Role other) {

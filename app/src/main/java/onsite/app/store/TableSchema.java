@@ -94,13 +94,8 @@ record TableSchema(String name, List<Column> columns) {
         }
         try {
             statements.run(
-                    "insert into "
-                            + name
-                            + " ("
-                            + String.join(", ", values.keySet())
-                            + ") values (?"
-                            + ", ?".repeat(values.size() - 1)
-                            + ") on conflict do nothing",
+                    "insert into %s (%s) values (?%s) on conflict do nothing"
+                            .formatted(name, String.join(", ", values.keySet()), ", ?".repeat(values.size() - 1)),
                     List.copyOf(values.values()));
         } catch (UnableToExecuteStatementException e) {
             if (DiskFullException.caused(e)) {

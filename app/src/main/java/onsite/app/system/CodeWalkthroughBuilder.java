@@ -16,6 +16,7 @@ import onsite.app.system.SystemView.Request;
 import onsite.app.system.SystemView.Step;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
+import onsite.exercise.text.HumanFormat;
 import onsite.systems.run.SystemGuide;
 
 /// Builds a system's walkthrough: the explanation in its `README.md`, beside the source files that it names.
@@ -81,7 +82,7 @@ final class CodeWalkthroughBuilder {
         return STEP.splitAsStream(section)
                 .filter(step -> !step.isBlank())
                 .map(step -> new Step(
-                        line(step.strip().replaceAll("\\s+", " ")),
+                        line(HumanFormat.oneLine(step)),
                         classes(step).stream()
                                 .flatMap(name -> Optional.ofNullable(sources.get(name)).stream()
                                         .map(source -> file(name, source)))

@@ -185,7 +185,7 @@ public record DiagramEditorView(
             default -> "";
         };
         return new Price(
-                kind.word(),
+                kind.id(),
                 note,
                 SimulationUnitFormat.time(seconds),
                 isFree ? "" : SimulationUnitFormat.rate(kind.slots() / seconds),

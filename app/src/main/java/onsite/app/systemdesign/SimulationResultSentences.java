@@ -2,9 +2,9 @@ package onsite.app.systemdesign;
 
 import static onsite.app.systemdesign.SimulationUnitFormat.clock;
 import static onsite.app.systemdesign.SimulationUnitFormat.digits;
-import static onsite.app.systemdesign.SimulationUnitFormat.dollars;
 import static onsite.app.systemdesign.SimulationUnitFormat.share;
 import static onsite.app.systemdesign.SimulationUnitFormat.time;
+import static onsite.design.MetricFormat.dollars;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -122,12 +122,9 @@ final class SimulationResultSentences {
         if (!machines.isEmpty()) {
             lines.add("In machines, that's " + String.join(", ", machines) + ".");
         }
+        var cost = remedy.run().architecture().cost();
         lines.add("We ran it, and it met the objective."
-                + remedy.run()
-                        .architecture()
-                        .cost()
-                        .map(cost -> " It costs " + dollars(cost) + " a month.")
-                        .orElse(""));
+                + cost.map(it -> " It costs " + dollars(it) + " a month.").orElse(""));
         return lines;
     }
 }

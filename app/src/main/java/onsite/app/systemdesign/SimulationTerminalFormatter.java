@@ -1,10 +1,10 @@
 package onsite.app.systemdesign;
 
 import static onsite.app.systemdesign.SimulationUnitFormat.clock;
-import static onsite.app.systemdesign.SimulationUnitFormat.dollars;
 import static onsite.app.systemdesign.SimulationUnitFormat.rate;
 import static onsite.app.systemdesign.SimulationUnitFormat.share;
 import static onsite.app.systemdesign.SimulationUnitFormat.time;
+import static onsite.design.MetricFormat.dollars;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
 import onsite.app.text.TextLayout;
+import onsite.design.MetricFormat;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.Architecture;
@@ -82,10 +83,8 @@ final class SimulationTerminalFormatter {
         architecture
                 .cost()
                 .ifPresent(cost -> lines.add(TextLayout.padded("cost per month", NAME_WIDTH)
-                        + column(architecture
-                                .budget()
-                                .map(SimulationUnitFormat::dollars)
-                                .orElse(""))
+                        + column(
+                                architecture.budget().map(MetricFormat::dollars).orElse(""))
                         + column(dollars(cost))));
         for (ScheduledChange each : architecture.events()) {
             lines.add(paint.faint(TextLayout.cut(clock(each.at()) + "  " + words(each), Terminal.WIDTH)));

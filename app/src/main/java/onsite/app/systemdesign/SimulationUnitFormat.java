@@ -35,10 +35,6 @@ final class SimulationUnitFormat {
         return (percent > 99 && percent < 100 ? "99" : digits(percent)) + "%";
     }
 
-    static String dollars(double amount) {
-        return String.format(Locale.ROOT, "$%,.0f", amount);
-    }
-
     /// Such as `3:00`, in minutes and seconds.
     static String clock(double seconds) {
         return HumanFormat.clock(Duration.ofSeconds(Math.round(seconds)));

@@ -95,8 +95,6 @@ public record SimulatorView(
 
     /// Empty unless every price is known.
     public String cost() {
-        return design.flatMap(Architecture::cost)
-                .map(SimulationUnitFormat::dollars)
-                .orElse("");
+        return design.flatMap(Architecture::cost).map(MetricFormat::dollars).orElse("");
     }
 }

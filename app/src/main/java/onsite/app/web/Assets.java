@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import onsite.catalog.file.Sha256Builder;
 
 /// Scripts, styles and the editor's modules, served under content-hashed URLs so that browsers can cache them forever.
 ///
@@ -137,7 +137,7 @@ public final class Assets {
 
     private static String hash(SortedMap<String, String> modules) {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256Builder.newDigest();
             // A jar's paths include its version, so hashing its import map is enough.
             digest.update(modules.toString().getBytes(StandardCharsets.UTF_8));
             for (String file : FILES) {
@@ -148,8 +148,6 @@ public final class Assets {
             return HexFormat.of().formatHex(digest.digest(), 0, 8);
         } catch (IOException e) {
             throw new UncheckedIOException("the pages' own files can't be read", e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 

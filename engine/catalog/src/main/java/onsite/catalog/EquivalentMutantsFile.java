@@ -6,6 +6,7 @@ import java.util.Set;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
+import onsite.exercise.text.HumanFormat;
 
 /// Reads `mutants.yaml`, which a package may have.
 final class EquivalentMutantsFile {
@@ -15,11 +16,7 @@ final class EquivalentMutantsFile {
 
     private record Entry(String line, String mutant, String reason) {
         EquivalentMutant declared(int at) {
-            return new EquivalentMutant(oneSpaced(line), oneSpaced(mutant), reason, at);
-        }
-
-        private static String oneSpaced(String text) {
-            return text.strip().replaceAll("\\s+", " ");
+            return new EquivalentMutant(HumanFormat.oneLine(line), HumanFormat.oneLine(mutant), reason, at);
         }
     }
 

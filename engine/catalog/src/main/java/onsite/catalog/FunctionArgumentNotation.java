@@ -89,12 +89,8 @@ final class FunctionArgumentNotation {
     private String unknown(String name) {
         List<String> names = parameters.stream().map(Parameter::name).toList();
         String there = names.isEmpty() ? "it takes no argument" : "write " + String.join(", ", names);
-        return function.method().name()
-                + " has no parameter "
-                + ErrorText.quoted(name)
-                + ": "
-                + there
-                + ErrorText.suggestion(name, names);
+        return "%s has no parameter %s: %s%s"
+                .formatted(function.method().name(), ErrorText.quoted(name), there, ErrorText.suggestion(name, names));
     }
 
     private static String form(Parameter parameter) {

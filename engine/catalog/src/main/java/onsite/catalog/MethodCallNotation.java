@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import onsite.catalog.InputScanner.Raw;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Parameter;
@@ -72,10 +73,8 @@ record MethodCallNotation(Signature.ClassOf type) {
 
     private String expectedCalls() {
         Method method = type.methods().getFirst();
-        return "expected one call per line, as in "
-                + form(type.name(), type.constructor())
-                + " and "
-                + form(method.name(), method.parameters());
+        return "expected one call per line, as in %s and %s"
+                .formatted(form(type.name(), type.constructor()), form(method.name(), method.parameters()));
     }
 
     /// Maps a `knownAs` alias of the class or of a method to our name for it.
@@ -209,10 +208,8 @@ record MethodCallNotation(Signature.ClassOf type) {
         if (!call.name().equals(type.name())) {
             throw new InputNotationException(
                     call.line(),
-                    "begin with "
-                            + form(type.name(), type.constructor())
-                            + ", not with "
-                            + ErrorText.quoted(call.name()));
+                    "begin with %s, not with %s"
+                            .formatted(form(type.name(), type.constructor()), ErrorText.quoted(call.name())));
         }
     }
 
@@ -230,14 +227,9 @@ record MethodCallNotation(Signature.ClassOf type) {
     }
 
     private static String form(String name, List<Parameter> parameters) {
-        return name
-                + "("
-                + String.join(
-                        ", ",
-                        parameters.stream()
-                                .map(p -> ExampleValues.literal(p.type()))
-                                .toList())
-                + ")";
+        return parameters.stream()
+                .map(p -> ExampleValues.literal(p.type()))
+                .collect(Collectors.joining(", ", name + "(", ")"));
     }
 
     /// @param input must match the signature

@@ -3,6 +3,7 @@ package onsite.catalog;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import onsite.catalog.file.Sha256Builder;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.text.ErrorText;
@@ -171,15 +172,17 @@ final class PackageReader {
         }
     }
 
+    /// A hash of everything that verdicts depend on. Each part includes its name and length, so moving text between
+    /// parts changes the hash.
     private static String version(
             String problem, List<Example> examples, String tests, List<ExampleSubmissionReader.Found> submissions) {
-        var version = new ProblemPackageHash().with(PROBLEM, problem).with(TESTS, tests);
+        var version = new Sha256Builder().add(PROBLEM).add(problem).add(TESTS).add(tests);
         for (Example example : examples) {
-            version.with("example", example.input()).with("answer", example.answer());
+            version.add("example").add(example.input()).add("answer").add(example.answer());
         }
         for (ExampleSubmissionReader.Found found : submissions) {
             if (found.submission().solvesEverything()) {
-                version.with(found.submission().file().getFileName().toString(), found.text());
+                version.add(found.submission().file().getFileName().toString()).add(found.text());
             }
         }
         return version.hex();

@@ -15,6 +15,7 @@ import onsite.catalog.text.ErrorText;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
+import onsite.exercise.text.HumanFormat;
 
 /// Parses a function's inputs as candidates write or paste them. Arguments may be unnamed, or use another site's names.
 /// Surplus arguments start the next input.
@@ -112,21 +113,20 @@ final class PastedArgumentParser {
                         JsonSignatureValidator.mismatch(parameter.type(), value).isEmpty())
                 .orElseThrow(() -> new InputNotationException(
                         raw.line(),
-                        "expected "
-                                + parameter.type()
-                                + " for "
-                                + parameter.name()
-                                + ", as in "
-                                + shown(parameter)
-                                + ", but found "
-                                + ErrorText.shortened(raw.text())));
+                        "expected %s for %s, as in %s, but found %s"
+                                .formatted(
+                                        parameter.type(),
+                                        parameter.name(),
+                                        shown(parameter),
+                                        ErrorText.shortened(raw.text()))));
     }
 
     private String expectedArguments() {
         return parameters.isEmpty()
                 ? "expected nothing, because " + function.method().name() + " has no parameters"
                 : "expected "
-                        + ErrorText.all(parameters.stream().map(Parameter::name).toList())
+                        + HumanFormat.list(
+                                parameters.stream().map(Parameter::name).toList())
                         + ", as in "
                         + parameters.stream().map(this::shown).collect(Collectors.joining(", "));
     }

@@ -69,10 +69,8 @@ final class ProblemAliasesField {
                             if (ours.length() == 1 && theirs.length() == 1) {
                                 letters.put(ours, theirs);
                             } else {
-                                value.mistake(ErrorText.quoted(ours)
-                                        + " and "
-                                        + ErrorText.quoted(theirs)
-                                        + " must be single characters");
+                                value.mistake("%s and %s must be single characters"
+                                        .formatted(ErrorText.quoted(ours), ErrorText.quoted(theirs)));
                             }
                         })));
         return new Signature.Function(method.withLetters(letters), answer);

@@ -133,10 +133,8 @@ final class SignatureFieldParser {
 
     private static void requireFlat(Type type) {
         if (nesting(type) > NESTING_MAX) {
-            throw new IllegalArgumentException(ErrorText.quoted(type.toString())
-                    + " is nested deeper than "
-                    + NESTING_MAX
-                    + " lists: no problem needs that");
+            throw new IllegalArgumentException("%s is nested deeper than %s lists: no problem needs that"
+                    .formatted(ErrorText.quoted(type.toString()), NESTING_MAX));
         }
     }
 

@@ -35,11 +35,8 @@ final class StatementExampleParser {
         if (blocks.size() > EXAMPLES_MAX) {
             mistakes.at(
                     blocks.get(EXAMPLES_MAX).line() - 1,
-                    "the statement has "
-                            + blocks.size()
-                            + " examples, and at most "
-                            + EXAMPLES_MAX
-                            + " are shown: move the others into Tests.java");
+                    "the statement has %s examples, and at most %s are shown: move the others into Tests.java"
+                            .formatted(blocks.size(), EXAMPLES_MAX));
         }
         for (Block block : blocks.subList(0, Math.min(blocks.size(), EXAMPLES_MAX))) {
             try {

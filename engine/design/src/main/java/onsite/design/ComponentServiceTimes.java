@@ -40,6 +40,6 @@ public record ComponentServiceTimes(List<Known> known) {
     }
 
     private Optional<Known> of(ComponentKind kind) {
-        return known.stream().filter(each -> each.kind().equals(kind.word())).findFirst();
+        return known.stream().filter(each -> each.kind().equals(kind.id())).findFirst();
     }
 }

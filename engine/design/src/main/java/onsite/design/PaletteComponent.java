@@ -50,7 +50,7 @@ public enum PaletteComponent implements KebabCaseEnum {
     String settings(boolean isSketch) {
         boolean isFree = kind.dollars() == 0;
         return "kind: "
-                + kind.word()
+                + kind.id()
                 + (isFree ? isSketch ? "" : ", servers: 1000" : ", machines: 1")
                 + (ComponentServiceTimes.isCache(kind) && !isSketch ? ", hits: 0.9" : "");
     }

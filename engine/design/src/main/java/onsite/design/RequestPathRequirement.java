@@ -61,9 +61,7 @@ public record RequestPathRequirement(
     }
 
     static ComponentKind kind(String word) {
-        return Stream.of(ComponentKind.values())
-                .filter(kind -> kind.word().equals(word))
-                .findFirst()
+        return KebabCaseEnum.of(ComponentKind.class, word)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "write a kind of component, such as database, instead of " + word));
     }

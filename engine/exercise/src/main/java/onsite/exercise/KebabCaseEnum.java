@@ -1,5 +1,6 @@
 package onsite.exercise;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,5 +17,9 @@ public interface KebabCaseEnum {
         return Stream.of(type.getEnumConstants())
                 .filter(each -> each.id().equals(id))
                 .findFirst();
+    }
+
+    static <E extends Enum<E> & KebabCaseEnum> List<String> ids(Class<E> type) {
+        return Stream.of(type.getEnumConstants()).map(each -> each.id()).toList();
     }
 }

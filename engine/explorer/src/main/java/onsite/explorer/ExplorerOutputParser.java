@@ -34,10 +34,8 @@ record ExplorerOutputParser(Kata kata, Map<String, String> files) {
         List<String[]> lines =
                 run.output().text().lines().map(line -> line.split("\t", -1)).toList();
         if (lines.isEmpty()) {
-            throw new IOException("the exploration of "
-                    + kata.slug()
-                    + " failed: "
-                    + run.errors().beginning(2_000));
+            throw new IOException("the exploration of %s failed: %s"
+                    .formatted(kata.slug(), run.errors().beginning(2_000)));
         }
         String[] first = lines.getFirst();
         int same = Integer.parseInt(lines.getLast()[1]);

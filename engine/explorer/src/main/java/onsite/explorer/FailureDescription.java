@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.explorer.KataResult.Step;
 import onsite.explorer.KataResult.Stuck;
 
@@ -70,10 +70,8 @@ record FailureDescription(String name, String happened, String should, String pr
             symptom += waiting.meetings().isEmpty() ? "" : " has a barrier";
         }
         if (output.isPresent() && output.get().hasWrongWord()) {
-            happened += " The output is wrong, too. "
-                    + output.get().happened()
-                    + " "
-                    + output.get().should();
+            happened += " The output is wrong, too. %s %s"
+                    .formatted(output.get().happened(), output.get().should());
             symptom += " output is wrong";
         }
         if (program.prints().isEmpty()) {
@@ -127,7 +125,7 @@ record FailureDescription(String name, String happened, String should, String pr
             }
         }
         List<String> last = calls.subList(Math.max(0, calls.size() - EARLIER_MAX), calls.size());
-        return calls.isEmpty() ? "" : " Earlier, " + ErrorText.all(last) + ".";
+        return calls.isEmpty() ? "" : " Earlier, " + HumanFormat.list(last) + ".";
     }
 
     private static String should(String bug, String sentence, Optional<Call> blamed) {

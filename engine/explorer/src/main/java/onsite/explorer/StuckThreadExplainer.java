@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.explorer.KataResult.Step;
 import onsite.explorer.KataResult.Stuck;
 
@@ -112,7 +112,7 @@ record StuckThreadExplainer(List<Step> steps, List<Stuck> stuck, List<String> me
     private static String names(List<String> threads) {
         return threads.size() > NAMES_MAX
                 ? threads.size() + " threads"
-                : ErrorText.all(threads).replace(Kata.Program.AFTERWARDS, "the test");
+                : HumanFormat.list(threads).replace(Kata.Program.AFTERWARDS, "the test");
     }
 
     private List<String> stepsOf(Stuck thread) {

@@ -120,10 +120,8 @@ public record ViolatedGuaranteeFinder(List<Rule> rules) {
                     .findFirst()
                     .or(() -> Optional.of(text));
         }
-        value.mistake("the statement doesn't promise \""
-                + text
-                + "\": quote one of its sentences, or use one of "
-                + String.join(", ", listed.keySet()));
+        value.mistake("the statement doesn't promise \"%s\": quote one of its sentences, or use one of %s"
+                .formatted(text, String.join(", ", listed.keySet())));
         return Optional.empty();
     }
 

@@ -169,13 +169,8 @@ final class WrongOutputExplainer {
     }
 
     private String explained(String word) {
-        return "\""
-                + word
-                + "\""
-                + program.words()
-                        .meaning(word)
-                        .map(meaning -> " (" + meaning + ")")
-                        .orElse("");
+        Optional<String> meaning = program.words().meaning(word);
+        return "\"" + word + "\"" + meaning.map(it -> " (" + it + ")").orElse("");
     }
 
     private String event(String word) {

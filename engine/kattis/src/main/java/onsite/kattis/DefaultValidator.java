@@ -118,12 +118,8 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
                         : !caseSensitive && lower(word).equals(lower(expected)));
         return same
                 ? Optional.empty()
-                : Optional.of("'"
-                        + cut(word)
-                        + "' where '"
-                        + cut(expected)
-                        + "' is expected"
-                        + (number.isPresent() ? tolerances() : ""));
+                : Optional.of("'%s' where '%s' is expected%s"
+                        .formatted(cut(word), cut(expected), number.isPresent() ? tolerances() : ""));
     }
 
     private boolean near(double number, double expected) {

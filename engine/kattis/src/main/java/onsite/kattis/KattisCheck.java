@@ -121,14 +121,13 @@ final class KattisCheck {
                 session.pack(), session.validators(), test, new CapturedOutput(Files.readAllBytes(output)));
         Verdict wanted = valid ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER;
         if (verification.verdict() != wanted) {
-            faults.add(output.getFileName()
-                    + " of "
-                    + test.name()
-                    + " is judged "
-                    + verification.verdict().label()
-                    + ", and has to be "
-                    + wanted.label()
-                    + tail(verification.message()));
+            String fault = "%s of %s is judged %s, and has to be %s"
+                    .formatted(
+                            output.getFileName(),
+                            test.name(),
+                            verification.verdict().label(),
+                            wanted.label());
+            faults.add(fault + tail(verification.message()));
         }
     }
 
@@ -242,14 +241,12 @@ final class KattisCheck {
             outcomes.stream()
                     .filter(outcome -> !expectation.permitted().contains(ExpectedResults.coarse(outcome.verdict())))
                     .findFirst()
-                    .ifPresent(outcome -> faults.add(named("earned "
-                            + outcome.verdict().label()
-                            + " on "
-                            + outcome.test().name()
-                            + ", where only "
-                            + ExpectedResults.shown(expectation.permitted())
-                            + " may be"
-                            + tail(outcome.message()))));
+                    .ifPresent(outcome -> faults.add(named("earned %s on %s, where only %s may be%s"
+                            .formatted(
+                                    outcome.verdict().label(),
+                                    outcome.test().name(),
+                                    ExpectedResults.shown(expectation.permitted()),
+                                    tail(outcome.message())))));
             if (outcomes.stream()
                     .noneMatch(outcome -> expectation.required().contains(ExpectedResults.coarse(outcome.verdict())))) {
                 faults.add(named("earned "

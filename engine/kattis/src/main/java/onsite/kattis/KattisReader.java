@@ -6,8 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HexFormat;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.catalog.file.Sha256Builder;
 import onsite.exercise.Language;
 
 /// Reads a package from its folder.
@@ -231,25 +231,19 @@ final class KattisReader {
     /// A hash of file names, sizes and times. Hashing gigabytes of tests would take longer than judging.
     private static String version(PackageFolder tree) throws UnusablePackageException {
         try (Stream<Path> files = Files.walk(tree.root())) {
-            var digest = MessageDigest.getInstance("SHA-256");
+            var digest = Sha256Builder.newDigest();
             for (Path file : files.sorted().toList()) {
-                var attributes = Files.readAttributes(
-                        file, java.nio.file.attribute.BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-                String line = tree.root().relativize(file)
-                        + " "
-                        + (attributes.isDirectory()
-                                ? "/"
-                                : attributes.size()
-                                        + " "
-                                        + attributes.lastModifiedTime().toMillis())
-                        + "\n";
+                var attributes = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                String stamp = attributes.isDirectory()
+                        ? "/"
+                        : attributes.size() + " "
+                                + attributes.lastModifiedTime().toMillis();
+                String line = tree.root().relativize(file) + " " + stamp + "\n";
                 digest.update(line.getBytes(StandardCharsets.UTF_8));
             }
             return HexFormat.of().formatHex(digest.digest()).substring(0, 24);
         } catch (IOException | UncheckedIOException e) {
             throw new UnusablePackageException("the package can't be read: " + e.getMessage());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

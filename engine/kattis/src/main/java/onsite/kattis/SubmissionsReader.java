@@ -170,12 +170,8 @@ record SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDi
             findings.fault(
                     file,
                     0,
-                    "@EXPECTED_RESULTS@ says "
-                            + ExpectedResults.shown(annotated)
-                            + ", and the folder "
-                            + folder
-                            + " asks for "
-                            + ExpectedResults.shown(possible));
+                    "@EXPECTED_RESULTS@ says %s, and the folder %s asks for %s"
+                            .formatted(ExpectedResults.shown(annotated), folder, ExpectedResults.shown(possible)));
         }
     }
 

@@ -121,14 +121,12 @@ record TestGroupScoring(boolean scoring, TestGroupRunner walk) {
     private void requireWithin(TestTreeNode.Group group, GradingRule.Range range, double score)
             throws UnusablePackageException {
         if (scoring && !isSample(group) && !range.holds(score)) {
-            throw new UnusablePackageException("the score "
-                    + DecimalNumbers.shown(score)
-                    + " of "
-                    + group.name()
-                    + " is out of its range "
-                    + DecimalNumbers.shown(range.from())
-                    + " to "
-                    + DecimalNumbers.shown(range.to()));
+            throw new UnusablePackageException("the score %s of %s is out of its range %s to %s"
+                    .formatted(
+                            DecimalNumbers.shown(score),
+                            group.name(),
+                            DecimalNumbers.shown(range.from()),
+                            DecimalNumbers.shown(range.to())));
         }
     }
 

@@ -72,13 +72,11 @@ final class TestScoreReader {
         }
         Optional<Double> number = DecimalNumbers.parse(text.strip()).filter(n -> n >= min && Double.isFinite(n));
         if (number.isEmpty()) {
-            throw new UnusablePackageException("the validator wrote '"
-                    + (text.length() > 40 ? text.substring(0, 40) + "…" : text.strip())
-                    + "' into "
-                    + file
-                    + " for "
-                    + outcome.test().name()
-                    + ", which isn't a score");
+            throw new UnusablePackageException("the validator wrote '%s' into %s for %s, which isn't a score"
+                    .formatted(
+                            text.length() > 40 ? text.substring(0, 40) + "…" : text.strip(),
+                            file,
+                            outcome.test().name()));
         }
         return number;
     }

@@ -106,13 +106,12 @@ record TimeLimitResolver(ExecutionSlot slot) {
         outcomes.stream()
                 .filter(TimeLimitResolver::wasTooSlow)
                 .findFirst()
-                .ifPresent(outcome -> tooSlow.add("submissions/"
-                        + path
-                        + " takes longer than "
-                        + RunFailure.shown(LONGEST)
-                        + " on "
-                        + outcome.test().name()
-                        + ", and the time limit is reckoned as if it took that"));
+                .ifPresent(outcome -> tooSlow.add(
+                        "submissions/%s takes longer than %s on %s, and the time limit is reckoned as if it took that"
+                                .formatted(
+                                        path,
+                                        RunFailure.shown(LONGEST),
+                                        outcome.test().name())));
         return outcomes.stream()
                 .map(outcome -> wasTooSlow(outcome)
                         ? Math.max(LONGEST.toMillis() * 1_000, outcome.cpuMicros())

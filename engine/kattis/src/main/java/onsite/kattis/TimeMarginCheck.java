@@ -36,13 +36,11 @@ record TimeMarginCheck(KattisSession session) {
         if (slowest * factor <= stated.toNanos() / 1e3) {
             return Optional.empty();
         }
-        return Optional.of("takes "
-                + RunFailure.shown(Duration.ofNanos(slowest * 1_000))
-                + " of CPU time, and the time limit of "
-                + RunFailure.shown(stated)
-                + " has to be at least "
-                + DecimalNumbers.shown(factor)
-                + " times that");
+        return Optional.of("takes %s of CPU time, and the time limit of %s has to be at least %s times that"
+                .formatted(
+                        RunFailure.shown(Duration.ofNanos(slowest * 1_000)),
+                        RunFailure.shown(stated),
+                        DecimalNumbers.shown(factor)));
     }
 
     /// Reruns the tests that timed out under the limit times the required margin, until one times out again.

@@ -62,10 +62,8 @@ public record StageGrader(
             return unplayed(
                     submission,
                     Verdict.COMPILE_ERROR,
-                    taken.get()
-                            + " belongs to the interviewer. Give your "
-                            + (stage.language() == Language.JAVA ? "class" : "file")
-                            + " another name, and don't change theirs.");
+                    "%s belongs to the interviewer. Give your %s another name, and don't change theirs."
+                            .formatted(taken.get(), stage.language() == Language.JAVA ? "class" : "file"));
         }
         if (isUnchanged(submission)) {
             return unchanged(submission);

@@ -40,12 +40,8 @@ public record EmailWriter(ApplicationBoard board, String sender) {
         Application now = about.now();
         String name = InputParser.firstName(now.contact());
         String greeting = name.isEmpty() ? "[name]" : name;
-        String text = "Hi "
-                + greeting
-                + ",\n\n"
-                + text(letter, about)
-                + "\n\nBest,\n"
-                + (sender.isEmpty() ? NO_SENDER : sender);
+        String text = "Hi %s,\n\n%s\n\nBest,\n%s"
+                .formatted(greeting, text(letter, about), sender.isEmpty() ? NO_SENDER : sender);
         return new Email(now.email(), subject(letter, now), text);
     }
 
@@ -124,13 +120,10 @@ public record EmailWriter(ApplicationBoard board, String sender) {
                     .formatted(stage, DateLabels.in(planned.get(), board.today()));
         }
         if (about.isInterviewed(board.today())) {
-            return "Thank you again for the "
-                    + stage
-                    + interview
-                            .map(date -> " " + DateLabels.in(date, board.today()))
-                            .orElse("")
-                    + ". I'm still very interested in "
-                    + theRole(now)
+            String when = interview
+                    .map(date -> " " + DateLabels.in(date, board.today()))
+                    .orElse("");
+            return "Thank you again for the " + stage + when + ". I'm still very interested in " + theRole(now)
                     + ". Do you have any updates, or a sense of when you'll decide?";
         }
         if (now.stage().hasInterviews()) {

@@ -125,14 +125,9 @@ record DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
             return saying.before();
         }
         String after = saying.after();
-        return saying.before()
-                + " "
-                + setup.words(step.move().amount())
-                + (step.move().top().equals(step.move().amount())
-                        ? ""
-                        : "–" + setup.words(step.move().top()))
-                + (after.length() > 1 ? " " : "")
-                + after;
+        var move = step.move();
+        String top = move.top().equals(move.amount()) ? "" : "–" + setup.words(move.top());
+        return saying.before() + " " + setup.words(move.amount()) + top + (after.length() > 1 ? " " : "") + after;
     }
 
     private static String raise(PayComponent part, NegotiationState state) {

@@ -38,11 +38,8 @@ final class MoveCommentary {
                         : "You’d already gotten an extension.";
             case GRANTED ->
                 hasMissed
-                        ? "You named your number too early. "
-                                + name
-                                + " would have gone up to "
-                                + practice.setup().words(most(step))
-                                + "."
+                        ? "You named your number too early. %s would have gone up to %s."
+                                .formatted(name, practice.setup().words(most(step)))
                         : "That was the most they could pay.";
             case LIMIT ->
                 step.after()
@@ -66,11 +63,8 @@ final class MoveCommentary {
                         : "By then, you’d heard their best offer.";
             case MATCHED, CANT_MATCH ->
                 step.move().kind() == Kind.BLUFF
-                        ? "It worked this time. "
-                                + name
-                                + " asks for proof "
-                                + temper.checksPercent() / 10
-                                + " times out of 10."
+                        ? "It worked this time. %s asks for proof %s times out of 10."
+                                .formatted(name, temper.checksPercent() / 10)
                         : "Another offer is the strongest reason you can give.";
             case OURS_IS_HIGHER -> "That was no more than you already had.";
             case NOTHING_LEFT -> "There was nothing left to give.";

@@ -53,11 +53,6 @@ public final class ErrorText {
         return HumanFormat.list(options, "or");
     }
 
-    /// Such as `easy, medium and hard`.
-    public static String all(List<String> parts) {
-        return HumanFormat.list(parts);
-    }
-
     /// The option with the smallest edit distance, if it's close enough to be a typo.
     public static Optional<String> nearest(String word, Collection<String> options) {
         if (word.isEmpty() || word.length() > COMPARED_MAX) {

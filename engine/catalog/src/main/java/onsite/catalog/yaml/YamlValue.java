@@ -70,16 +70,13 @@ public final class YamlValue {
     ///
     /// @param what the kind of thing it should refer to, such as `theme`
     public void unknown(String word, Collection<String> known, String what) {
-        mistake("there is no "
-                + what
-                + " "
-                + ErrorText.quoted(word)
-                + ErrorText.nearest(word, known)
-                        .map(near -> ": did you mean " + near + "?")
-                        .orElse(
-                                known.size() > LISTED_MAX
-                                        ? ": add it first, or remove it here"
-                                        : ": use " + ErrorText.either(List.copyOf(known))));
+        String choices = known.size() > LISTED_MAX
+                ? ": add it first, or remove it here"
+                : ": use " + ErrorText.either(List.copyOf(known));
+        String advice = ErrorText.nearest(word, known)
+                .map(near -> ": did you mean " + near + "?")
+                .orElse(choices);
+        mistake("there is no " + what + " " + ErrorText.quoted(word) + advice);
     }
 
     /// Runs a factory, and reports its validation error at this value's line.
@@ -241,10 +238,8 @@ public final class YamlValue {
         if (tagged == null || Tag.standardTags.contains(tagged.getTag())) {
             return true;
         }
-        mistake(name
-                + " has the tag "
-                + ErrorText.quoted(tagged.getTag().getValue())
-                + ": tags are not allowed, remove it");
+        mistake("%s has the tag %s: tags are not allowed, remove it"
+                .formatted(name, ErrorText.quoted(tagged.getTag().getValue())));
         return false;
     }
 

@@ -33,12 +33,8 @@ public final class HiringCommittee {
         if (missing > 0) {
             return decision(
                     Outcome.UNDECIDED,
-                    missing
-                            + " of "
-                            + votes.size()
-                            + " rounds "
-                            + (missing == 1 ? "isn't" : "aren't")
-                            + " graded yet.");
+                    "%s of %s rounds %s graded yet."
+                            .formatted(missing, votes.size(), missing == 1 ? "isn't" : "aren't"));
         }
         List<RoundVote> screens = in(votes, LoopPhase.SCREEN);
         List<RoundVote> onsites = in(votes, LoopPhase.ONSITE);

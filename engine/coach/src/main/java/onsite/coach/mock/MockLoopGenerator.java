@@ -23,6 +23,7 @@ import onsite.exercise.interview.QuestionFrequency;
 import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 
 /// Fills a company's rounds with randomly drawn exercises.
 ///
@@ -120,11 +121,8 @@ public final class MockLoopGenerator {
     }
 
     private static String gap(RoundType type, int count) {
-        return "Onsite ran out of "
-                + type.label().toLowerCase(Locale.ROOT)
-                + " questions: "
-                + count
-                + (count == 1 ? " is missing." : " are missing.");
+        String missing = HumanFormat.count(count, "is missing", "are missing");
+        return "Onsite ran out of " + type.label().toLowerCase(Locale.ROOT) + " questions: " + missing + ".";
     }
 
     private Optional<ExerciseInfo> take(Round round, RoundType type) {

@@ -22,13 +22,11 @@ final class PlanShortfalls {
         if (missed == 0) {
             return;
         }
-        sentences.add("You missed "
-                + missed
-                + " of "
-                + HumanFormat.count(standing.studyDays(), "study day")
-                + ". The days ahead don't get longer: you still practice "
-                + InterviewTarget.time(minutesADay)
-                + " a day.");
+        sentences.add("You missed %s of %s. The days ahead don't get longer: you still practice %s a day."
+                .formatted(
+                        missed,
+                        HumanFormat.count(standing.studyDays(), "study day"),
+                        InterviewTarget.time(minutesADay)));
     }
 
     /// @param touched topics that are planned or were practiced

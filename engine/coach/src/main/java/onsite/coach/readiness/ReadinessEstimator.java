@@ -14,6 +14,7 @@ import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mastery.BetaDistribution;
 import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.TopicMastery;
+import onsite.exercise.text.HumanFormat;
 
 /// Estimates the probability of passing each kind of round in a loop.
 public final class ReadinessEstimator {
@@ -113,14 +114,9 @@ public final class ReadinessEstimator {
             TopicMastery known = mastery.get(topic);
             if (known != null && !known.fading().isEmpty()) {
                 double gain = gain(before, topic, known.refreshed());
+                String fading = HumanFormat.count(known.fading().size(), "exercise");
                 raises.add(new ReadinessTip(
-                        name(topic)
-                                + ": review "
-                                + known.fading().size()
-                                + (known.fading().size() == 1 ? " exercise" : " exercises")
-                                + " before you forget"
-                                + points(gain),
-                        gain));
+                        name(topic) + ": review " + fading + " before you forget" + points(gain), gain));
             }
             double gain = gain(before, topic, belief(beliefs, topic).and(0.95, 1));
             String more = name(topic)

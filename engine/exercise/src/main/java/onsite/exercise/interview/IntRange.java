@@ -8,10 +8,8 @@ public record IntRange(int least, int most) {
     public IntRange {
         if (least < 0 || most < least) {
             throw new IllegalArgumentException(
-                    "a span goes from a number that is not negative up to one that is not smaller, not from "
-                            + least
-                            + " to "
-                            + most);
+                    "a span goes from a number that is not negative up to one that is not smaller, not from %s to %s"
+                            .formatted(least, most));
         }
     }
 

@@ -39,20 +39,9 @@ public record Round(
                 || difficulties.isEmpty()
                 || lookedFor.isEmpty()
                 || also.contains(type)) {
-            throw new IllegalArgumentException("the round "
-                    + name
-                    + " has "
-                    + minutes
-                    + " minutes, "
-                    + questions
-                    + " questions of "
-                    + difficulties
-                    + ", beside its type "
-                    + type
-                    + " also "
-                    + also
-                    + ", and looks for "
-                    + lookedFor);
+            throw new IllegalArgumentException(
+                    "the round %s has %s minutes, %s questions of %s, beside its type %s also %s, and looks for %s"
+                            .formatted(name, minutes, questions, difficulties, type, also, lookedFor));
         }
     }
 }

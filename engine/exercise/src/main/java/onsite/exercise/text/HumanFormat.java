@@ -81,6 +81,11 @@ public final class HumanFormat {
         return text.length() <= charactersMax ? text : text.substring(0, charactersMax) + "…";
     }
 
+    /// Strips the text, and turns each run of whitespace into one space.
+    public static String oneLine(String text) {
+        return text.strip().replaceAll("\\s+", " ");
+    }
+
     /// Capitalizes the first letter.
     public static String capitalize(String text) {
         return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);

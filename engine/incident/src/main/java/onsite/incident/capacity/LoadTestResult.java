@@ -80,7 +80,7 @@ public record LoadTestResult(
                 .filter(millis -> millis > OBJECTIVE_MILLIS)
                 .count();
         int charged = shop.telemetry().routes().stream()
-                .filter(route -> route.service().equals(ShopService.PAYMENTS.word()))
+                .filter(route -> route.service().equals(ShopService.PAYMENTS.id()))
                 .flatMap(route -> route.requests().stream().skip(from).limit(SECONDS))
                 .mapToInt(Integer::intValue)
                 .sum();

@@ -1,7 +1,9 @@
 package onsite.incident.drill;
 
+import onsite.exercise.KebabCaseEnum;
+
 /// An action's effect on the incident.
-public enum ActionEffect {
+public enum ActionEffect implements KebabCaseEnum {
     /// Customers recover, and the root cause is gone.
     FIXES,
     /// Mitigates: the alert stays quiet, but the root cause remains.
@@ -10,9 +12,5 @@ public enum ActionEffect {
     RETURNS,
     NOTHING,
     /// More customers suffer than before, at least for a while.
-    HURTS;
-
-    public String word() {
-        return DrillValueParser.of(this);
-    }
+    HURTS
 }

@@ -2,6 +2,7 @@ package onsite.incident.drill;
 
 import java.util.List;
 import java.util.stream.Stream;
+import onsite.exercise.KebabCaseEnum;
 
 /// The kinds of operator action. The list is the same in every drill, so it gives nothing away.
 public enum ActionType {
@@ -30,7 +31,7 @@ public enum ActionType {
     RUN("run", Target.SQL, "Runs one SQL statement in the shop's database.");
 
     /// The kind of argument that a verb takes.
-    public enum Target {
+    public enum Target implements KebabCaseEnum {
         NONE,
         SERVICE,
         SERVER,
@@ -48,15 +49,13 @@ public enum ActionType {
         /// running shop knows them.
         public List<String> choices() {
             return switch (this) {
-                case SERVICE, SERVICE_OR_SERVER ->
-                    Stream.of(ShopService.values()).map(ShopService::word).toList();
+                case SERVICE, SERVICE_OR_SERVER -> KebabCaseEnum.ids(ShopService.class);
                 case SETTING ->
                     Stream.of(ShopSetting.values())
                             .flatMap(setting -> setting.defaults().keySet().stream()
-                                    .map(service -> setting.word() + " of " + service.word()))
+                                    .map(service -> setting.id() + " of " + service.id()))
                             .toList();
-                case SWITCH ->
-                    Stream.of(FeatureFlag.values()).map(FeatureFlag::word).toList();
+                case SWITCH -> KebabCaseEnum.ids(FeatureFlag.class);
                 case JOB -> List.of("backup", "import", "report");
                 case NONE, SERVER, CLIENT, PATH, SQL -> List.of();
             };

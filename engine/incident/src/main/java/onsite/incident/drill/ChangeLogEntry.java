@@ -25,7 +25,7 @@ public record ChangeLogEntry(
 
     /// Such as `orders 42` or `set timeout of payments to 300`.
     public String id() {
-        return release.map(each -> each.service().word() + " " + each.number())
+        return release.map(each -> each.service().id() + " " + each.number())
                 .orElseGet(() -> setting.orElseThrow().words());
     }
 }

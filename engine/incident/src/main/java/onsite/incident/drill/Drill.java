@@ -87,9 +87,9 @@ public record Drill(
     private int running(ShopService service, List<OperatorAction> done) {
         int release = scenario.releases().deployed(service);
         for (OperatorAction action : done) {
-            if (action.equals(new OperatorAction(ActionType.ROLL_BACK, service.word()))) {
+            if (action.equals(new OperatorAction(ActionType.ROLL_BACK, service.id()))) {
                 release--;
-            } else if (action.equals(new OperatorAction(ActionType.DEPLOY, service.word()))) {
+            } else if (action.equals(new OperatorAction(ActionType.DEPLOY, service.id()))) {
                 release = scenario.releases().newest(service);
             }
         }

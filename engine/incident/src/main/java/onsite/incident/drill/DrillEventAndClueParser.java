@@ -44,10 +44,10 @@ final class DrillEventAndClueParser {
         var form = new DrillEventAndClueParser(
                 value,
                 Stream.of("at", "what", "by", "do", "job", "certificate"),
-                Stream.of(EnvironmentParameter.values()).map(EnvironmentParameter::word));
+                Stream.of(EnvironmentParameter.values()).map(EnvironmentParameter::id));
         var dials = new EnumMap<EnvironmentParameter, Integer>(EnvironmentParameter.class);
         for (EnvironmentParameter dial : EnvironmentParameter.values()) {
-            form.parsed(dial.word(), dial::parse).ifPresent(number -> dials.put(dial, number));
+            form.parsed(dial.id(), dial::parse).ifPresent(number -> dials.put(dial, number));
         }
         if (!form.values.containsKey("at")) {
             value.mistake("at is missing: write at: 10s");
@@ -81,13 +81,13 @@ final class DrillEventAndClueParser {
     static Optional<EvidencePattern> clue(YamlValue value) {
         List<Evidence.Kind> kinds = List.of(Evidence.Kind.values());
         var form = new DrillEventAndClueParser(
-                value, kinds.stream().map(Evidence.Kind::word), Stream.of("of", "atLeast", "slowerThan", "query"));
+                value, kinds.stream().map(Evidence.Kind::id), Stream.of("of", "atLeast", "slowerThan", "query"));
         List<Evidence.Kind> named = kinds.stream()
-                .filter(kind -> form.values.containsKey(kind.word()))
+                .filter(kind -> form.values.containsKey(kind.id()))
                 .toList();
         if (named.size() != 1) {
             value.mistake("a clue has exactly one of "
-                    + ErrorText.either(kinds.stream().map(Evidence.Kind::word).toList()));
+                    + ErrorText.either(kinds.stream().map(Evidence.Kind::id).toList()));
             return Optional.empty();
         }
         Evidence.Kind kind = named.getFirst();
@@ -96,7 +96,7 @@ final class DrillEventAndClueParser {
         }
         return Optional.of(new EvidencePattern(
                 kind,
-                form.text(kind.word()).orElse(""),
+                form.text(kind.id()).orElse(""),
                 form.text("of").orElse(""),
                 form.number("atLeast", "").orElse(0),
                 form.number("slowerThan", "ms").orElse(0),

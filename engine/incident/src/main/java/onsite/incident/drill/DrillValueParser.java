@@ -1,29 +1,19 @@
 package onsite.incident.drill;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.KebabCaseEnum;
 
-/// Parses and formats enum constants and numbers in drill files and commands.
+/// Parses enum constants and numbers in drill files and commands.
 final class DrillValueParser {
     private DrillValueParser() {}
 
-    /// Returns the constant's name in kebab case.
-    static String of(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     /// @param what the noun for error messages, such as `setting`
     /// @throws IllegalArgumentException listing the valid words
-    static <E extends Enum<E>> E parse(Class<E> type, String word, String what) {
-        List<E> all = List.of(type.getEnumConstants());
-        return all.stream()
-                .filter(each -> of(each).equals(word))
-                .findFirst()
-                .orElseThrow(() -> unknown(
-                        word, what, all.stream().map(DrillValueParser::of).toList()));
+    static <E extends Enum<E> & KebabCaseEnum> E parse(Class<E> type, String word, String what) {
+        return KebabCaseEnum.of(type, word).orElseThrow(() -> unknown(word, what, KebabCaseEnum.ids(type)));
     }
 
     static IllegalArgumentException unknown(String word, String what, List<String> known) {

@@ -1,7 +1,9 @@
 package onsite.incident.drill;
 
+import onsite.exercise.KebabCaseEnum;
+
 /// A parameter of the shop's environment: traffic, or a third party's behavior. Drills set it, and candidates can't.
-public enum EnvironmentParameter {
+public enum EnvironmentParameter implements KebabCaseEnum {
     /// Page views.
     BROWSE("/s", 3, 100),
     /// Checkouts.
@@ -33,10 +35,6 @@ public enum EnvironmentParameter {
         this.unit = unit;
         this.usual = usual;
         this.most = most;
-    }
-
-    public String word() {
-        return DrillValueParser.of(this);
     }
 
     public int defaultValue() {

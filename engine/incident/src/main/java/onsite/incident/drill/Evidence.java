@@ -1,6 +1,7 @@
 package onsite.incident.drill;
 
 import java.util.List;
+import onsite.exercise.KebabCaseEnum;
 
 /// A snapshot of something that a candidate saw, such as a log group or a trace. Candidates pin it, and
 /// [IncidentSignal#isShownBy] decides what it proves.
@@ -15,7 +16,7 @@ public record Evidence(Kind kind, String of, String subject, String title, List<
     }
 
     /// The source of the evidence. The README of `content/incidents` lists the facts of each kind.
-    public enum Kind {
+    public enum Kind implements KebabCaseEnum {
         LOG,
         TRACE,
         PLAN,
@@ -28,11 +29,7 @@ public record Evidence(Kind kind, String of, String subject, String title, List<
         CHANGE,
         QUEUE,
         JOBS,
-        SQL;
-
-        public String word() {
-            return DrillValueParser.of(this);
-        }
+        SQL
     }
 
     /// @param amount a count or a quantity
@@ -45,6 +42,6 @@ public record Evidence(Kind kind, String of, String subject, String title, List<
 
     /// Returns the id that the web page sends to pin it.
     public String key() {
-        return kind.word() + ":" + of + ":" + subject;
+        return kind.id() + ":" + of + ":" + subject;
     }
 }

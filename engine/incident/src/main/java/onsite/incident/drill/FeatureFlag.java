@@ -1,7 +1,9 @@
 package onsite.incident.drill;
 
+import onsite.exercise.KebabCaseEnum;
+
 /// A shop-wide feature flag.
-public enum FeatureFlag {
+public enum FeatureFlag implements KebabCaseEnum {
     RATINGS("Category pages show each tea's star rating."),
     SUGGESTIONS("Customers who are signed in get suggestions from a partner."),
     RECENTLY_VIEWED("Category pages show what a visitor looked at before."),
@@ -13,10 +15,6 @@ public enum FeatureFlag {
 
     FeatureFlag(String meaning) {
         this.meaning = meaning;
-    }
-
-    public String word() {
-        return DrillValueParser.of(this);
     }
 
     public String meaning() {

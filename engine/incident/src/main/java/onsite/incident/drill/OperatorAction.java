@@ -28,7 +28,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
                 var _ = ShopService.of(target);
             }
             case SERVER ->
-                require(!ShopService.of(target).word().equals(target), "Name one server, such as " + target + "-1.");
+                require(!ShopService.of(target).id().equals(target), "Name one server, such as " + target + "-1.");
             case SETTING -> requireSetting(target, value);
             case CLIENT ->
                 require(
@@ -54,7 +54,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
 
     private static void requireChoice(ActionType.Target kind, String target) {
         if (!kind.choices().contains(target)) {
-            throw DrillValueParser.unknown(target, DrillValueParser.of(kind), kind.choices());
+            throw DrillValueParser.unknown(target, kind.id(), kind.choices());
         }
     }
 
@@ -69,7 +69,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
                         .formatted(
                                 parts[0],
                                 ErrorText.either(
-                                        services.stream().map(ShopService::word).toList())));
+                                        services.stream().map(ShopService::id).toList())));
         require(
                 value >= setting.least() && value <= setting.most(),
                 "Set %s to a number from %d to %d.".formatted(parts[0], setting.least(), setting.most()));
@@ -154,7 +154,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
         if (verb == ActionType.EMPTY_QUEUE) {
             return Optional.of("The confirmations that were waiting are lost for good.");
         }
-        return verb == ActionType.SWITCH_OFF && target.equals(FeatureFlag.VERIFICATION.word())
+        return verb == ActionType.SWITCH_OFF && target.equals(FeatureFlag.VERIFICATION.id())
                 ? Optional.of("Payments now sends card numbers to anybody who claims to be the bank.")
                 : Optional.empty();
     }

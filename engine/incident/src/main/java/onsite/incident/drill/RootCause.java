@@ -1,6 +1,7 @@
 package onsite.incident.drill;
 
 import java.util.List;
+import onsite.exercise.KebabCaseEnum;
 
 /// A drill's root cause. Every element of a list is an accepted answer, and the first is best.
 ///
@@ -15,7 +16,7 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
     /// A multiple-choice option for naming the root cause.
     public record Choice(String id, String label) {}
 
-    public enum Where {
+    public enum Where implements KebabCaseEnum {
         CATALOG("catalog"),
         ORDERS("orders"),
         PAYMENTS("payments"),
@@ -34,12 +35,12 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
         }
 
         public Choice choice() {
-            return new Choice(DrillValueParser.of(this), label);
+            return new Choice(id(), label);
         }
     }
 
     /// The kind of failure. Some are distractors that no drill uses.
-    public enum What {
+    public enum What implements KebabCaseEnum {
         CONNECTION_LEAK("Connections leak"),
         SMALL_POOL("A pool is too small for normal traffic"),
         MEMORY_LEAK("Memory is never freed"),
@@ -69,12 +70,12 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
         }
 
         public Choice choice() {
-            return new Choice(DrillValueParser.of(this), label);
+            return new Choice(id(), label);
         }
     }
 
     /// Incident triggers other than a release or a configuration change.
-    public enum Trigger {
+    public enum Trigger implements KebabCaseEnum {
         TRAFFIC("Traffic grew or changed"),
         DATA("A table grew, or got a bad row"),
         JOB("A job started"),
@@ -88,7 +89,7 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
         }
 
         public Choice choice() {
-            return new Choice(DrillValueParser.of(this), label);
+            return new Choice(id(), label);
         }
     }
 }

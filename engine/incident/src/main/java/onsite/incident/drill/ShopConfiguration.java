@@ -34,8 +34,8 @@ public final class ShopConfiguration {
     public synchronized int value(ShopSetting setting, String place) {
         ShopService service = ShopService.of(place);
         int usual = Objects.requireNonNull(setting.defaults().get(service));
-        int shared = values.getOrDefault(setting.word() + " of " + service.word(), usual);
-        return values.getOrDefault(setting.word() + " of " + place, shared);
+        int shared = values.getOrDefault(setting.id() + " of " + service.id(), usual);
+        return values.getOrDefault(setting.id() + " of " + place, shared);
     }
 
     /// All settings of a service or server.
@@ -50,6 +50,6 @@ public final class ShopConfiguration {
     }
 
     public synchronized boolean isOn(FeatureFlag feature) {
-        return switches.getOrDefault(feature.word(), feature.isUsuallyOn());
+        return switches.getOrDefault(feature.id(), feature.isUsuallyOn());
     }
 }

@@ -1,7 +1,9 @@
 package onsite.incident.drill;
 
+import onsite.exercise.KebabCaseEnum;
+
 /// One of the shop's services. Each of its servers is a process, with a name such as `orders-2`.
-public enum ShopService {
+public enum ShopService implements KebabCaseEnum {
     CATALOG(1, 3, 16),
     ORDERS(2, 4, 41),
     PAYMENTS(1, 3, 8),
@@ -24,13 +26,9 @@ public enum ShopService {
         return DrillValueParser.parse(ShopService.class, name.replaceFirst("-\\d$", ""), "service");
     }
 
-    public String word() {
-        return DrillValueParser.of(this);
-    }
-
     /// @param number from 1
     public String server(int number) {
-        return word() + "-" + number;
+        return id() + "-" + number;
     }
 
     /// The default number of servers.

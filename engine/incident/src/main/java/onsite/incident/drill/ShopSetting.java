@@ -7,9 +7,10 @@ import static onsite.incident.drill.ShopService.PAYMENTS;
 
 import java.util.EnumMap;
 import java.util.Map;
+import onsite.exercise.KebabCaseEnum;
 
 /// A numeric setting that can be changed while the shop runs.
-public enum ShopSetting {
+public enum ShopSetting implements KebabCaseEnum {
     THREADS(1, 64, "How many requests a server handles at once."),
     CONNECTIONS(1, 32, "The size of a server's pool of database connections."),
     TIMEOUT(50, 30_000, "How many milliseconds a server waits for a service that it calls."),
@@ -27,10 +28,6 @@ public enum ShopSetting {
         this.least = least;
         this.most = most;
         this.meaning = meaning;
-    }
-
-    public String word() {
-        return DrillValueParser.of(this);
     }
 
     public int least() {

@@ -1,9 +1,11 @@
 package onsite.incident.drill;
 
 import java.util.List;
+import java.util.Optional;
+import onsite.exercise.KebabCaseEnum;
 
 /// A user journey that's tracked for errors and latency.
-public enum UserJourney {
+public enum UserJourney implements KebabCaseEnum {
     BROWSE("page views", "couldn't see a page"),
     BUY("checkouts", "couldn't pay"),
     /// Everybody who has paid expects an email within ten seconds.
@@ -23,8 +25,8 @@ public enum UserJourney {
         this.harm = harm;
     }
 
-    public String word() {
-        return DrillValueParser.of(this);
+    public static Optional<UserJourney> of(String id) {
+        return KebabCaseEnum.of(UserJourney.class, id);
     }
 
     /// Such as `checkouts`.

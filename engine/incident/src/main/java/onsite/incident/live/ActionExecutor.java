@@ -3,7 +3,7 @@ package onsite.incident.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.FeatureFlag;
@@ -49,20 +49,20 @@ record ActionExecutor(
         int release = fleet.release(service);
         if (release == releases.oldest(service)) {
             throw ShopException.refused("Release %d of %s has run for months, and no earlier one is kept."
-                    .formatted(release, service.word()));
+                    .formatted(release, service.id()));
         }
         fleet.deploy(service, release - 1);
-        return "Rolled %s back from release %d to %d.".formatted(service.word(), release, release - 1);
+        return "Rolled %s back from release %d to %d.".formatted(service.id(), release, release - 1);
     }
 
     private String deploy(ShopService service) throws InterruptedException {
         int newest = releases.newest(service);
         if (newest == fleet.release(service)) {
             throw ShopException.refused(
-                    "Release %d of %s is the newest, and it's already running.".formatted(newest, service.word()));
+                    "Release %d of %s is the newest, and it's already running.".formatted(newest, service.id()));
         }
         fleet.deploy(service, newest);
-        return "Deployed release %d of %s.".formatted(newest, service.word());
+        return "Deployed release %d of %s.".formatted(newest, service.id());
     }
 
     private String restart(String place) throws InterruptedException {
@@ -70,14 +70,14 @@ record ActionExecutor(
         for (String name : names) {
             fleet.replace(name);
         }
-        return ErrorText.all(names);
+        return HumanFormat.list(names);
     }
 
     private String add(ShopService service) throws InterruptedException {
-        int count = fleet.names(service.word()).size();
+        int count = fleet.names(service.id()).size();
         if (count == service.serversMax()) {
             throw ShopException.refused("You can't run more than %d %s %s."
-                    .formatted(count, service.word(), count == 1 ? "server" : "servers"));
+                    .formatted(count, service.id(), count == 1 ? "server" : "servers"));
         }
         fleet.replace(service.server(count + 1));
         return "Added " + service.server(count + 1) + ".";
@@ -98,7 +98,7 @@ record ActionExecutor(
         boolean on = action.verb() == ActionType.SWITCH_ON;
         String state = on ? "on" : "off";
         if (Stream.of(FeatureFlag.values())
-                .anyMatch(each -> each.word().equals(action.target()) && configuration.isOn(each) == on)) {
+                .anyMatch(each -> each.id().equals(action.target()) && configuration.isOn(each) == on)) {
             throw ShopException.refused("The switch %s is already %s.".formatted(action.target(), state));
         }
         configuration.apply(action);

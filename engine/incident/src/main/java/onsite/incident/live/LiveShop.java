@@ -270,9 +270,9 @@ public final class LiveShop implements AutoCloseable {
     /// Changes the shop's environment, such as the request rate.
     public void setEnvironment(EnvironmentParameter dial, int value) {
         if (value < 0 || value > dial.most()) {
-            throw ShopException.refused("Set %s to a number from 0 to %d.".formatted(dial.word(), dial.most()));
+            throw ShopException.refused("Set %s to a number from 0 to %d.".formatted(dial.id(), dial.most()));
         }
-        supervisor.ask("turn", dial.word(), value);
+        supervisor.ask("turn", dial.id(), value);
     }
 
     /// Kills a server as a power failure would. It stays down until it's restarted.

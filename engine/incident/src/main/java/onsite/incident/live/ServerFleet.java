@@ -53,7 +53,7 @@ final class ServerFleet {
         for (ShopService service : ShopService.values()) {
             releases.put(service, scenario.releases().deployed(service));
             int added =
-                    Collections.frequency(scenario.before(), new OperatorAction(ActionType.ADD_SERVER, service.word()));
+                    Collections.frequency(scenario.before(), new OperatorAction(ActionType.ADD_SERVER, service.id()));
             for (int i = 1; i <= Math.min(service.serversMax(), service.servers() + added); i++) {
                 launch(service.server(i));
             }
@@ -108,9 +108,9 @@ final class ServerFleet {
 
     private String settings(String name) {
         var all = new StringJoiner("&");
-        configuration.of(name).forEach((setting, value) -> all.add(setting.word() + "=" + value));
+        configuration.of(name).forEach((setting, value) -> all.add(setting.id() + "=" + value));
         for (FeatureFlag feature : FeatureFlag.values()) {
-            all.add(feature.word() + "=" + configuration.isOn(feature));
+            all.add(feature.id() + "=" + configuration.isOn(feature));
         }
         return all.toString();
     }
@@ -159,7 +159,7 @@ final class ServerFleet {
 
     void deploy(ShopService service, int release) throws InterruptedException {
         releases.put(service, release);
-        for (String name : names(service.word())) {
+        for (String name : names(service.id())) {
             replace(name);
         }
     }

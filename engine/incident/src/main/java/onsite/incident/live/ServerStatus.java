@@ -28,7 +28,7 @@ public record ServerStatus(
 
     public Evidence evidence() {
         List<Evidence.Fact> facts = settings.entrySet().stream()
-                .map(each -> new Evidence.Fact(each.getKey().word() + "=" + each.getValue() + ";", each.getValue()))
+                .map(each -> new Evidence.Fact(each.getKey().id() + "=" + each.getValue() + ";", each.getValue()))
                 .toList();
         return new Evidence(Evidence.Kind.SETTINGS, name, "", "The settings of " + name, facts);
     }

@@ -7,8 +7,6 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import onsite.catalog.file.Sha256Builder;
 import onsite.exercise.JudgingListener;
 import onsite.incident.drill.ReleaseSources;
 import onsite.workshop.ProgramRunner;
@@ -147,12 +146,8 @@ final class ShopCompiler {
     }
 
     private static String digest(SortedMap<String, String> sources) {
-        try {
-            byte[] text = (Runtime.version().feature() + sources.toString()).getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] text = (Runtime.version().feature() + sources.toString()).getBytes(StandardCharsets.UTF_8);
+        return HexFormat.of().formatHex(Sha256Builder.newDigest().digest(text), 0, 16);
     }
 
     /// Returns the SQLite JDBC driver's jar, from Onsite's own class path.

@@ -115,7 +115,7 @@ public final class ShopLauncher {
             shop = new LiveShop(
                     scenario,
                     supervisor,
-                    (service, release) -> Objects.requireNonNull(jars.get(service.word() + " " + release)),
+                    (service, release) -> Objects.requireNonNull(jars.get(service.id() + " " + release)),
                     folder,
                     zone);
             shop.open();
@@ -137,7 +137,7 @@ public final class ShopLauncher {
         var jars = new HashMap<String, Path>();
         for (ShopService service : ShopService.values()) {
             for (int number = releases.oldest(service); number <= releases.newest(service); number++) {
-                String name = service.word() + " " + number;
+                String name = service.id() + " " + number;
                 jars.put(name, builds.jar("Release " + name, releases.source(service, number)));
             }
         }

@@ -149,12 +149,12 @@ public final class ShopTelemetry {
 
     /// Finds evidence by its [Evidence#key]. For a dump or a query, returns the most recent result.
     public Optional<Evidence> evidence(String key) {
-        String trace = Evidence.Kind.TRACE.word() + "::";
+        String trace = Evidence.Kind.TRACE.id() + "::";
         if (key.startsWith(trace)) {
             return trace(key.substring(trace.length())).map(RequestTrace::evidence);
         }
         return Stream.of(Evidence.Kind.values())
-                .filter(kind -> key.startsWith(kind.word() + ":"))
+                .filter(kind -> key.startsWith(kind.id() + ":"))
                 .flatMap(kind -> visible(kind).stream())
                 .filter(each -> each.key().equals(key))
                 .findFirst();

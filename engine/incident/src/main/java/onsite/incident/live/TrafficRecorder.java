@@ -27,7 +27,7 @@ final class TrafficRecorder {
         for (UserJourney journey : UserJourney.values()) {
             var millis = new ArrayList<Integer>();
             var failures = new HashMap<String, Integer>();
-            for (JsonNode result : report.path("results").path(journey.word())) {
+            for (JsonNode result : report.path("results").path(journey.id())) {
                 if (result.isNumber()) {
                     millis.add(result.asInt());
                 } else {

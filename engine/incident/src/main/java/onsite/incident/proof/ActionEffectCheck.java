@@ -120,10 +120,8 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
                 ? Optional.empty()
                 : Optional.of(new Verdict(
                         false,
-                        "it didn't return within "
-                                + RETURN_MAX
-                                + " s; "
-                                + shares(shift, alert.of(), from, shift.size() - from)));
+                        "it didn't return within %s s; %s"
+                                .formatted(RETURN_MAX, shares(shift, alert.of(), from, shift.size() - from))));
     }
 
     private Optional<Verdict> persistence(ActionEffect claimed, List<PerSecondTraffic> shift) {

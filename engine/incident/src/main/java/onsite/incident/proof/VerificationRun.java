@@ -94,10 +94,8 @@ final class VerificationRun {
         }
         boolean rang = !pages.isEmpty() && shop.backgroundErrors().isEmpty();
         String what = rang
-                ? "rang after "
-                        + pages.getFirst().at()
-                        + " s: "
-                        + pages.getFirst().sentence()
+                ? "rang after %s s: %s"
+                        .formatted(pages.getFirst().at(), pages.getFirst().sentence())
                 : shop.backgroundErrors().stream().findFirst().orElse("didn't ring within " + PAGE_SECONDS_MAX + " s");
         findings.add(new Finding(drill.alertLine(), "pager", rang, what, Optional.empty()));
         return rang;
@@ -119,11 +117,11 @@ final class VerificationRun {
         String what = shop.sighting(clue)
                 .map(seen -> "%s at %d s: %s [%s]"
                         .formatted(
-                                clue.kind().word(),
+                                clue.kind().id(),
                                 seen.second(),
                                 HumanFormat.truncate(seen.fact().text().replaceAll("\\s+", " "), 160),
                                 amount(seen.fact())))
-                .orElse("no " + clue.kind().word() + " ever showed " + ErrorText.quoted(clue.text()));
+                .orElse("no " + clue.kind().id() + " ever showed " + ErrorText.quoted(clue.text()));
         return new Finding(signal.line(), subject, shop.sighting(clue).isPresent(), what, Optional.empty());
     }
 
@@ -194,7 +192,7 @@ final class VerificationRun {
     }
 
     static String subject(AuthoredActionOutcome remedy) {
-        return remedy.action().words() + " → " + remedy.effect().word();
+        return remedy.action().words() + " → " + remedy.effect().id();
     }
 
     private boolean undo(OperatorAction action) throws InterruptedException {

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,7 +57,7 @@ public record CustomerImpact(List<Map<UserJourney, Count>> seconds) {
     }
 
     private static String text(UserJourney journey, RequestStats tally) {
-        return journey.word() + "=" + tally.all() + "/" + tally.failed() + "/" + tally.slow();
+        return journey.id() + "=" + tally.all() + "/" + tally.failed() + "/" + tally.slow();
     }
 
     /// Parses the output of [#text(List)].
@@ -77,15 +76,9 @@ public record CustomerImpact(List<Map<UserJourney, Count>> seconds) {
                     Integer.parseInt(found.group(2)),
                     Integer.parseInt(found.group(3)),
                     Integer.parseInt(found.group(4)));
-            journey(found.group(1)).ifPresent(journey -> counts.put(journey, count));
+            UserJourney.of(found.group(1)).ifPresent(journey -> counts.put(journey, count));
         }
         return counts;
-    }
-
-    public static Optional<UserJourney> journey(String word) {
-        return Stream.of(UserJourney.values())
-                .filter(each -> each.word().equals(word))
-                .findFirst();
     }
 
     public int length() {

@@ -78,7 +78,7 @@ public final class DebriefPhrases {
     public static String brief(OperatorAction action) {
         return switch (action.verb()) {
             case RUN -> "ran SQL";
-            case SET -> "set " + action.setting().word();
+            case SET -> "set " + action.setting().id();
             case SET_ASIDE -> "set a message aside";
             case INSTALL_CERTIFICATE -> "installed a certificate";
             case POINT_MONITOR -> "changed the monitor";

@@ -27,11 +27,9 @@ public record DrillConversationScore(DrillConversation conversation) {
                         "Evidence",
                         asked == 0 ? 0 : 2 * asked >= all ? 6 : 4,
                         6,
-                        "You asked for "
-                                + asked
-                                + " of the "
-                                + DebriefPhrases.count(all, "signal that points", "signals that point")
-                                + " to the cause."),
+                        "You asked for %s of the %s to the cause."
+                                .formatted(
+                                        asked, DebriefPhrases.count(all, "signal that points", "signals that point"))),
                 new ScoreRow(
                         "Repair",
                         rating.fixed() ? 6 : rating.fine() ? 3 : 0,

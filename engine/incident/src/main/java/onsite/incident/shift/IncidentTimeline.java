@@ -90,7 +90,7 @@ public final class IncidentTimeline {
         }
         int at = tell.second();
         List<UserJourney> named = tell.about().stream()
-                .flatMap(word -> CustomerImpact.journey(word).stream())
+                .flatMap(word -> UserJourney.of(word).stream())
                 .toList();
         List<String> invented = named.stream()
                 .filter(journey -> shift.impact().of(journey, at - RECENT, at).bad() == 0)

@@ -189,19 +189,15 @@ public final class ShiftEvaluation {
     private String hesitation(int knew) {
         int acted = relief(knew).orElseThrow().began();
         boolean idle = actions.stream().noneMatch(action -> action.began() >= knew && action.began() < acted);
-        return "You knew the cause "
-                + DebriefPhrases.duration(acted - knew)
-                + " before you "
-                + (idle ? "acted" : "took the action that helped");
+        return "You knew the cause %s before you %s"
+                .formatted(DebriefPhrases.duration(acted - knew), idle ? "acted" : "took the action that helped");
     }
 
     /// Summarizes the customer impact.
     public String lead() {
         String summary = shift.impact().summary() + ".";
-        return knew().map(at -> summary
-                        + " For "
-                        + DebriefPhrases.number(shift.impact().suffered(at, shift.now()))
-                        + " of them, you had already pinned the evidence.")
+        return knew().map(at -> "%s For %s of them, you had already pinned the evidence."
+                        .formatted(summary, DebriefPhrases.number(shift.impact().suffered(at, shift.now()))))
                 .orElse(summary);
     }
 
@@ -215,13 +211,8 @@ public final class ShiftEvaluation {
         List<String> parts = new ArrayList<>();
         for (UserJourney journey : impact.hit()) {
             CustomerImpact.Count count = impact.of(journey, bad.getFirst(), bad.getLast() + 1);
-            parts.add(DebriefPhrases.number(count.bad())
-                    + " of "
-                    + DebriefPhrases.number(count.all())
-                    + " "
-                    + journey.plural()
-                    + " "
-                    + DebriefPhrases.fate(journey, count));
+            String share = DebriefPhrases.number(count.bad()) + " of " + DebriefPhrases.number(count.all());
+            parts.add(share + " " + journey.plural() + " " + DebriefPhrases.fate(journey, count));
         }
         return "From %s to %s, %s."
                 .formatted(shift.clock(bad.getFirst()), shift.clock(bad.getLast() + 1), HumanFormat.list(parts));

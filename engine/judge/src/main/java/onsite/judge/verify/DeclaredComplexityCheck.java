@@ -70,14 +70,12 @@ record DeclaredComplexityCheck(Judge judge, ReferenceSolutionRunner solutions) {
                 .flatMap(complexity -> complexity
                         .measured()
                         .filter(measured -> measured != complexity.expected())
-                        .map(measured -> "problem.yaml says time "
-                                + complexity.expected().notation()
-                                + ", but over the scale family "
-                                + problem.directory().relativize(packaged.file())
-                                + " grows like "
-                                + measured.notation()
-                                + " (exponent "
-                                + String.format(Locale.ROOT, "%.2f", complexity.exponent())
-                                + ")"));
+                        .map(measured ->
+                                "problem.yaml says time %s, but over the scale family %s grows like %s (exponent %s)"
+                                        .formatted(
+                                                complexity.expected().notation(),
+                                                problem.directory().relativize(packaged.file()),
+                                                measured.notation(),
+                                                String.format(Locale.ROOT, "%.2f", complexity.exponent()))));
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import onsite.exercise.text.HumanFormat;
 
 /// Collects mutants from text replacements in a source.
 final class MutantCollector {
@@ -44,17 +45,13 @@ final class MutantCollector {
                                 .chars()
                                 .filter(c -> c == '\n')
                                 .count(),
-                oneLine(before + text.substring(start, end) + after),
-                oneLine(before + replacement + after),
-                oneLine(text.substring(lineStart, lineEnd)),
-                oneLine(text.substring(lineStart, start) + replacement + text.substring(end, lineEnd)),
+                HumanFormat.oneLine(before + text.substring(start, end) + after),
+                HumanFormat.oneLine(before + replacement + after),
+                HumanFormat.oneLine(text.substring(lineStart, lineEnd)),
+                HumanFormat.oneLine(text.substring(lineStart, start) + replacement + text.substring(end, lineEnd)),
                 start,
                 end,
                 replacement));
-    }
-
-    private static String oneLine(String part) {
-        return part.strip().replaceAll("\\s+", " ");
     }
 
     /// The start of the next token, skipping whitespace and comments.

@@ -107,10 +107,8 @@ public final class PackageCheck {
             faults.addAll(complexityCheck.contradictions(problem, accepted));
             costs.values().stream()
                     .filter(SlowestSolutionTime::isMoreThanHalf)
-                    .forEach(cost -> warnings.add("submissions/accepted in "
-                            + cost.language().label()
-                            + " needs more than half of its CPU limit: "
-                            + cost));
+                    .forEach(cost -> warnings.add("submissions/accepted in %s needs more than half of its CPU limit: %s"
+                            .formatted(cost.language().label(), cost)));
             if (mutants) {
                 listener.step("mutants");
                 mutation = Optional.of(

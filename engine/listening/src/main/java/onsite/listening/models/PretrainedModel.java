@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import onsite.exercise.KebabCaseEnum;
 
 /// A pretrained model that Onsite can use.
-public enum PretrainedModel {
+public enum PretrainedModel implements KebabCaseEnum {
     /// The sentence embedding model, all-MiniLM-L6-v2.
     MEANING,
 
@@ -19,10 +19,6 @@ public enum PretrainedModel {
     /// @param repository the model's name on the Hugging Face Hub
     /// @param path inside the repository, and inside the model's folder
     public record File(String repository, String revision, String path, long bytes, String sha256) {}
-
-    public String id() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public List<File> files() {
         try (InputStream in = PretrainedModel.class.getResourceAsStream("files.txt")) {

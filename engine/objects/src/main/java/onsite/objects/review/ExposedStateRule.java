@@ -96,13 +96,8 @@ final class ExposedStateRule implements DesignReviewRule {
                         type,
                         field,
                         DesignPrinciple.ENCAPSULATION,
-                        "Every class can change what's in "
-                                + type.name()
-                                + "."
-                                + field.getName()
-                                + ". Make it private, and change it only in methods of "
-                                + type.name()
-                                + "."));
+                        "Every class can change what's in %s.%s. Make it private, and change it only in methods of %s."
+                                .formatted(type.name(), field.getName(), type.name())));
     }
 
     /// Another class that assigns this field. Empty if a second type has a field of this name.
@@ -215,9 +210,7 @@ final class ExposedStateRule implements DesignReviewRule {
                 type,
                 place,
                 DesignPrinciple.ENCAPSULATION,
-                type.name()
-                        + " changes a collection that belongs to its caller. Copy "
-                        + value.getName()
-                        + " in the constructor.");
+                "%s changes a collection that belongs to its caller. Copy %s in the constructor."
+                        .formatted(type.name(), value.getName()));
     }
 }

@@ -27,9 +27,7 @@ final class StaticStateRule implements DesignReviewRule {
                 type,
                 field,
                 DesignPrinciple.STATIC_STATE,
-                field.getName()
-                        + " is static, so a second "
-                        + type.name()
-                        + " would share it. Make it a field of each object.");
+                "%s is static, so a second %s would share it. Make it a field of each object."
+                        .formatted(field.getName(), type.name()));
     }
 }

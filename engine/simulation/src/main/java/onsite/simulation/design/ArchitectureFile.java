@@ -183,11 +183,8 @@ public final class ArchitectureFile {
                 follow(arrow.to(), from, path, done);
             } else {
                 arrow.value()
-                        .mistake(String.join(" → ", path.subList(start, path.size()))
-                                + " → "
-                                + arrow.to()
-                                + " is a cycle, so requests would never end: remove a"
-                                + " call");
+                        .mistake("%s → %s is a cycle, so requests would never end: remove a call"
+                                .formatted(String.join(" → ", path.subList(start, path.size())), arrow.to()));
             }
         }
         path.removeLast();

@@ -1,9 +1,9 @@
 package onsite.simulation.design;
 
-import java.util.Locale;
+import onsite.exercise.KebabCaseEnum;
 
 /// A component's type, which sets its price and its default speed. All numbers are round ones for practice.
-public enum ComponentKind {
+public enum ComponentKind implements KebabCaseEnum {
     BALANCER(2, 50, 0.1),
     SERVICE(4, 75, 2),
     /// Holds the open connections of clients.
@@ -46,10 +46,5 @@ public enum ComponentKind {
     /// The default service time.
     public Distribution service() {
         return millis == 0 ? Distribution.Constant.ZERO : new Distribution.Exponential(millis / 1_000);
-    }
-
-    /// Its name in a design file.
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

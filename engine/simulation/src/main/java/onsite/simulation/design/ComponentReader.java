@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
+import onsite.exercise.KebabCaseEnum;
 
 /// Reads one component.
 ///
@@ -77,16 +78,10 @@ record ComponentReader(CallReader calls, boolean isSketch) {
     }
 
     private static ComponentKind kind(String word) {
-        return Stream.of(ComponentKind.values())
-                .filter(kind -> kind.word().equals(word))
-                .findFirst()
-                .orElseThrow(() -> {
-                    List<String> words = Stream.of(ComponentKind.values())
-                            .map(ComponentKind::word)
-                            .toList();
-                    return new IllegalArgumentException(
-                            "kind must be " + ErrorText.either(words) + ", not " + ErrorText.quoted(word));
-                });
+        List<String> known = KebabCaseEnum.ids(ComponentKind.class);
+        return KebabCaseEnum.of(ComponentKind.class, word)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "kind must be " + ErrorText.either(known) + ", not " + ErrorText.quoted(word)));
     }
 
     private static Optional<CacheModel> cache(YamlMapping keys) {

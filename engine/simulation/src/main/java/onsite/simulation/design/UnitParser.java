@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 
 /// Reads numbers with units, such as `10ms`, `900/s` and `90%`.
 ///
@@ -88,8 +89,7 @@ final class UnitParser {
         double number = number(percent ? text.substring(0, text.length() - 1).strip() : text);
         double share = percent ? number / 100 : number;
         if (share > 1) {
-            throw new IllegalArgumentException(
-                    text + " is over 100%: write a share from 0 to 1, or 0% to 100%");
+            throw new IllegalArgumentException(text + " is over 100%: write a share from 0 to 1, or 0% to 100%");
         }
         return share;
     }
@@ -170,7 +170,7 @@ final class UnitParser {
                     + ErrorText.nearest(words.getFirst(), DISTRIBUTIONS)
                             .map(near -> ": did you mean " + near + "?")
                             .orElse(": write one such as exponential 10ms; "
-                                    + ErrorText.all(DISTRIBUTIONS)
+                                    + HumanFormat.list(DISTRIBUTIONS)
                                     + " are possible"));
         }
         if (words.size() != example.split(" ").length) {

@@ -134,11 +134,7 @@ public final class GoSignatureMismatches {
 
     private static String written(Function function) {
         String results = String.join(", ", function.results());
-        return "func "
-                + function.name()
-                + "("
-                + String.join(", ", function.parameters())
-                + ")"
-                + (function.results().size() > 1 ? " (" + results + ")" : " " + results).stripTrailing();
+        String returned = (function.results().size() > 1 ? " (" + results + ")" : " " + results).stripTrailing();
+        return "func " + function.name() + "(" + String.join(", ", function.parameters()) + ")" + returned;
     }
 }

@@ -20,13 +20,8 @@ final class GoStarterCode {
                                 .map(method -> "func " + method.name() + shape(method) + body(method))
                                 .collect(Collectors.joining("\n"));
                     case Signature.ClassOf type ->
-                        "type "
-                                + type.name()
-                                + " struct {\n}\n\n"
-                                + constructor(type)
-                                + " {\n\treturn &"
-                                + type.name()
-                                + "{}\n}\n"
+                        "type %s struct {\n}\n\n%s {\n\treturn &%s{}\n}\n"
+                                        .formatted(type.name(), constructor(type), type.name())
                                 + type.methods().stream()
                                         .map(method -> "\n" + head(type, method) + body(method))
                                         .collect(Collectors.joining());
@@ -44,13 +39,8 @@ final class GoStarterCode {
 
     /// `func (l *LRUCache) Get(key int) int`.
     static String head(Signature.ClassOf type, Signature.Method method) {
-        return "func ("
-                + receiver(type)
-                + " *"
-                + type.name()
-                + ") "
-                + HumanFormat.capitalize(method.name())
-                + shape(method);
+        String name = HumanFormat.capitalize(method.name());
+        return "func (%s *%s) %s%s".formatted(receiver(type), type.name(), name, shape(method));
     }
 
     /// The parameters and result: `(key int) int`.

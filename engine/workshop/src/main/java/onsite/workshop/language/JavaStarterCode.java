@@ -1,5 +1,6 @@
 package onsite.workshop.language;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
@@ -13,24 +14,17 @@ final class JavaStarterCode {
         String imports = usesList(signature) ? "import java.util.List;\n\n" : "";
         return imports
                 + switch (signature) {
-                    case Signature.Function function ->
-                        "class Solution {\n"
-                                + function.methods().stream()
-                                        .map(JavaStarterCode::method)
-                                        .collect(Collectors.joining("\n"))
-                                + "}\n";
-                    case Signature.ClassOf type ->
-                        "class "
-                                + type.name()
-                                + " {\n\n    "
-                                + type.name()
-                                + JavaSignatures.parameters(type.constructor())
-                                + " {\n    }\n\n"
-                                + type.methods().stream()
-                                        .map(JavaStarterCode::method)
-                                        .collect(Collectors.joining("\n"))
-                                + "}\n";
+                    case Signature.Function function -> "class Solution {\n" + methods(function.methods()) + "}\n";
+                    case Signature.ClassOf type -> {
+                        String constructor = type.name() + JavaSignatures.parameters(type.constructor());
+                        yield "class %s {\n\n    %s {\n    }\n\n%s}\n"
+                                .formatted(type.name(), constructor, methods(type.methods()));
+                    }
                 };
+    }
+
+    private static String methods(List<Signature.Method> methods) {
+        return methods.stream().map(JavaStarterCode::method).collect(Collectors.joining("\n"));
     }
 
     private static boolean usesList(Signature signature) {

@@ -28,13 +28,8 @@ final class PythonStarterCode {
     }
 
     private static String method(Signature.Method method) {
-        return "    def "
-                + SnakeCase.of(method.name())
-                + "(self"
-                + parameters(method.parameters())
-                + ") -> "
-                + name(method.result())
-                + ":\n        pass\n";
+        return "    def %s(self%s) -> %s:\n        pass\n"
+                .formatted(SnakeCase.of(method.name()), parameters(method.parameters()), name(method.result()));
     }
 
     private static String parameters(List<Parameter> parameters) {

@@ -3,6 +3,7 @@ package onsite.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import onsite.catalog.file.Sha256Builder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The version changes with what verdicts depend on, and with nothing else.
-class ProblemPackageHashTest {
+class ProblemVersionTest {
     @TempDir
     Path content;
 
@@ -69,8 +70,8 @@ class ProblemPackageHashTest {
 
     @Test
     void textThatMovesFromOneFileToTheNextIsSeen() {
-        String one = new ProblemPackageHash().with("ab", "c").with("d", "e").hex();
-        String other = new ProblemPackageHash().with("a", "bc").with("d", "e").hex();
+        String one = new Sha256Builder().add("ab").add("c").add("d").add("e").hex();
+        String other = new Sha256Builder().add("a").add("bc").add("d").add("e").hex();
         assertThat(one).isNotEqualTo(other);
     }
 }

@@ -1,4 +1,4 @@
-package onsite.app.authoring;
+package onsite.catalog.file;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,19 +13,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Builds a SHA-256 hash of strings and files.
-final class Sha256Builder {
-    private final MessageDigest digest;
+public final class Sha256Builder {
+    private final MessageDigest digest = newDigest();
 
-    Sha256Builder() {
+    /// A plain digest, for hashes whose parts have no length prefix.
+    public static MessageDigest newDigest() {
         try {
-            digest = MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 
     /// Reads every file under a folder, keyed by relative path. Follows symbolic links.
-    static SortedMap<String, byte[]> files(Path folder) throws IOException {
+    public static SortedMap<String, byte[]> files(Path folder) throws IOException {
         var files = new TreeMap<String, byte[]>();
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -35,11 +36,11 @@ final class Sha256Builder {
         return files;
     }
 
-    Sha256Builder add(String text) {
+    public Sha256Builder add(String text) {
         return add(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    Sha256Builder add(SortedMap<String, byte[]> files) {
+    public Sha256Builder add(SortedMap<String, byte[]> files) {
         files.forEach((name, bytes) -> add(name).add(bytes));
         return this;
     }
@@ -51,7 +52,8 @@ final class Sha256Builder {
         return this;
     }
 
-    String hex() {
+    /// Returns 64 hex digits. Don't use this object afterward.
+    public String hex() {
         return HexFormat.of().formatHex(digest.digest());
     }
 }
