@@ -17,8 +17,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.judge.verify.PackageCheck;
+import onsite.kattis.KattisCheckReport;
 import onsite.kattis.KattisPackage;
-import onsite.kattis.KattisReport;
 import onsite.kattis.KattisService;
 
 /// Checks the folder of a coding problem, in Onsite's format or Kattis's.
@@ -87,7 +87,8 @@ record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean
 
     private ContentCheckResult kattis(Path folder, PackageCheck.Listener listener) throws InterruptedException {
         try {
-            KattisReport report = new KattisService(shared.runner()).check(KattisPackage.read(folder), listener::step);
+            KattisCheckReport report =
+                    new KattisService(shared.runner()).check(KattisPackage.read(folder), listener::step);
             report.notes().forEach(note -> context.err().println("note: " + note));
             return ContentCheckResult.broken(report.faults());
         } catch (IOException e) {

@@ -68,9 +68,11 @@
         <div id="files" class="${project ? "project" : null}"></div>
         <span class="saved" id="saved"></span>
         @if(!(code.files() instanceof EditorView.Files.One))
-        <button type="button" class="plain small" id="new-file">New file</button>
-        <button type="button" class="plain small" id="rename-file">Rename</button>
-        <button type="button" class="plain small" id="delete-file">Delete</button>
+        <span class="file-actions">
+          <button type="button" class="plain small" id="new-file">New file</button>
+          <button type="button" class="plain small" id="rename-file">Rename</button>
+          <button type="button" class="plain small" id="delete-file">Delete</button>
+        </span>
         @endif
       </div>
       <form class="undo-line" id="name-form" hidden>

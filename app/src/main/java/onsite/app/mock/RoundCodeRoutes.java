@@ -104,12 +104,10 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
             throw HttpErrors.conflict("Paused", "Resume the round before you run your code.");
         }
         if (item.approach().isEmpty()) {
-            throw HttpErrors.conflict(
-                    "No approach yet", "Before you run your code, tell the interviewer how it works.");
+            throw HttpErrors.conflict("No approach yet", "First tell the interviewer how your code works.");
         }
         if (!item.mayRun()) {
-            throw HttpErrors.conflict(
-                    "No test yet", "Before you run your code, add a test with the answer you expect.");
+            throw HttpErrors.conflict("No test yet", "First add a test with the answer you expect.");
         }
         List<String> inputs = item.tests().stream()
                 .map(RoundExerciseState.OwnTest::input)

@@ -18,11 +18,11 @@ import onsite.career.negotiation.OfferTerms;
 import onsite.career.negotiation.Recruiter;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
-import onsite.career.typed.Bonus;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.LegacyNumberParser;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParsedAmount;
+import onsite.career.typed.ParsedBonus;
 import onsite.exercise.KebabCaseEnum;
 
 /// The offer form for negotiations, with its validation errors. The same fields are stored, and other pages may link to
@@ -141,23 +141,23 @@ public final class NegotiationOfferForm extends Form {
         return amount("rival-average", InputParser::salary).map(average -> new Rival(value("rival"), average));
     }
 
-    private Optional<Bonus> bonus() {
+    private Optional<ParsedBonus> bonus() {
         return read(
                 "bonus",
                 text -> orOld(
                         InputParser.bonus(text, Optional.of(currency())),
-                        LegacyNumberParser.number(text).map(Bonus.Percent::new)));
+                        LegacyNumberParser.number(text).map(ParsedBonus.Percent::new)));
     }
 
     /// Empty if the bonus is a percentage.
     Optional<Money> fixedBonus() {
-        return bonus().orElse(null) instanceof Bonus.Fixed fixed
+        return bonus().orElse(null) instanceof ParsedBonus.Fixed fixed
                 ? accept("bonus", money(ParseResult.of(fixed.amount()), currency()))
                 : Optional.empty();
     }
 
     private BigDecimal bonusPercent(Money base) {
-        if (bonus().orElse(null) instanceof Bonus.Percent each) {
+        if (bonus().orElse(null) instanceof ParsedBonus.Percent each) {
             return each.percent();
         }
         return fixedBonus()

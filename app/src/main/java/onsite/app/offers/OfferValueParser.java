@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.career.offer.Money;
-import onsite.career.typed.Bonus;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.LegacyNumberParser;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParsedAmount;
+import onsite.career.typed.ParsedBonus;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlFile;
 import onsite.catalog.yaml.YamlValue;
@@ -101,8 +101,8 @@ final class OfferValueParser {
     private Target bonus(String text) {
         Function<BigDecimal, Target> percent = number -> new Target(number, Money.ZERO);
         ParseResult<Target> reading = InputParser.bonus(text, known).then(bonus -> switch (bonus) {
-            case Bonus.Percent each -> ParseResult.of(percent.apply(each.percent()));
-            case Bonus.Fixed each ->
+            case ParsedBonus.Percent each -> ParseResult.of(percent.apply(each.percent()));
+            case ParsedBonus.Fixed each ->
                 each.amount().in(currency()).map(fixed -> new Target(BigDecimal.ZERO, Money.of(fixed)));
         });
         // An amount in another currency never meant a percentage.

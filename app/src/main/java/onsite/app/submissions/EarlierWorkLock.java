@@ -17,8 +17,7 @@ import onsite.exercise.Slug;
 /// Hides one person's earlier submissions and drafts while a mock round asks for their exercise. It changes none of
 /// them: the round gets drafts of its own. Every method accepts the id of an exercise or of one of its stages.
 public record EarlierWorkLock(MockRoundHistory rounds, Clock clock) {
-    public static final String REASON =
-            "Your earlier work on this exercise is hidden until you end the mock round that asks for it.";
+    public static final String REASON = "Your earlier work on this exercise is hidden until you end the mock round.";
 
     /// The round that's asking for the exercise now.
     public Optional<RoundState> round(ExerciseId id) {

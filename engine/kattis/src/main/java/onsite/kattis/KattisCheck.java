@@ -36,7 +36,7 @@ final class KattisCheck {
         reading.faults().forEach(fault -> faults.add(fault.toString()));
     }
 
-    KattisReport run() throws IOException, InterruptedException {
+    KattisCheckReport run() throws IOException, InterruptedException {
         if (reading.pack().isEmpty()) {
             return report(0);
         }
@@ -53,9 +53,9 @@ final class KattisCheck {
         return report(pack.testsTotal());
     }
 
-    private KattisReport report(int tests) {
+    private KattisCheckReport report(int tests) {
         List<String> shown = faults.subList(0, Math.min(FAULTS_MAX, faults.size()));
-        return new KattisReport(shown, tests, judged, notes);
+        return new KattisCheckReport(shown, tests, judged, notes);
     }
 
     private void inputs(KattisPackage.Contents pack)

@@ -24,7 +24,7 @@ public record KattisService(ProgramRunner runner) {
     /// Waits for a free slot, then runs everything in a package.
     ///
     /// @param step notified before each step
-    public KattisReport check(KattisReadResult reading, Consumer<String> step)
+    public KattisCheckReport check(KattisReadResult reading, Consumer<String> step)
             throws IOException, InterruptedException {
         try (ExecutionSlot slot = runner.acquire(JudgingListener.NONE)) {
             return new KattisCheck(slot, reading, step).run();

@@ -94,7 +94,7 @@ class KattisCheckTest {
                 .write("submissions/time_limit_exceeded/a.py", untilOneAndAHalfSeconds)
                 .write("submissions/time_limit_exceeded/b.py", "while True:\n    pass\n");
 
-        KattisReport report = Fixture.packages().check(written.read(), step -> {});
+        KattisCheckReport report = Fixture.packages().check(written.read(), step -> {});
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.notes())
@@ -111,7 +111,7 @@ class KattisCheckTest {
                 .write("submissions/accepted/b.txt", "print(input())\n")
                 .write("submissions/submissions.yaml", "accepted/b.txt: {language: python3}\n");
 
-        KattisReport report = Fixture.packages().check(written.read(), step -> {});
+        KattisCheckReport report = Fixture.packages().check(written.read(), step -> {});
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.submissions()).isEqualTo(2);

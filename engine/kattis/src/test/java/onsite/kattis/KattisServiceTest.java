@@ -65,7 +65,7 @@ class KattisServiceTest {
     @ParameterizedTest
     @ValueSource(strings = {"wordcount", "circle", "split", "splitcpp", "guess", "groups", "points"})
     void everySubmissionEarnsWhatItsPackageSays(String name) throws IOException, InterruptedException {
-        KattisReport report = Fixture.packages().check(KattisPackage.read(folder(name)), step -> {});
+        KattisCheckReport report = Fixture.packages().check(KattisPackage.read(folder(name)), step -> {});
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.submissions()).isGreaterThanOrEqualTo(2);
@@ -97,7 +97,7 @@ class KattisServiceTest {
     @Tag("long")
     @Test
     void submissionsThatAreNotJudgedAreNamed() throws IOException, InterruptedException {
-        KattisReport report = Fixture.packages().check(KattisPackage.read(folder("wordcount")), step -> {});
+        KattisCheckReport report = Fixture.packages().check(KattisPackage.read(folder("wordcount")), step -> {});
 
         assertThat(report.notes())
                 .contains("submissions/accepted/fast.cpp is in C++, in which submissions are not judged here");
@@ -227,7 +227,7 @@ class KattisServiceTest {
                 .write("submissions/run_time_error/Broken.java", "class Broken {\n")
                 .write("submissions/mixed/said.py", "# @EXPECTED_RESULTS@: WRONG-ANSWER\nprint(input())\n");
 
-        KattisReport report = Fixture.packages().check(written.read(), step -> {});
+        KattisCheckReport report = Fixture.packages().check(written.read(), step -> {});
 
         assertThat(report.faults()).isNotEmpty();
         assertThat(report.faults())

@@ -141,7 +141,7 @@ class KattisWorkingFolderTest {
         WrittenKattisPackage written =
                 withConstants().write("submissions/accepted/echo.py", "print(input() if {{n}} == 5 else 0)\n");
 
-        KattisReport report = Fixture.packages().check(written.read(), step -> {});
+        KattisCheckReport report = Fixture.packages().check(written.read(), step -> {});
 
         assertThat(report.faults()).noneMatch(fault -> fault.contains("echo.py"));
     }

@@ -32,16 +32,16 @@ public final class InputParser {
     }
 
     /// `15`, `15%`, or an amount per year such as `$20,000` or `20k`.
-    public static ParseResult<Bonus> bonus(String text, Optional<Currency> known) {
+    public static ParseResult<ParsedBonus> bonus(String text, Optional<Currency> known) {
         ParseResult<ParsedAmount> amount = yearly(text, known);
         boolean isAmount = amount.found()
                 .map(each -> each.currency().isPresent() || each.number().longValue() >= 1000)
                 .orElse(amount instanceof ParseResult.Question);
         return isAmount
-                ? amount.map(Bonus.Fixed::new)
+                ? amount.map(ParsedBonus.Fixed::new)
                 : percent(text)
                         .then(percent -> percent.compareTo(BigDecimal.valueOf(200)) <= 0
-                                ? ParseResult.of(new Bonus.Percent(percent))
+                                ? ParseResult.of(new ParsedBonus.Percent(percent))
                                 : ParseResult.refuse(quoted(tidy(text))
                                         + " is over 200% of the base. Enter a"
                                         + " percentage such as 15, or an amount"

@@ -150,7 +150,7 @@ class InputParserTest {
             case ParsedAmount amount ->
                 shown(amount.number())
                         + amount.currency().map(each -> " " + each).orElse("");
-            case Bonus.Fixed fixed -> shown(fixed.amount());
+            case ParsedBonus.Fixed fixed -> shown(fixed.amount());
             case BigDecimal number -> MoneyFormat.plain(number);
             default -> value.toString();
         };

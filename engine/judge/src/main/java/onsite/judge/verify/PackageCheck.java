@@ -312,8 +312,8 @@ public final class PackageCheck {
             }
         }
         if (wrong < WRONG_ANSWERS_MIN) {
-            faults.add("submissions/wrong_answer has %s files; at least %s are asked for"
-                    .formatted(wrong, WRONG_ANSWERS_MIN));
+            faults.add(
+                    "submissions/wrong_answer has %s files; it needs at least %s".formatted(wrong, WRONG_ANSWERS_MIN));
         }
         if (slow == 0) {
             faults.add("submissions/time_limit_exceeded is empty: show what is too slow");

@@ -1,4 +1,4 @@
-// FILL IN: why it is wrong; and at least two more files in this folder, wrong for other reasons.
+// FILL IN: why it is wrong; and at least three more files in this folder, wrong for other reasons.
 // Wrong: adds in 32 bits.
 class Solution {
     long total(int[] nums) {

@@ -8,8 +8,8 @@ import java.util.List;
 /// @param tests the number of tests
 /// @param submissions how many were run
 /// @param notes what was skipped, and why; these don't fail the check
-public record KattisReport(List<String> faults, int tests, int submissions, List<String> notes) {
-    public KattisReport {
+public record KattisCheckReport(List<String> faults, int tests, int submissions, List<String> notes) {
+    public KattisCheckReport {
         faults = List.copyOf(faults);
         notes = List.copyOf(notes);
     }
