@@ -38,11 +38,11 @@ public record OptionPayoutTable(String id, String name, Offer offer, StockOption
     /// How likely the options pay nothing, in a sentence; empty without an estimate.
     public String chance() {
         OptionsValuation outlook = OptionsValuation.of(options);
-        String sentence =
-                "By your estimate, there’s a %s%% chance that your options pay nothing. Fully vested, they pay %s on average%s.";
         String basis = options.lacksInvestors() ? ", going by the lower amounts" : "";
         return outlook.nothingPercent()
-                .map(nothing -> sentence.formatted(MoneyFormat.plain(nothing), words(outlook.expected()), basis))
+                .map(nothing ->
+                        "By your estimate, there’s a %s%% chance that your options pay nothing. Fully vested, they pay %s on average%s."
+                                .formatted(MoneyFormat.plain(nothing), words(outlook.expected()), basis))
                 .orElse("");
     }
 
