@@ -124,7 +124,7 @@ class InputParserTest {
                     time | 930 | 09:30
                     time | 2:30 | ? 2:30 pm or 2:30 am
                     time | 2pm PST | ! time zone
-                    time | 25:00 | ! clock
+                    time | 25:00 | ! valid time
                     minutes | 1h 30 | PT1H30M
                     minutes | 1.5 | ? 90 minutes
                     hours | 1,5 | PT1H30M
