@@ -93,7 +93,8 @@ public final class LocalNetworkSharing implements AutoCloseable {
             }
         }
         throw HttpErrors.unavailable(
-                "Can't open the round", "Onsite couldn't find a free port on " + address + ", starting at " + first + ".");
+                "Can't open the round",
+                "Onsite couldn't find a free port on " + address + ", starting at " + first + ".");
     }
 
     private void watch(SessionId round, Listener listener) {

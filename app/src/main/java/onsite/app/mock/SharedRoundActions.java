@@ -94,7 +94,8 @@ record SharedRoundActions(
 
     private static void requireRoom(RoundWithFriend shared) {
         if (shared.events() >= EVENTS_MAX) {
-            throw HttpErrors.conflict("Too much", "This round has reached its activity limit. End it, and start another.");
+            throw HttpErrors.conflict(
+                    "Too much", "This round has reached its activity limit. End it, and start another.");
         }
     }
 

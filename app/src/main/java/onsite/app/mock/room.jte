@@ -58,7 +58,7 @@
   <p class="notice warn">If you end it now, this round won't count, because there's nothing to grade yet.</p>
   @endif
   </div>
-  <p class="notice bad" id="ending-unsaved" role="alert" hidden>Your latest changes aren't saved. If you end the round now, you may lose them.</p>
+  <p class="notice bad" id="ending-unsaved" role="alert" hidden></p>
   <div class="row">
     @if(view.unseen().isPresent())<form method="post" action="${view.address()}/item"><button class="primary" name="item" value="${view.unseen().get()}">Go to the next question</button></form>@endif
     <form method="post" action="${view.address()}/end"><button class="${view.unseen().isPresent() ? null : "primary"}">End the round</button></form>

@@ -137,7 +137,8 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         DeepDiveQuestion dive = session.state()
                 .current()
                 .filter(each -> each.event().isPresent())
-                .orElseThrow(() -> HttpErrors.unprocessable("Nothing to run", "This question has no simulation to run."));
+                .orElseThrow(
+                        () -> HttpErrors.unprocessable("Nothing to run", "This question has no simulation to run."));
         var fields = new HashMap<String, String>();
         for (DeepDiveQuestion.Prediction each : dive.predict()) {
             fields.put(each.measure().id(), text(context, each.measure().id()).strip());

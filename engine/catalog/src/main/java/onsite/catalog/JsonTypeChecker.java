@@ -161,8 +161,7 @@ final class JsonTypeChecker {
                     place.add(node);
                     place.add(i);
                     return sentence(
-                            value.get(node).get(i),
-                            " is not a node in a graph with nodes 0 to " + (value.size() - 1));
+                            value.get(node).get(i), " is not a node in a graph with nodes 0 to " + (value.size() - 1));
                 }
             }
         }

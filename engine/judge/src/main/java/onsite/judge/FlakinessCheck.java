@@ -17,7 +17,8 @@ import onsite.workshop.run.RunLog;
 record FlakinessCheck(
         FunctionSubmissionRunner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
     private static final int RUNS = 3;
-    private static final String UNSTEADY = "it does not fail every time: the result may depend on threads or random numbers";
+    private static final String UNSTEADY =
+            "it does not fail every time: the result may depend on threads or random numbers";
 
     /// Explains a test that failed after others but passes alone.
     String whyNotAlone(List<TestCase> cases, VerdictBuilder conclusion) throws IOException, InterruptedException {

@@ -125,7 +125,8 @@ final class GradingSettingsParser {
             case "min" -> GradingRule.Aggregation.MIN;
             case "sum" -> GradingRule.Aggregation.SUM;
             default -> {
-                yaml.findings().block(yaml.file(), 0, "'" + word + "' is not an aggregation: write pass-fail, sum or min");
+                yaml.findings()
+                        .block(yaml.file(), 0, "'" + word + "' is not an aggregation: write pass-fail, sum or min");
                 yield GradingRule.Aggregation.SUM;
             }
         };

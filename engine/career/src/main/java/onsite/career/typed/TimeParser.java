@@ -50,10 +50,7 @@ final class TimeParser {
         // Few appointments are before 8 in the morning.
         if (time.group(1).matches("[1-7]") && time.group(4) == null) {
             String clock = hour + (minute < 10 ? ":0" : ":") + minute;
-            return ParseResult.ask(
-                    "Is " + text + " a.m. or p.m.?",
-                    Choice.of(clock + " pm"),
-                    Choice.of(clock + " am"));
+            return ParseResult.ask("Is " + text + " a.m. or p.m.?", Choice.of(clock + " pm"), Choice.of(clock + " am"));
         }
         return ParseResult.of(LocalTime.of(hour, minute));
     }
