@@ -223,6 +223,14 @@ final class TypingTest {
             page.reload();
 
             assertThat(visit.editor()).hasText("# never sent");
+
+            // An open round would hide this problem's code from the other tests.
+            visit.button("End the round").click();
+            Locator end = page.locator("#ending form[action$='/end'] button");
+            end.click();
+            assertThat(page.locator("#ending-unsaved")).containsText("aren't saved");
+            end.click();
+            assertThat(page.locator("#guess")).isVisible();
         }
     }
 
