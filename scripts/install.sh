@@ -5,6 +5,7 @@ package_manager() {
     for manager in apt-get dnf zypper pacman apk brew; do
         command -v "$manager" >/dev/null 2>&1 && { echo "$manager"; return 0; }
     done
+    return 0
 }
 
 # The command that installs packages, with sudo if the user needs it.
@@ -39,17 +40,16 @@ package_of() {
 
 # Whether the package manager has a package. Only checks apt, whose releases often lack a new JDK.
 has_package() {
-    [ "$1" != apt-get ] || [ -n "$(apt-cache show "$2" 2>/dev/null)" ]
+    case $1 in
+        '') false ;;
+        apt-get) [ -n "$(apt-cache show "$2" 2>/dev/null)" ] ;;
+    esac
 }
 
 # Installs programs as root on Debian and its derivatives. Elsewhere prints the command that installs
 # them and returns 1.
 provide() {
     manager=$(package_manager)
-    if [ -z "$manager" ]; then
-        say "Install these first: $*"
-        return 1
-    fi
     automatic=
     if [ "$manager" = apt-get ] && [ "$(id -u)" = 0 ]; then
         automatic=yes
@@ -78,6 +78,9 @@ provide() {
             say "apt-get couldn't install$packages; its output is in $install_log"
             provided=1
         fi
+    elif [ -n "$packages" ] && [ -z "$manager" ]; then
+        say "Install these first:$packages"
+        provided=1
     elif [ -n "$packages" ]; then
         say "To install what's missing, run: $(install_command "$manager")$packages"
         provided=1

@@ -18,13 +18,25 @@ jdk_on_path() {
     java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p'
 }
 
+# Homebrew links none of its JDKs into the PATH or /Library/Java.
+jdk_of_homebrew() {
+    command -v brew >/dev/null 2>&1 || return 0
+    jdk_kegs=$(brew --prefix 2>/dev/null)/opt
+    for jdk_keg in "$jdk_kegs/openjdk@$jdk_needed" "$jdk_kegs/openjdk"; do
+        for jdk_inside in libexec/openjdk.jdk/Contents/Home libexec; do # macOS, Linux
+            if [ -x "$jdk_keg/$jdk_inside/bin/javac" ]; then echo "$jdk_keg/$jdk_inside" && return 0; fi
+        done
+    done
+}
+
 # Sets JAVA_HOME, or prints what it found instead to standard error and fails.
 find_jdk() {
     jdk_seen=
     for jdk_home in "${JAVA_HOME:-}" /usr/lib/jvm/* "$jdk_downloads"/temurin-* \
-        "$HOME"/.sdkman/candidates/java/* /Library/Java/JavaVirtualMachines/*/Contents/Home PATH MACOS; do
+        "$HOME"/.sdkman/candidates/java/* /Library/Java/JavaVirtualMachines/*/Contents/Home HOMEBREW PATH MACOS; do
         case $jdk_home in
             '') continue ;;
+            HOMEBREW) jdk_home=$(jdk_of_homebrew) && [ -n "$jdk_home" ] || continue ;;
             PATH) jdk_home=$(jdk_on_path) ;;
             MACOS)
                 [ -x /usr/libexec/java_home ] || continue

@@ -11,20 +11,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import onsite.workshop.sandbox.ExecutableFinder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// `scripts/install.sh` on a Debian whose package manager writes down what it is told, and with a
-/// server on this machine in place of Temurin's.
+/// `scripts/install.sh` on a Debian whose package manager writes down what it is told, or on a simulated Mac,
+/// and with a server on this machine in place of Temurin's.
 @Timeout(60)
 class FreshMachineTest {
     @TempDir
     private Path folder;
 
+    private final List<String> asked = new CopyOnWriteArrayList<>();
     private HttpServer temurin;
     private byte[] archive;
     private String checksum;
@@ -35,15 +42,10 @@ class FreshMachineTest {
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         program(jdk.resolve("bin/java"), "exit 0");
         program(jdk.resolve("bin/javac"), "exit 0");
-        Path packed = folder.resolve("jdk.tar.gz");
-        var tar = new ProcessBuilder("tar", "-czf", packed.toString(), "-C", folder + "/packed", ".")
-                .inheritIO()
-                .start();
-        assertThat(tar.waitFor()).isZero();
-        archive = Files.readAllBytes(packed);
-        checksum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(archive));
+        pack(folder.resolve("packed"));
         temurin = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         temurin.createContext("/", exchange -> {
+            Optional.ofNullable(exchange.getRequestURI().getQuery()).ifPresent(asked::add);
             byte[] body = exchange.getRequestURI().getPath().equals("/jdk.tar.gz")
                     ? archive
                     : described().getBytes(StandardCharsets.UTF_8);
@@ -54,6 +56,16 @@ class FreshMachineTest {
         temurin.start();
         program(folder.resolve("bin/apt-get"), "echo \"$@\" >> " + folder + "/asked");
         program(folder.resolve("bin/apt-cache"), "case $2 in openjdk*) ;; *) echo Package ;; esac");
+    }
+
+    private void pack(Path files) throws Exception {
+        Path packed = folder.resolve("jdk.tar.gz");
+        var tar = new ProcessBuilder("tar", "-czf", packed.toString(), "-C", files.toString(), ".")
+                .inheritIO()
+                .start();
+        assertThat(tar.waitFor()).isZero();
+        archive = Files.readAllBytes(packed);
+        checksum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(archive));
     }
 
     @AfterEach
@@ -85,10 +97,27 @@ class FreshMachineTest {
     /// What `provide` says, and how it ended.
     private String provide(int user, Map<String, String> environment) throws Exception {
         program(folder.resolve("bin/id"), "echo " + user);
-        var builder = new ProcessBuilder("sh", "-c", """
+        return run("provide jdk maven bubblewrap", environment);
+    }
+
+    /// Runs with a PATH that has no package manager, unless the test adds one to `mac`.
+    private String onAMac(String commands) throws Exception {
+        Path bin = folder.resolve("mac");
+        program(bin.resolve("uname"), "case $1 in -s) echo Darwin ;; -m) echo arm64 ;; esac");
+        for (String tool : "chmod curl cut dirname gzip id mkdir mv rm sed sha256sum shasum tar tr".split(" ")) {
+            Optional<Path> real = ExecutableFinder.find(tool);
+            if (real.isPresent() && !Files.exists(bin.resolve(tool))) {
+                Files.createSymbolicLink(bin.resolve(tool), real.get());
+            }
+        }
+        return run(commands, Map.of("PATH", bin.toString(), "ONSITE_DOWNLOAD_JDK", "yes"));
+    }
+
+    private String run(String commands, Map<String, String> environment) throws Exception {
+        var builder = new ProcessBuilder("/bin/sh", "-c", """
                         . scripts/jdk.sh; . scripts/install.sh; say() { echo "$*"; }
-                        provide jdk maven bubblewrap; echo "exit $?"
-                        """);
+                        %s; echo "exit $?"
+                        """.formatted(commands));
         builder.directory(Path.of("..").toFile()).redirectErrorStream(true);
         builder.environment().put("PATH", folder + "/bin:" + System.getenv("PATH"));
         builder.environment().put("ONSITE_HOME", folder.resolve("home").toString());
@@ -119,6 +148,32 @@ class FreshMachineTest {
                 .contains("run: sudo apt-get install -y maven bubblewrap\n", "run: ONSITE_DOWNLOAD_JDK=yes", "exit 1");
         assertThat(folder.resolve("asked")).doesNotExist();
         assertThat(folder.resolve("home")).doesNotExist();
+    }
+
+    /// Asks for a release that this machine can't have.
+    @ParameterizedTest
+    @ValueSource(strings = {"libexec/openjdk.jdk/Contents/Home", "libexec"})
+    void followingTheAdviceForHomebrewIsEnough(String inKeg) throws Exception {
+        program(folder.resolve("mac/brew"), "echo '" + folder + "/home brew'");
+        assertThat(onAMac("jdk_needed=99; find_jdk || provide jdk")).contains("run: brew install openjdk@99\n");
+
+        Path jdk = folder.resolve("home brew/opt/openjdk@99").resolve(inKeg);
+        program(jdk.resolve("bin/java"), "exit 0");
+        program(jdk.resolve("bin/javac"), "echo javac 99.0.1");
+
+        assertThat(onAMac("jdk_needed=99; find_jdk && echo \"$JAVA_HOME\"")).isEqualTo(jdk + "\nexit 0\n");
+    }
+
+    @Test
+    void aMacWithoutHomebrewGetsTheDownload() throws Exception {
+        Path inBundle = Files.createDirectories(folder.resolve("bundle/jdk-25+1/Contents"));
+        Files.move(folder.resolve("packed/jdk-25+1"), inBundle.resolve("Home"));
+        pack(folder.resolve("bundle"));
+
+        assertThat(onAMac("provide jdk maven"))
+                .contains("Install these first: maven\n", "downloading Temurin 25", "exit 1");
+        assertThat(asked).singleElement().asString().contains("architecture=aarch64", "os=mac");
+        assertThat(downloaded()).isExecutable();
     }
 
     @Test
