@@ -1,6 +1,7 @@
 # Finds a JDK, and builds a clone when sources are newer than the build. Sourced by ./onsite; POSIX sh.
 . "$root/scripts/jdk.sh"
 . "$root/scripts/install.sh"
+. "$root/scripts/commit.sh"
 
 built=$root/app/target/onsite
 classes=$root/app/target/app-1.jar:$built/lib/*

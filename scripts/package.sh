@@ -7,28 +7,34 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 say() { echo "onsite: $*" >&2; }
 refuse() { say "$@"; exit 2; }
 
-usage="Usage: onsite package [--output FOLDER] [--jmods FOLDER]
+usage="Usage: onsite package [--output FOLDER] [--jmods FOLDER] [--unpacked]
 Makes an archive that runs without a JDK, and for Linux a .deb.
       --output FOLDER   default: target/packages
-      --jmods FOLDER    another platform's jmods, of the same release as your JDK"
+      --jmods FOLDER    another platform's jmods, of the same release as your JDK
+      --unpacked        only the folder that the archive would contain"
 output=$root/target/packages
 jmods=
+unpacked=
 while [ $# != 0 ]; do
     case $1:${2:+given} in
-        --output:given) output=$2 ;;
-        --jmods:given) jmods=$2 ;;
+        --output:given) output=$2 && shift ;;
+        --jmods:given) jmods=$2 && shift ;;
+        --unpacked:*) unpacked=yes ;;
         -h:* | --help:*) echo "$usage"; exit 0 ;;
         *) echo "$usage" >&2; exit 2 ;;
     esac
-    shift 2
+    shift
 done
 
 . "$root/scripts/jdk.sh"
+. "$root/scripts/commit.sh"
 find_jdk || exit 2
 [ -f "$root/app/target/app-1.jar" ] || refuse "There's no build to pack. Run ./onsite package."
 tar=$(command -v gtar || echo tar)
 [[ $("$tar" --version) == *GNU* ]] || refuse "Packing needs GNU tar. On macOS, run: brew install gnu-tar"
-command -v zip >/dev/null || refuse "Packing needs zip. Install your system's package of that name."
+for program in zip unzip; do
+    command -v $program >/dev/null || refuse "Packing needs $program. Install your system's package of that name."
+done
 
 # All of Java SE, because solutions use what they like (java.awt.Point), and every locale, so that a
 # verdict is the same as with a whole JDK. The systems and the drills' shop use the JDK's HTTP server.
@@ -81,10 +87,13 @@ copy_program() {
     # Native code for other platforms is half of all libraries.
     zip -qd "$folder"/lib/sqlite-jdbc-*.jar 'org/sqlite/native/*' -x "org/sqlite/native/$sqlite/*"
     zip -qd "$folder"/lib/onnxruntime-*.jar 'ai/onnxruntime/native/*' -x "ai/onnxruntime/native/$onnx/*"
+    [ "$onnx" != osx-aarch64 ] || zip -qd "$folder"/lib/onnxruntime-*.jar '*.dSYM/*' # 73 MB of debugging symbols
     "$tar" -C "$root" --exclude=__pycache__ --exclude=.DS_Store -cf - onsite content docs bench/results README.md LICENSE |
         "$tar" -C "$folder" --no-same-owner -xf -
+    "$root/scripts/licenses.sh" "$folder/lib" "$folder/licenses"
+    commit_of "$root" >"$folder/lib/commit"
     # Tells the launcher whether its cache is for this package.
-    echo "$platform $version $(cat "$folder"/lib/*.jar "$folder/runtime/release" | cksum)" >"$folder/lib/build"
+    echo "$platform $version $(cat "$folder"/lib/*.jar "$folder/lib/commit" "$folder/runtime/release" | cksum)" >"$folder/lib/build"
 }
 
 settle() {
@@ -100,7 +109,11 @@ pack_archive() {
 describe_deb() {
     mkdir -p "$tree/DEBIAN" "$tree/usr/bin" "$tree/usr/share/doc/onsite"
     ln -s /opt/onsite/onsite "$tree/usr/bin/onsite"
-    cp "$root/LICENSE" "$tree/usr/share/doc/onsite/copyright"
+    {
+        echo "Onsite is under the license below. It comes with libraries and a Java runtime that are under others,"
+        printf 'including BSD, MIT, EPL and GPL licenses. See /opt/onsite/licenses/README.md.\n\n'
+        cat "$root/LICENSE"
+    } >"$tree/usr/share/doc/onsite/copyright"
     cat >"$tree/DEBIAN/control" <<END
 Package: onsite
 Version: $version
@@ -120,6 +133,13 @@ END
 
 link_runtime
 copy_program
+if [ -n "$unpacked" ]; then
+    [ ! -e "$output/onsite" ] || refuse "$output/onsite exists. Remove it, or choose another --output."
+    settle "$folder"
+    mv "$folder" "$output"
+    echo "$output/onsite"
+    exit 0
+fi
 if [ -n "$debian" ] && ! command -v dpkg-deb >/dev/null; then
     say "dpkg-deb is missing, so there will be no .deb"
     debian=

@@ -62,7 +62,7 @@ import picocli.CommandLine.Mixin;
         },
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        version = "Onsite 1")
+        version = {"Onsite 1", "commit ${sys:onsite.commit:-unknown}"})
 public final class RootCommand implements Callable<Integer> {
     private final IntFunction<Integer> server;
 

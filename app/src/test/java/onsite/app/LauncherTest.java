@@ -30,7 +30,8 @@ class LauncherTest {
     void copyLauncher() throws IOException {
         root = folder.resolve("my onsite");
         Files.createDirectories(root.resolve("scripts"));
-        for (String file : List.of("onsite", "scripts/build.sh", "scripts/jdk.sh", "scripts/install.sh")) {
+        for (String file :
+                List.of("onsite", "scripts/build.sh", "scripts/jdk.sh", "scripts/install.sh", "scripts/commit.sh")) {
             Files.copy(Path.of("..", file), root.resolve(file));
         }
         program(folder.resolve("bin/bwrap"), "");
@@ -60,6 +61,7 @@ class LauncherTest {
             Files.createFile(lib.resolve("app-1.jar"));
         }
         Files.writeString(lib.resolve("build"), "linux-x64 " + build + "\n");
+        Files.writeString(lib.resolve("commit"), "0123abc\n");
     }
 
     /// A package whose training leaves its pid in a pipe, and waits for a line from another one.
@@ -160,6 +162,13 @@ class LauncherTest {
         maven("3.10.0", "[ERROR] Could not transfer artifact");
         assertThat(launch("doctor")).contains("minutes", "Check your connection", "exit 3");
         assertThat(launch("doctor")).contains("first start", "exit 3");
+    }
+
+    @Test
+    void theVersionOfAPackageNamesItsCommit() throws Exception {
+        pack("1");
+        program(root.resolve("runtime/bin/java"), "echo \"$@\"");
+        assertThat(launch("--version")).contains(" -Donsite.commit=0123abc ");
     }
 
     @Test

@@ -56,6 +56,11 @@ class RootCommandTest {
         return run(Map.of("ONSITE_HOME", home.toString()), words);
     }
 
+    @Test
+    void theVersionKeepsItsFirstLineAndAddsTheCommit() {
+        assertThat(run("--version").out()).isEqualTo("Onsite 1\ncommit unknown\n");
+    }
+
     private static Path packaged(String folder, String extension) throws IOException {
         try (Stream<Path> files = Files.list(TWO_SUM.resolve(folder))) {
             return files.filter(file -> file.toString().endsWith(extension))
