@@ -42,6 +42,9 @@ import org.slf4j.LoggerFactory;
 record LocalDeployment(CommandContext context, DataFolder home, int port) implements Deployment {
     private static final Logger log = LoggerFactory.getLogger(LocalDeployment.class);
 
+    /// Set by the `Containerfile`.
+    private static final String IN_CONTAINER = "ONSITE_IN_CONTAINER";
+
     @Override
     public Store openStore() {
         return Store.open(home.database());
@@ -104,7 +107,11 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     @Override
     public WebServer listen(RouteTable site, Optional<Supplier<RouteTable>> latest, MeterRegistry registry) {
         var random = new SecureRandom();
-        return WebServer.start(port, site, latest, new RequestGuard(random), AccessToken.of(home, random), registry);
+        var guard = new RequestGuard(random);
+        AccessToken token = AccessToken.of(home, random);
+        return "yes".equals(context.environment().get(IN_CONTAINER))
+                ? WebServer.startInContainer(port, site, latest, guard, token, registry)
+                : WebServer.start(port, site, latest, guard, token, registry);
     }
 
     @Override
@@ -138,7 +145,7 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     @Override
     public List<String> startupMessage(Store store, WebServer web) {
         List<String> lines = new ArrayList<>();
-        lines.add("Onsite is at " + web.address() + " (press Ctrl+C to stop it)");
+        lines.add("Onsite is at " + WebServer.address(web.port()) + " (press Ctrl+C to stop it)");
         if (web.needsToken()) {
             lines.add("The first time, open " + web.token().link(web.port()));
         }

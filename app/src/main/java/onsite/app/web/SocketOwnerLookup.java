@@ -22,6 +22,9 @@ import java.util.concurrent.locks.LockSupport;
 record SocketOwnerLookup(Path tables, Runnable pause) {
     static final SocketOwnerLookup OF_THIS_MACHINE = new SocketOwnerLookup(Path.of("/proc/net"));
 
+    /// Finds no socket's owner.
+    static final SocketOwnerLookup NONE = new SocketOwnerLookup(Path.of("/dev/null"), () -> {});
+
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final InetSocketAddress NOBODY = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 0);
     private static final int UID = 7;

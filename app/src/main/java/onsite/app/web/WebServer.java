@@ -30,7 +30,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The HTTP server. In single-user mode, it listens on loopback only.
+/// The HTTP server. In single-user mode, it listens on loopback only, unless it runs in a container.
 public final class WebServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WebServer.class);
 
@@ -72,6 +72,19 @@ public final class WebServer implements AutoCloseable {
             MeterRegistry registry) {
         var ownerOnly = new LocalUserCheckHandler(token, SocketOwnerLookup.OF_THIS_MACHINE);
         return start(LOOPBACK, port, site, latest, guard, Optional.of(ownerOnly), registry);
+    }
+
+    /// Listens on every interface, because a published port doesn't arrive on loopback. Every request needs the token,
+    /// because a connection may belong to a relay that serves all of the host's accounts.
+    public static WebServer startInContainer(
+            int port,
+            RouteTable site,
+            Optional<Supplier<RouteTable>> latest,
+            RequestGuard guard,
+            AccessToken token,
+            MeterRegistry registry) {
+        var tokenOnly = new LocalUserCheckHandler(token, SocketOwnerLookup.NONE);
+        return start("0.0.0.0", port, site, latest, guard, Optional.of(tokenOnly), registry);
     }
 
     /// Does the slow part of startup that needs no site, so that another thread can do it early.
@@ -254,7 +267,8 @@ public final class WebServer implements AutoCloseable {
         return "http://" + (listen.contains(":") ? "[" + listen + "]" : listen) + ":" + port();
     }
 
-    static String address(int port) {
+    /// The base URL of a server on this machine.
+    public static String address(int port) {
         return "http://" + LOOPBACK + ":" + port;
     }
 

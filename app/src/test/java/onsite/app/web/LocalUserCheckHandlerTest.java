@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.javalin.Javalin;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -120,6 +122,34 @@ class LocalUserCheckHandlerTest {
                     .isEqualTo("your notes");
         } finally {
             server.stop();
+        }
+    }
+
+    @Test
+    void inAContainerEvenTheOwnerNeedsTheTokenAndALoopbackName() throws Exception {
+        Routes notes = routes -> routes.get("/notes", context -> context.result("your notes"));
+        try (var server = WebServer.startInContainer(
+                0,
+                new RouteTable(List.of(notes), (_, _) -> {}),
+                Optional.empty(),
+                new RequestGuard(random),
+                token(),
+                new SimpleMeterRegistry())) {
+            String address = WebServer.address(server.port()) + "/notes";
+            String authorization = token().authorization();
+            assertThat(server.address()).startsWith("http://0.0.0.0:");
+            assertThat(server.needsToken()).isTrue();
+            assertThat(get(address).statusCode()).isEqualTo(401);
+            assertThat(get(address, "Authorization", authorization).body()).isEqualTo("your notes");
+
+            try (var socket = new Socket("127.0.0.1", server.port())) {
+                String head =
+                        "GET /notes HTTP/1.0\r\nHost: example.org\r\nAuthorization: " + authorization + "\r\n\r\n";
+                socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+                assertThat(socket.getInputStream())
+                        .asString(StandardCharsets.UTF_8)
+                        .startsWith("HTTP/1.1 421 ");
+            }
         }
     }
 
