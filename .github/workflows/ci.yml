@@ -1,0 +1,125 @@
+# Tests every change on Linux and macOS. A tag such as v1.2 also makes a release.
+#
+# Repository variables, both optional:
+#   RELEASE_ADDRESS  serves each release in a folder named after its tag; default: this repository's releases
+#   IMAGE            REGISTRY/OWNER/NAME to push the image to, with the secrets REGISTRY_USER and REGISTRY_PASSWORD
+name: CI
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # some tests read the history
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y bubblewrap
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - if: runner.os == 'macOS'
+        run: brew install bash gnu-tar
+      # With CI set, a skipped test fails, and some tests need root or Linux.
+      - run: env -u CI ./check
+      - run: env -u CI ./check packages
+      - if: github.ref_type == 'tag'
+        run: ./onsite package
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: packages-${{ matrix.os }}
+          path: target/packages/onsite-*
+
+  image:
+    strategy:
+      matrix:
+        include:
+          - { os: ubuntu-24.04, processor: x64 }
+          - { os: ubuntu-24.04-arm, processor: aarch64 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      PROCESSOR: ${{ matrix.processor }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: docker build -f Containerfile -t onsite .
+      - name: Judge a solution in each language
+        run: |
+          docker run -d --name onsite onsite
+          timeout 120 sh -c 'until docker exec onsite onsite-health; do sleep 2; done'
+          for file in Solution.java solution.py solution.go; do
+            docker exec onsite onsite judge --problem two-sum "content/problems/two-sum/submissions/accepted/$file"
+          done
+      - if: github.ref_type == 'tag'
+        run: docker save onsite | gzip >"onsite-image-$PROCESSOR.tar.gz"
+        shell: bash
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: image-${{ matrix.processor }}
+          path: onsite-image-*.tar.gz
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [test, image]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    env:
+      TAG: ${{ github.ref_name }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v5
+        with:
+          path: target/release
+          merge-multiple: true
+      - name: Publish the release
+        env:
+          ADDRESS: ${{ vars.RELEASE_ADDRESS || format('{0}/{1}/releases/download', github.server_url, github.repository) }}
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          scripts/release.sh target/release "$TAG" "$ADDRESS/$TAG"
+          gh release create "$TAG" --verify-tag --generate-notes target/release/*
+      - name: Push the image
+        if: vars.IMAGE
+        env:
+          IMAGE: ${{ vars.IMAGE }}
+          REGISTRY_USER: ${{ secrets.REGISTRY_USER }}
+          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
+        run: |
+          docker login --username "$REGISTRY_USER" --password-stdin "${IMAGE%%/*}" <<<"$REGISTRY_PASSWORD"
+          for processor in x64 aarch64; do
+            docker load --input "target/release/onsite-image-$processor.tar.gz"
+            docker tag onsite "$IMAGE:$TAG-$processor"
+            docker push "$IMAGE:$TAG-$processor"
+          done
+          docker buildx imagetools create --tag "$IMAGE:$TAG" --tag "$IMAGE:latest" "$IMAGE:$TAG-x64" "$IMAGE:$TAG-aarch64"
