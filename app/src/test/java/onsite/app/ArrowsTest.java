@@ -70,6 +70,7 @@ class ArrowsTest {
             "editor",
             "lifecycle",
             "models",
+            "outbound",
             "practice",
             "report",
             "rounds",

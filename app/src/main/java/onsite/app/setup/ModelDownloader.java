@@ -4,16 +4,26 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import onsite.app.outbound.EnvironmentProxySelector;
+import onsite.app.outbound.OutboundHttp;
 import onsite.listening.models.ModelException;
 import onsite.listening.models.ModelStore;
 import onsite.listening.models.PretrainedModel;
 
 /// Downloads model files from Hugging Face or a mirror. Requests contain nothing about the candidate.
 ///
-/// @param address without a trailing slash
+/// @param address without a trailing slash; its `user:password@` goes to that origin alone
 public record ModelDownloader(String address) implements ModelStore.Source {
-    private static final int SILENCE_MILLIS_MAX = 60_000;
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final int REDIRECTS_MAX = 10;
 
     /// Hugging Face, unless `HF_ENDPOINT` names a mirror.
     public static ModelDownloader of(Map<String, String> environment) {
@@ -28,25 +38,66 @@ public record ModelDownloader(String address) implements ModelStore.Source {
 
     @Override
     public InputStream open(PretrainedModel model, PretrainedModel.File file) throws ModelException {
-        String path = file.repository() + "/resolve/" + file.revision() + "/" + file.path();
+        URI first = url(file);
+        URI next = first;
         try {
-            // Unlike HttpClient, this notices a download that stalls halfway.
-            if (!(URI.create(address + "/" + path).toURL().openConnection() instanceof HttpURLConnection connection)) {
-                throw new IllegalArgumentException("not HTTP");
-            }
-            connection.setConnectTimeout(SILENCE_MILLIS_MAX);
-            connection.setReadTimeout(SILENCE_MILLIS_MAX);
-            int status = connection.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK) {
+            for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+                HttpURLConnection connection = request(next, first);
+                int status = connection.getResponseCode();
+                if (status == HttpURLConnection.HTTP_OK) {
+                    return connection.getInputStream();
+                }
+                String location = connection.getHeaderField("Location");
                 connection.disconnect();
-                throw new ModelException(
-                        "%s returned status %d for %s/%s.".formatted(name(), status, file.repository(), file.path()));
+                if (status == HttpURLConnection.HTTP_PROXY_AUTH) {
+                    throw new IOException("the proxy wants a password");
+                }
+                if (!REDIRECTS.contains(status) || location == null) {
+                    throw new ModelException("%s returned status %d for %s/%s."
+                            .formatted(name(), status, file.repository(), file.path()));
+                }
+                next = follow(next, location);
             }
-            return connection.getInputStream();
-        } catch (IllegalArgumentException e) {
-            throw new ModelException("HF_ENDPOINT must start with https:// or http://.", e);
         } catch (IOException e) {
-            throw new ModelException("Onsite can't reach " + name() + ", so check your connection or use a folder.", e);
+            String host = OutboundHttp.isSameOrigin(next, first) ? name() : OutboundHttp.host(next);
+            throw new ModelException(
+                    EnvironmentProxySelector.explainFailure(next)
+                            .orElse("Onsite can't reach " + host + ", so check your connection or use a folder."),
+                    e);
+        }
+        throw new ModelException(name() + " keeps redirecting, so use another mirror or a folder.");
+    }
+
+    private URI url(PretrainedModel.File file) throws ModelException {
+        return parse(address + "/" + file.repository() + "/resolve/" + file.revision() + "/" + file.path())
+                .filter(OutboundHttp::isHttp)
+                .orElseThrow(
+                        () -> new ModelException("HF_ENDPOINT must start with https:// or http://, and be a URL."));
+    }
+
+    private static HttpURLConnection request(URI url, URI first) throws IOException {
+        HttpURLConnection connection = OutboundHttp.open(url, SILENCE_MAX);
+        OutboundHttp.credentials(first)
+                .filter(_ -> OutboundHttp.isSameOrigin(url, first))
+                .map(pair -> Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)))
+                .ifPresent(encoded -> connection.setRequestProperty("Authorization", "Basic " + encoded));
+        return connection;
+    }
+
+    /// Any HTTP or HTTPS address will do, because [ModelStore] checks each file's hash.
+    private URI follow(URI from, String location) throws ModelException {
+        return parse(location)
+                .map(from::resolve)
+                .filter(OutboundHttp::isHttp)
+                .orElseThrow(() -> new ModelException(
+                        name() + " redirects to an invalid address, so use another mirror or a folder."));
+    }
+
+    private static Optional<URI> parse(String url) {
+        try {
+            return Optional.of(new URI(url));
+        } catch (URISyntaxException e) {
+            return Optional.empty(); // its message would show the password
         }
     }
 }
