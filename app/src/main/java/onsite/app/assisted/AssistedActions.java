@@ -167,7 +167,7 @@ record AssistedActions(
         messages.add(new LanguageModelClient.Message("user", checked(text)));
         String reply;
         try {
-            reply = model.reply(messages, LlmAssistantPrompt.TOKENS_MAX);
+            reply = model.reply(messages);
         } catch (LanguageModelClient.Unavailable e) {
             throw new HttpErrorException(502, "No reply", e.sentence());
         }

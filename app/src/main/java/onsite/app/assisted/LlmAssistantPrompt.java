@@ -15,7 +15,6 @@ import onsite.codebase.assisted.round.AssistedStep;
 /// The prompt has the files that the candidate sees, the tasks so far, the latest visible test results, and the model's
 /// own part of the conversation. It never has hidden tests or scripted proposals.
 final class LlmAssistantPrompt {
-    static final int TOKENS_MAX = 3_000;
     private static final int MESSAGES_MAX = 12;
     private static final String FORMAT = """
             You are a coding assistant in a programming interview. Answer briefly.
@@ -57,9 +56,7 @@ final class LlmAssistantPrompt {
 
     private static String situation(AssistedRound round) {
         AssistedExercise exercise = round.exercise();
-        var text = new StringBuilder(
-                FORMAT + "New tests go into " + exercise.dialect().ownTests() + ".\n");
-        text.append('\n').append(exercise.readme());
+        var text = new StringBuilder(exercise.readme());
         for (int stage = 1; stage <= round.stage(); stage++) {
             text.append(stage == round.stage() ? "\n# The task\n" : "\n# An earlier task\n")
                     .append(exercise.stage(stage).task());
@@ -72,6 +69,8 @@ final class LlmAssistantPrompt {
                 .flatMap(AssistedStep::testRun)
                 .ifPresent(run -> text.append("\n\n# The last run of the tests\n")
                         .append(String.join("\n", AssistedRoundFormatter.tests(run))));
-        return text.toString();
+        // The instructions come last, because a server with a small context drops the start.
+        return text + "\n\n# Your job\n" + FORMAT + "New tests go into "
+                + exercise.dialect().ownTests() + ".";
     }
 }

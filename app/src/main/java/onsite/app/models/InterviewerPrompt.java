@@ -59,6 +59,16 @@ public record InterviewerPrompt(Task task, String facts, List<String> transcript
         return (candidate ? "Candidate: " : "Interviewer: ") + text.strip();
     }
 
+    /// A typical request, to test a server with: a model that can say hello may still think too long about this.
+    public static List<Message> sample() {
+        return new InterviewerPrompt(
+                        Task.PROBE,
+                        "The problem: given an array of integers and a target, return the indices of the two values"
+                                + " that add up to the target. The array has up to 100,000 values.",
+                        List.of(line(false, "How would you solve it?"), line(true, "I'd try every pair.")))
+                .messages();
+    }
+
     /// Sends the transcript as one message, because many models require alternating roles.
     List<Message> messages() {
         return List.of(

@@ -1,27 +1,30 @@
 package onsite.app.models;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import onsite.app.outbound.EnvironmentProxySelector;
+import onsite.app.outbound.OutboundHttp;
 
 /// A client for OpenAI-compatible chat completions. It never follows a redirect, so the key only goes to the address
 /// that the candidate entered. Thread-safe.
 ///
 /// @param patience the timeout for a whole reply
-public record LanguageModelClient(LlmEndpoint server, Duration patience) {
+/// @param tokensMax the limit for a reply, including the model's thoughts
+public record LanguageModelClient(LlmEndpoint server, Duration patience, int tokensMax) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
+    private static final String CONTEXT = "context[ _](?:length|size|window)|(?:prompt|input) is too long";
 
     /// @param role `system`, `user` or `assistant`
     public record Message(String role, String content) {}
@@ -40,25 +43,51 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience) {
         }
     }
 
+    private record Response(int status, String body) {
+        boolean mentions(String regex) {
+            return Pattern.compile(regex, Pattern.CASE_INSENSITIVE)
+                    .matcher(body)
+                    .find();
+        }
+
+        /// Whether the server refuses the request because of this.
+        boolean objectsTo(String regex) {
+            return (status == 400 || status == 413 || status == 422) && mentions(regex);
+        }
+    }
+
     /// Blocks until the model replies, so don't call it while a page loads.
     ///
-    /// @return the reply without `<think>` blocks
-    public String reply(List<Message> messages, int tokensMax) throws Unavailable {
-        long deadline = System.nanoTime() + patience.toNanos();
-        HttpResponse<String> response = post(body(messages).put("max_tokens", tokensMax), deadline);
-        if (response.statusCode() == 400 && response.body().contains("max_completion_tokens")) {
-            response = post(body(messages).put("max_completion_tokens", tokensMax), deadline);
+    /// @return the whole reply, without the model's thoughts
+    public String reply(List<Message> messages) throws Unavailable {
+        Response response = request(messages);
+        if (response.status() != 200) {
+            throw new Unavailable(refusal(response));
         }
-        if (response.statusCode() != 200) {
-            throw new Unavailable(refusal(response.statusCode()));
+        ChatCompletion completion = ChatCompletion.parse(response.body())
+                .orElseThrow(() -> new Unavailable(server.address() + " doesn't speak the OpenAI protocol."));
+        if (completion.missedPartOf(messages)) {
+            throw new Unavailable(contextTooSmall());
         }
-        String text = content(response.body())
-                .replaceAll("(?s)<think>.*?(?:</think>|$)", "")
-                .strip();
-        if (text.isEmpty()) {
+        if (completion.cutOff()) {
+            throw new Unavailable(server.model()
+                    + " ran out of tokens before it finished, so turn off its thinking, give it a larger context,"
+                    + " or raise “tokens” in language-model.properties.");
+        }
+        if (completion.text().isEmpty()) {
             throw new Unavailable(server.model() + " sent an empty reply.");
         }
-        return server.key().isEmpty() ? text : text.replace(server.key(), "…");
+        return server.redact(completion.text());
+    }
+
+    /// Servers disagree on the limit's name, and some refuse a limit that's beyond their own.
+    private Response request(List<Message> messages) throws Unavailable {
+        long deadline = System.nanoTime() + patience.toNanos();
+        Response response = post(body(messages).put("max_tokens", tokensMax), deadline);
+        if (response.objectsTo("max_completion_tokens")) {
+            response = post(body(messages).put("max_completion_tokens", tokensMax), deadline);
+        }
+        return response.objectsTo("tokens|" + CONTEXT) ? post(body(messages), deadline) : response;
     }
 
     private ObjectNode body(List<Message> messages) {
@@ -66,52 +95,74 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience) {
         return body.set("messages", JSON.valueToTree(messages));
     }
 
-    private HttpResponse<String> post(ObjectNode body, long deadline) throws Unavailable {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server.address() + "/chat/completions"))
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
-        if (!server.key().isEmpty()) {
-            request.header("Authorization", "Bearer " + server.key());
-        }
-        HttpClient client = HttpClient.newBuilder()
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .version(HttpClient.Version.HTTP_1_1) // some servers choke on an upgrade
-                .build();
+    private Response post(ObjectNode body, long deadline) throws Unavailable {
         try {
-            return client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX))
-                    .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            throw new Unavailable(server.model() + " took too long to reply.");
-        } catch (ExecutionException e) {
-            throw new Unavailable("Onsite got no reply from " + server.host() + ".");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("Onsite stopped waiting for " + server.model() + ".");
-        } finally {
-            client.shutdownNow(); // hangs up, so that the server can stop computing
-        }
-    }
-
-    private String content(String response) throws Unavailable {
-        try {
-            JsonNode message = JSON.readTree(response).at("/choices/0/message");
-            if (message.isObject()) {
-                return message.path("content").asText("");
+            HttpURLConnection connection = OutboundHttp.open(
+                    URI.create(server.address() + "/chat/completions"), Duration.ofNanos(deadline - System.nanoTime()));
+            try {
+                connection.setRequestProperty("Content-Type", "application/json");
+                if (!server.key().isEmpty()) {
+                    connection.setRequestProperty("Authorization", "Bearer " + server.key());
+                }
+                connection.setDoOutput(true);
+                try (OutputStream out = connection.getOutputStream()) {
+                    out.write(JSON.writeValueAsBytes(body));
+                }
+                return read(connection, deadline);
+            } finally {
+                connection.disconnect(); // hangs up, so that the server can stop computing
             }
+        } catch (SocketTimeoutException e) {
+            throw new Unavailable(server.model() + " took too long to reply.");
         } catch (IOException e) {
-            // Reported by the exception below.
+            throw new Unavailable(unreachable());
         }
-        throw new Unavailable(server.address() + " doesn't speak the OpenAI protocol.");
     }
 
-    private String refusal(int status) {
-        return switch (status) {
+    private static Response read(HttpURLConnection connection, long deadline) throws IOException {
+        int status = connection.getResponseCode();
+        var body = new ByteArrayOutputStream();
+        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            var buffer = new byte[8192];
+            // Some servers send spaces while the model works, so no single read times out.
+            for (int count; in != null && (count = in.read(buffer)) >= 0; ) {
+                body.write(buffer, 0, count);
+                if (deadline - System.nanoTime() < 0) {
+                    throw new SocketTimeoutException();
+                }
+                if (body.size() > RESPONSE_BYTES_MAX) {
+                    throw new IOException("the response is too large");
+                }
+            }
+        }
+        return new Response(status, body.toString(StandardCharsets.UTF_8));
+    }
+
+    private String refusal(Response response) {
+        if (response.objectsTo(CONTEXT)) {
+            return contextTooSmall();
+        }
+        return switch (response.status()) {
             case 301, 302, 303, 307, 308 ->
                 server.host() + " redirects to another address, which Onsite doesn't follow.";
             case 401, 403 -> server.host() + (server.key().isEmpty() ? " needs a key." : " rejected your key.");
-            case 404 -> server.address() + " has no model called " + server.model() + ".";
+            case 404, 405 ->
+                response.mentions("\\bmodel(?:\\b|_)|" + Pattern.quote(server.model()))
+                        ? server.address() + " has no model called " + server.model() + "."
+                        : server.address() + " has no chat API, so check the address, which usually ends in /v1.";
+            case 407 -> unreachable();
             case 429 -> server.host() + " is busy, or you've used up your quota.";
-            default -> server.host() + " returned status " + status + ".";
+            default -> server.host() + " returned status " + response.status() + ".";
         };
+    }
+
+    private String unreachable() {
+        return EnvironmentProxySelector.explainFailure(server.address())
+                .orElse("Onsite got no reply from " + server.host() + ".");
+    }
+
+    private String contextTooSmall() {
+        return "This request doesn't fit into the context of " + server.model()
+                + ", so raise that to 16,384 tokens or more on your server (in Ollama, set OLLAMA_CONTEXT_LENGTH).";
     }
 }

@@ -23,6 +23,11 @@ public final class LanguageModelSettings {
     private static final int SECONDS = 45;
     private static final int SECONDS_MAX = 600;
 
+    /// A reasoning model's thoughts count, and often take a few thousand.
+    private static final int TOKENS = 8_000;
+
+    private static final int TOKENS_MAX = 100_000;
+
     private final Path file;
 
     /// Pending and failed requests, by turn. Each future completes with its error message.
@@ -46,12 +51,16 @@ public final class LanguageModelSettings {
         }
         String model = saved.getProperty("model", "");
         String key = saved.getProperty("key", "");
-        String seconds = saved.getProperty("seconds", "");
-        Duration patience = Duration.ofSeconds(
-                seconds.matches("\\d{1,9}") ? Math.clamp(Integer.parseInt(seconds), 1, SECONDS_MAX) : SECONDS);
+        Duration patience = Duration.ofSeconds(number(saved, "seconds", SECONDS, SECONDS_MAX));
+        int tokens = number(saved, "tokens", TOKENS, TOKENS_MAX);
         return LlmEndpoint.address(saved.getProperty("address", ""))
                 .filter(_ -> !model.isBlank() && LlmEndpoint.isKey(key))
-                .map(address -> new LanguageModelClient(new LlmEndpoint(address, model, key), patience));
+                .map(address -> new LanguageModelClient(new LlmEndpoint(address, model, key), patience, tokens));
+    }
+
+    private static int number(Properties saved, String name, int usual, int max) {
+        String text = saved.getProperty(name, "").strip();
+        return text.matches("\\d{1,9}") ? Math.clamp(Integer.parseInt(text), 1, max) : usual;
     }
 
     /// The model's name, for pages; empty while it's off.
@@ -66,12 +75,15 @@ public final class LanguageModelSettings {
         saved.setProperty("key", server.key());
         long seconds = get().map(old -> old.patience().toSeconds()).orElse((long) SECONDS);
         saved.setProperty("seconds", String.valueOf(seconds));
+        saved.setProperty(
+                "tokens",
+                String.valueOf(get().map(LanguageModelClient::tokensMax).orElse(TOKENS)));
         try {
             AtomicFile.write(
                     file,
                     out -> saved.store(
                             new OutputStreamWriter(out, StandardCharsets.UTF_8),
-                            "Onsite waits this many seconds for a reply."));
+                            "A reply may take this many seconds and tokens, including the model's thoughts."));
         } catch (IOException e) {
             throw new StoreException("Onsite can't write " + file + ".", e);
         }

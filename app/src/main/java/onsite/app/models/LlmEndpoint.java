@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.outbound.OutboundHttp;
 
 /// The endpoint and credentials of the candidate's language model.
 ///
@@ -11,16 +12,13 @@ import java.util.Set;
 /// @param model its name on that server
 /// @param key empty if the server needs none
 public record LlmEndpoint(URI address, String model, String key) {
-    private static final int PORT_MAX = 65_535;
-
     /// Normalizes a pasted URL. Empty unless it's HTTP or HTTPS, without credentials or a query.
     public static Optional<URI> address(String typed) {
         try {
             var uri = new URI(typed.strip().replaceFirst("(?:/chat/completions)?/*$", ""));
             boolean plain = Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
-                    && uri.getHost() != null
-                    && uri.getPort() <= PORT_MAX
-                    && uri.getUserInfo() == null
+                    && OutboundHttp.isHttp(uri)
+                    && OutboundHttp.credentials(uri).isEmpty()
                     && uri.getQuery() == null
                     && uri.getFragment() == null;
             return Optional.of(uri).filter(_ -> plain).map(it -> it.getPath().isEmpty() ? it.resolve("/v1") : it);
@@ -34,13 +32,20 @@ public record LlmEndpoint(URI address, String model, String key) {
         return typed.matches("[!-~]*");
     }
 
+    /// Hides the key, in case a server repeats it. Local servers accept placeholders such as `none` or `1234`, which
+    /// replies use as ordinary words, so those stay.
+    String redact(String text) {
+        boolean placeholder = key.matches(".{0,7}|\\p{Alpha}{8,15}|\\d{8,15}");
+        return placeholder ? text : text.replace(key, "…");
+    }
+
     /// With its port, if it has one.
     public String host() {
         return address.getAuthority();
     }
 
     public boolean isOnThisMachine() {
-        return address.getHost().matches("(?i)localhost|127(?:\\.\\d+){3}|\\[::1]");
+        return OutboundHttp.host(address).matches("localhost|127(?:\\.\\d+){3}|\\[::1]");
     }
 
     public boolean isEncrypted() {

@@ -31,8 +31,7 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
                         InterviewerPrompt.line(false, FormParams.text(context, "question", ANSWER_MAX)),
                         InterviewerPrompt.line(true, FormParams.text(context, "answer", ANSWER_MAX))));
         try {
-            String text =
-                    LlmReplyFilter.filter(model.reply(prompt.messages(), LlmInterviewerRemarks.TOKENS_MAX), prompt);
+            String text = LlmReplyFilter.filter(model.reply(prompt.messages()), prompt);
             var comment = new Comment(model.server().model(), text);
             templates.show(context, "models/comments", "Comments", Section.NONE, comment);
         } catch (LanguageModelClient.Unavailable e) {

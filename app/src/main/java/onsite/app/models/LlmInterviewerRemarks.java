@@ -11,9 +11,6 @@ import onsite.app.store.JournalEntryKind;
 
 /// Requests and stores the LLM interviewer's remarks for one conversation.
 public final class LlmInterviewerRemarks {
-    /// Enough for a reasoning model to think briefly first.
-    static final int TOKENS_MAX = 600;
-
     /// Limit per conversation, so that the candidate has time to work.
     private static final int REMARKS_MAX = 20;
 
@@ -106,7 +103,7 @@ public final class LlmInterviewerRemarks {
 
     private void store(int turn, LanguageModelClient model, InterviewerPrompt prompt)
             throws LanguageModelClient.Unavailable {
-        String text = LlmReplyFilter.filter(model.reply(prompt.messages(), TOKENS_MAX), prompt);
+        String text = LlmReplyFilter.filter(model.reply(prompt.messages()), prompt);
         Map<String, String> fields =
                 Map.of("turn", String.valueOf(turn), "model", model.server().model(), "text", text);
         entries.append(conversation, new JournalEntryKind.Fields(fields), clock.instant());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
+import onsite.app.models.InterviewerPrompt;
 import onsite.app.models.LanguageModelClient;
 import onsite.app.models.LlmEndpoint;
 import onsite.app.web.Form;
@@ -24,7 +25,6 @@ import onsite.workshop.JudgeEnvironment;
 
 /// Routes for the Setup page: installed toolchains, the sandbox, and models.
 public final class SetupPages implements Routes {
-    private static final int TOKENS_MAX = 600;
     private static final Form EMPTY = new Form(Map.of());
 
     private final Supplier<JudgeEnvironment> environment;
@@ -119,7 +119,7 @@ public final class SetupPages implements Routes {
 
     private static String test(LanguageModelClient model) {
         try {
-            model.reply(List.of(new LanguageModelClient.Message("user", "Say hello.")), TOKENS_MAX);
+            model.reply(InterviewerPrompt.sample());
             return "It works: " + model.server().model() + " replied.";
         } catch (LanguageModelClient.Unavailable e) {
             return e.sentence();

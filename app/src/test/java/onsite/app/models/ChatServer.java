@@ -48,6 +48,11 @@ public final class ChatServer implements AutoCloseable {
         return new Response(200, body.toString());
     }
 
+    /// @param json the whole response, with single quotes
+    static Response responding(String json) {
+        return new Response(200, json.replace('\'', '"'));
+    }
+
     public void behave(Behavior how) {
         behavior = how;
     }

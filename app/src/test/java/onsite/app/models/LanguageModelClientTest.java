@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import onsite.app.models.ChatServer.Response;
+import onsite.app.models.LanguageModelClient.Message;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,8 +35,12 @@ class LanguageModelClientTest {
     }
 
     private String reply(Duration patience) throws LanguageModelClient.Unavailable {
-        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), "tiny", KEY), patience)
-                .reply(List.of(new LanguageModelClient.Message("user", "Hello")), 50);
+        return reply(patience, KEY, new Message("user", "Hello"));
+    }
+
+    private String reply(Duration patience, String key, Message... messages) throws LanguageModelClient.Unavailable {
+        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), "tiny", key), patience, 50)
+                .reply(List.of(messages));
     }
 
     @Test
@@ -51,7 +60,7 @@ class LanguageModelClientTest {
     @CsvSource({
         "307, redirects to another address",
         "401, rejected your key",
-        "404, has no model called tiny",
+        "404, has no chat API",
         "429, is busy",
         "500, returned status 500",
         "200, doesn't speak the OpenAI protocol"
@@ -72,6 +81,103 @@ class LanguageModelClientTest {
         assertThat(reply(PATIENT)).isEqualTo("Hi");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"model 'tiny:latest' not found, try pulling it first", "{\"code\":\"model_not_found\"}"})
+    void aMissingModelIsToldFromAWrongPath(String body) {
+        server.behave(_ -> new Response(404, body));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("has no model called tiny");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Should I just tell them?</think>Why?'",
+                "'<think>A?</think><think>B?</think> Why?'",
+                "'[THINK]Should I just tell them?[/THINK]Why?'",
+                "'<thought>Should I just tell them?</thought>Why?'",
+                "'Why?<think>Should I just tell them?'",
+                "'Why?','reasoning_content':'Should I just tell them?'",
+                "[{'type':'thinking','thinking':[{'type':'text','text':'Hm?'}]},{'type':'text','text':'Why?'}]"
+            })
+    void thoughtsAreNeverSaid(String content) throws Exception {
+        server.behave(_ -> ChatServer.responding("{'choices':[{'message':{'content':" + content + "}}]}"));
+
+        assertThat(reply(PATIENT)).isEqualTo("Why?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "''", "'<think>Hm'", "'Should I just tell them? Maybe'"})
+    void aReplyThatRanOutOfTokensNamesTheSetting(String content) {
+        server.behave(_ -> ChatServer.responding(
+                "{'choices':[{'finish_reason':'length','message':{'content':" + content + "}}]}"));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContainingAll("ran out of tokens", "“tokens”");
+    }
+
+    @Test
+    void theTokenLimitLeavesRoomToThinkAndSurvivesSaving(@TempDir Path home) throws IOException {
+        var settings = new LanguageModelSettings(home);
+        Path file = home.resolve("language-model.properties");
+        Files.writeString(file, "address=http://localhost:1\nmodel=tiny\n");
+        assertThat(settings.get().orElseThrow().tokensMax()).isEqualTo(8_000);
+
+        Files.writeString(file, "tokens=25000\n", StandardOpenOption.APPEND);
+        settings.use(new LlmEndpoint(URI.create(server.address()), "other", ""));
+        assertThat(settings.get().orElseThrow().tokensMax()).isEqualTo(25_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "max_tokens is too large: 8000. This model supports at most 4096 completion tokens.",
+                "'max_tokens' or 'max_completion_tokens' is too large. This model's maximum context length is 4096."
+            })
+    void aServerThatRefusesTheLimitIsAskedWithoutOne(String error) throws Exception {
+        server.behave(request ->
+                request.body().toString().contains("_tokens") ? new Response(400, error) : ChatServer.saying("Hi"));
+
+        assertThat(reply(PATIENT)).isEqualTo("Hi");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"the request exceeds the available context size", "context_length_exceeded"})
+    void aPromptThatIsRefusedAsTooLongNamesAContextSize(String error) {
+        server.behave(_ -> new Response(400, error));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("16,384 tokens");
+    }
+
+    @Test
+    void aPromptThatWasSilentlyCutGetsNoReplyButLostTurnsDo() throws Exception {
+        server.behave(_ ->
+                ChatServer.responding("{'choices':[{'message':{'content':'Hi'}}],'usage':{'prompt_tokens':2050}}"));
+        String code = "total += price * 2;\n".repeat(800);
+        var question = new Message("user", "Why?");
+
+        assertThatThrownBy(() -> reply(PATIENT, KEY, new Message("system", code), question))
+                .hasMessageContaining("16,384 tokens");
+        assertThat(reply(PATIENT, KEY, new Message("system", "Help."), new Message("user", code), question))
+                .isEqualTo("Hi");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "EMPTY", "x", "1234", "anything"})
+    void aPlaceholderKeyIsAnOrdinaryWord(String key) throws Exception {
+        String text = "What if none of x, EMPTY or 1234 matches anything?";
+        server.behave(_ -> ChatServer.saying(text));
+
+        assertThat(reply(PATIENT, key, new Message("user", "Hello"))).isEqualTo(text);
+    }
+
+    @Test
+    void aDockerServiceIsAnotherComputer() {
+        URI address = LlmEndpoint.address("http://my_ollama:11434").orElseThrow();
+
+        assertThat(address).hasToString("http://my_ollama:11434/v1");
+        assertThat(new LlmEndpoint(address, "tiny", "").isOnThisMachine()).isFalse();
+    }
+
     @Test
     void itGivesUpOnAServerThatIsSlowOrGone() {
         server.hang();
@@ -88,7 +194,17 @@ class LanguageModelClientTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "localhost:1", "ftp://localhost", "http://a:b@localhost", "http://localhost?key=1", "a b"})
+            strings = {
+                "",
+                "localhost:1",
+                "ftp://localhost",
+                "http://a:b@localhost",
+                "http://localhost?key=1",
+                "a b",
+                "http://a:b@my_ollama",
+                "http://localhost:65536",
+                "http://my_ollama:x"
+            })
     void otherAddressesAreRefused(String typed) {
         assertThat(LlmEndpoint.address(typed)).isEmpty();
     }
