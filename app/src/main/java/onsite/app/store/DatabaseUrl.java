@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 
 /// The address of a PostgreSQL database, as `--database` takes it:
 /// `postgresql://user:password@host:port/name?sslmode=require`. It may also start with
-/// `postgres://` or `jdbc:postgresql://`.
+/// `postgres://` or `jdbc:postgresql://`. Options may have the driver's names or
+/// [libpq's][LibpqOptions].
 ///
 /// Neither [#toString] nor any message contains the password.
 public final class DatabaseUrl {
@@ -46,17 +47,31 @@ public final class DatabaseUrl {
                     .filter(value -> !value.isEmpty())
                     .ifPresent(value -> options.put(key, decode(value.replace("+", "%2B"))));
         }
-        for (String option :
-                Optional.ofNullable(parts.group("options")).orElse("").split("&", -1)) {
-            int sign = option.indexOf('=');
-            if (sign > 0) {
-                options.put(option.substring(0, sign), decode(option.substring(sign + 1)));
+        options.putAll(query(Optional.ofNullable(parts.group("options")).orElse("")));
+        var _ = decode(parts.group("name"));
+        return new DatabaseUrl(parts.group("hosts"), parts.group("name"), LibpqOptions.toJdbc(options));
+    }
+
+    private static Map<String, String> query(String text) {
+        var options = new TreeMap<String, String>();
+        for (String option : text.split("&", -1)) {
+            String[] pair = option.split("=", 2);
+            if (LibpqOptions.isSupported(pair[0])) {
+                options.put(pair[0], pair.length == 2 ? decode(pair[1]) : "");
             } else if (!option.isEmpty()) {
-                options.put(option, "");
+                // It may be the rest of a password with a bare & or ? in it.
+                boolean secret = !pair[0].matches("\\w+")
+                        || option.contains("@")
+                        || options.keySet().stream().anyMatch(name -> name.endsWith("password"));
+                throw new StoreException(
+                        secret
+                                ? "The address of the database has an unknown option, so remove it, or write a"
+                                        + " password's & as %26 and its ? as %3F."
+                                : "Onsite doesn't support the option " + pair[0]
+                                        + ", so remove it from the address of the database.");
             }
         }
-        var _ = decode(parts.group("name"));
-        return new DatabaseUrl(parts.group("hosts"), parts.group("name"), options);
+        return options;
     }
 
     private static String decode(String text) {

@@ -1,6 +1,9 @@
 package onsite.app.store;
 
 import com.zaxxer.hikari.HikariConfig;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -12,6 +15,7 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
+import org.postgresql.util.PSQLException;
 
 /// A database on a server, for a group. It starts with the tables of V211.
 ///
@@ -107,8 +111,7 @@ record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseD
         return hasState(failure, "08")
                 || hasState(failure, "57P")
                 || hasState(failure, "25P03") // idle_in_transaction_session_timeout
-                || Stream.iterate(failure, each -> each != null, Throwable::getCause)
-                        .anyMatch(SQLTransientConnectionException.class::isInstance);
+                || causes(failure).anyMatch(SQLTransientConnectionException.class::isInstance);
     }
 
     static boolean isCrowded(Throwable failure) {
@@ -117,27 +120,59 @@ record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseD
 
     /// Explains why the first connection failed.
     StoreException refusal(Exception failure) {
-        String reason;
-        if (hasState(failure, "28") || hasState(failure, "08004")) {
-            reason = "it refused the user or the password";
-        } else if (hasState(failure, "3D000")) {
-            reason = "it doesn't exist. Create it with createdb " + url.name();
-        } else if (hasState(failure, "42501")) {
-            reason = "this user may not create tables in it";
-        } else if (isCrowded(failure)) {
-            reason = "it has too many connections already";
-        } else if (isDown(failure)) {
-            reason = "PostgreSQL doesn't answer there";
-        } else {
-            reason = "it isn't empty, and isn't from Onsite";
+        return new StoreException("The database " + url + " can't be used: " + reason(failure) + ".", failure);
+    }
+
+    private String reason(Exception failure) {
+        if (hasState(failure, "28P01")) { // invalid_password
+            return "it refused the user or the password";
         }
-        return new StoreException("The database " + url + " can't be used: " + reason + ".", failure);
+        if (hasState(failure, "3D000")) { // invalid_catalog_name
+            return "it doesn't exist. Create it with createdb " + url.name();
+        }
+        if (hasState(failure, "25006")) { // read_only_sql_transaction
+            return "it's read-only, so connect to the primary as a user who may write";
+        }
+        if (isCrowded(failure)) {
+            return "it has too many connections already";
+        }
+        if (causes(failure).anyMatch(UnknownHostException.class::isInstance)) {
+            return "its host name is unknown";
+        }
+        if (causes(failure)
+                .anyMatch(each -> each instanceof SocketException || each instanceof SocketTimeoutException)) {
+            return "PostgreSQL doesn't answer there";
+        }
+        // One SQLSTATE covers many causes, such as certificates, options and pg_hba.conf. Only the message tells which.
+        return causes(failure)
+                .filter(PSQLException.class::isInstance)
+                .findFirst()
+                .map(each -> String.valueOf(each.getMessage()).replaceAll("(?s)^(?:FATAL|ERROR): |\\.?(?:\n.*)?$", ""))
+                .map(message -> advice(failure, message) + " (" + message + ")")
+                .orElse("it isn't empty, and isn't from Onsite");
+    }
+
+    private static String advice(Exception failure, String message) {
+        if (hasState(failure, "42501")) { // insufficient_privilege
+            return "this user needs the rights to connect to it and to create tables in it";
+        }
+        if (hasState(failure, "28")) { // invalid_authorization_specification
+            return "it doesn't let this user in from here, so check the user and pg_hba.conf";
+        }
+        if (message.matches("(?i).*(?:\\bSSL\\b|certificate|hostnameverifier).*")) {
+            return "it has no encrypted connection that Onsite can trust, so check the host, sslmode and sslrootcert";
+        }
+        return hasState(failure, "08") ? "connecting failed, so check its address" : "PostgreSQL reported an error";
     }
 
     /// @param state an SQLSTATE, or its beginning
     private static boolean hasState(Throwable failure, String state) {
-        return Stream.iterate(failure, each -> each != null, Throwable::getCause)
+        return causes(failure)
                 .anyMatch(each -> each instanceof SQLException cause
                         && String.valueOf(cause.getSQLState()).startsWith(state));
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, each -> each != null, Throwable::getCause);
     }
 }
