@@ -10,15 +10,16 @@ import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
-import com.nimbusds.oauth2.sdk.TokenResponse;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
 import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.id.State;
@@ -41,8 +42,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.app.outbound.EnvironmentProxySelector;
 import onsite.app.terminal.BadInputException;
 import onsite.app.web.HttpErrorException;
+import onsite.app.web.HttpErrors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,11 +53,12 @@ import org.slf4j.LoggerFactory;
 /// Single sign-on client: OpenID Connect's authorization code flow, with PKCE. Thread-safe.
 public final class OidcProvider {
     private static final Logger log = LoggerFactory.getLogger(OidcProvider.class);
-    private static final String ISSUER = "ONSITE_OIDC_ISSUER";
+    static final String ISSUER = "ONSITE_OIDC_ISSUER";
     private static final String CLIENT = "ONSITE_OIDC_CLIENT";
     private static final String SECRET = "ONSITE_OIDC_SECRET";
     private static final String NAME = "ONSITE_OIDC_NAME";
     private static final int PATIENCE_MILLIS = 10_000;
+    private static final int REASON_MAX = 1_000; // characters
 
     private final Issuer issuer;
     private final ClientID client;
@@ -115,7 +119,8 @@ public final class OidcProvider {
             throw new BadInputException("OpenID Connect also needs " + needed.get(values.indexOf("")) + ".");
         }
         String issuer = values.getFirst();
-        if (!issuer.matches("(https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:\\d{1,5})?(/[\\w./~%-]*)?")) {
+        if (!issuer.matches(
+                "(https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:\\d{1,5})?(/([\\w./~-]|%\\p{XDigit}{2})*)?")) {
             throw new BadInputException(ISSUER + " must be an https:// URL, not '" + issuer + "'.");
         }
         String name = environment.getOrDefault(NAME, "").strip();
@@ -147,12 +152,11 @@ public final class OidcProvider {
     /// Redeems a code, and checks the ID token's signature, issuer, audience, time and nonce.
     Identity identify(Attempt attempt, String code, URI callback) {
         try {
-            TokenResponse response = redeem(attempt, code, callback);
+            HTTPResponse response = redeem(attempt, code, callback);
             if (!response.indicatesSuccess()) {
-                throw new GeneralException("it refused the code: "
-                        + response.toErrorResponse().getErrorObject().getCode());
+                throw new GeneralException("it refused the code: " + describe(response));
             }
-            if (!(response instanceof OIDCTokenResponse tokens)
+            if (!(OIDCTokenResponseParser.parse(response) instanceof OIDCTokenResponse tokens)
                     || tokens.getOIDCTokens().getIDToken() == null) {
                 throw new GeneralException("it sent no ID token");
             }
@@ -164,7 +168,7 @@ public final class OidcProvider {
         }
     }
 
-    private TokenResponse redeem(Attempt attempt, String code, URI callback) throws IOException, GeneralException {
+    private HTTPResponse redeem(Attempt attempt, String code, URI callback) throws IOException, GeneralException {
         OIDCProviderMetadata metadata = discovered().metadata();
         List<ClientAuthenticationMethod> methods = metadata.getTokenEndpointAuthMethods();
         HTTPRequest request = new TokenRequest.Builder(
@@ -178,7 +182,17 @@ public final class OidcProvider {
         request.setConnectTimeout(PATIENCE_MILLIS);
         request.setReadTimeout(PATIENCE_MILLIS);
         request.setFollowRedirects(false);
-        return OIDCTokenResponseParser.parse(request.send());
+        return request.send();
+    }
+
+    /// Reads the body itself: the library drops a description with line breaks or quotes, as Microsoft Entra sends.
+    private static String describe(HTTPResponse refusal) {
+        try {
+            var error = refusal.getBodyAsJSONObject();
+            return error.get("error") + " " + Objects.toString(error.get("error_description"), "");
+        } catch (ParseException e) {
+            return "status " + refusal.getStatusCode();
+        }
     }
 
     private static String name(IDTokenClaimsSet claims) {
@@ -194,7 +208,7 @@ public final class OidcProvider {
     private Discovered discovered() throws IOException, GeneralException {
         Discovered known = discovered;
         if (known == null) {
-            var metadata = OIDCProviderMetadata.resolve(issuer, PATIENCE_MILLIS, PATIENCE_MILLIS);
+            var metadata = OidcDiscovery.fetch(issuer, PATIENCE_MILLIS);
             var keys = JWKSourceBuilder.<SecurityContext>create(
                             metadata.getJWKSetURI().toURL(),
                             new DefaultResourceRetriever(PATIENCE_MILLIS, PATIENCE_MILLIS))
@@ -207,8 +221,26 @@ public final class OidcProvider {
         return known;
     }
 
+    /// For a callback without a code.
+    HttpErrorException refused(String error, String description) {
+        logFailure("it sent no code: " + error + " " + description);
+        return HttpErrors.forbidden(
+                "You aren't signed in",
+                "Signing in with %s was canceled or refused. If you didn't cancel it, tell your administrator: the server's log has the reason."
+                        .formatted(name));
+    }
+
+    /// Keeps it to one line, because the reason comes from the provider or the browser.
+    private void logFailure(String reason) {
+        log.warn("signing in through {} failed: {}", issuer, AccountFormParser.line(reason, REASON_MAX));
+    }
+
     private HttpErrorException failed(Exception e) {
-        log.warn("signing in through {} failed: {}", issuer, e.toString());
+        Optional<String> proxy = e instanceof IOException
+                ? EnvironmentProxySelector.explainFailure(URI.create(issuer.getValue()))
+                : Optional.empty();
+        logFailure(proxy.map(sentence -> sentence + " ").orElse("")
+                + (e instanceof GeneralException ? e.getMessage() : e));
         return new HttpErrorException(
                 502,
                 "Signing in didn't work",

@@ -48,8 +48,7 @@ record OidcRoutes(Optional<OidcProvider> configured, AuthService credentials) im
         AuthCookie.PROVIDER.clear(context);
         String code = query(context, "code");
         if (code.isBlank()) {
-            throw HttpErrors.forbidden(
-                    "You aren't signed in", "Signing in with " + provider.name() + " was canceled or refused.");
+            throw provider.refused(query(context, "error"), query(context, "error_description"));
         }
         String cookie = credentials.signIn(
                 provider.identify(attempt, code, callback(context)),
