@@ -70,8 +70,10 @@ mkdir -p "$folder/lib"
 
 link_runtime() {
     say "linking Java for $platform"
+    # Debian's JDK brings 700 MB of debugging symbols.
     "$JAVA_HOME/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC ${jmods:+--module-path "$jmods"} \
-        --add-modules "$modules" --no-man-pages --no-header-files --output "$folder/runtime" >&2 ||
+        --add-modules "$modules" --no-man-pages --no-header-files --exclude-files '**.debuginfo' \
+        --output "$folder/runtime" >&2 ||
         refuse "jlink failed. It needs jmods of the same release as $JAVA_HOME: install them, or name them with --jmods."
     # Nothing opens a window, and each library that these need would be mounted in every sandbox.
     rm -f "$folder"/runtime/lib/lib{awt_xawt,jawt,splashscreen,jsound}.so
