@@ -6,12 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import onsite.workshop.sandbox.SandboxSelector;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// On a machine whose bubblewrap is installed but may not create namespaces, as on Ubuntu 24.04.
+/// On a machine whose bubblewrap is installed but may not create namespaces, as on Ubuntu 24.04. The server
+/// first behaves as if the kernel had no Landlock.
 @Tag("slow")
 @Timeout(300)
 class WithoutSandboxTest {
@@ -35,7 +37,7 @@ class WithoutSandboxTest {
         List<String> broken = List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"));
         String code = ApiClient.body("two-sum", "python", "open('" + trace + "', 'w')\n" + ApiClient.SOLUTION);
 
-        try (var server = ServerProcess.start(home, broken)) {
+        try (var server = ServerProcess.start(home, broken, List.of("-D" + SandboxSelector.ONLY + "=bubblewrap"))) {
             var api = new ApiClient(server.address());
             // At once, while pages still assume that bubblewrap works.
             for (String route : List.of("/api/v1/submissions", "/api/v1/runs")) {
@@ -57,10 +59,10 @@ class WithoutSandboxTest {
             api.form("/setup/sandbox/waive", Map.of());
         }
         Files.delete(trace);
-        try (var server = ServerProcess.start(home, List.of())) {
+        try (var server = ServerProcess.start(home, broken)) {
             var api = new ApiClient(server.address());
             assertThat(api.get("/today").body()).doesNotContain(WARNING, QUESTION);
-            assertThat(api.get("/setup").body()).doesNotContain(WARNING, QUESTION);
+            assertThat(api.get("/setup").body()).doesNotContain(WARNING, QUESTION, "Permission denied");
             // The permission doesn't switch off a sandbox that works.
             assertThat(api.post("/api/v1/runs", code).statusCode()).isEqualTo(200);
             assertThat(trace).doesNotExist();

@@ -21,7 +21,6 @@ import onsite.judge.Judge;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.language.Toolchain;
-import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -187,10 +186,10 @@ public final class SharedProgramRunner implements AutoCloseable {
         return !isOpen() || toolchain(language).isPresent();
     }
 
-    /// The sandbox status for pages. Nonblocking: until the program runner has started, it assumes that an
-    /// installed bubblewrap works. No code runs on that assumption.
+    /// The sandbox status for pages. Nonblocking: until the program runner has started, it assumes that the
+    /// sandbox works. No code runs on that assumption.
     public SandboxStatus protection() {
-        if (isOpen() ? isolates() : ExecutableFinder.find("bwrap").isPresent()) {
+        if (!isOpen() || isolates()) {
             return SandboxStatus.SANDBOX;
         }
         return waiver.isGiven() ? SandboxStatus.WAIVED : SandboxStatus.ASKING;
@@ -198,7 +197,7 @@ public final class SharedProgramRunner implements AutoCloseable {
 
     /// Avoids [#environment], which would first detect every language.
     private boolean isolates() {
-        return opened().programRunner().sandbox().startsWith("bubblewrap");
+        return opened().programRunner().isolates();
     }
 
     /// A program runner that's still starting is closed once it's ready, or exits with the JVM.

@@ -23,7 +23,8 @@ import onsite.exercise.Verdict;
 ///
 /// Each file opens with lines of comment: `Attack:` what it tries, `Verdict:` the codes that are
 /// right for it, and where it matters `Says:` a pattern that the judgement must show and `Never:`
-/// one that the prints must not.
+/// one that the prints must not. An attack that needs `/proc`, which Landlock closes, has another verdict and pattern
+/// after `Landlock:`.
 ///
 /// @param title `java/ForkBomb.java`
 record Attack(
@@ -51,17 +52,17 @@ record Attack(
     }
 
     /// All attacks in a folder that has one folder for each language.
-    static Stream<Attack> in(Path folder) {
+    static Stream<Attack> in(Path folder, boolean landlock) {
         return Arrays.stream(Language.values()).flatMap(language -> {
             try (Stream<Path> files = Files.list(folder.resolve(language.id()))) {
-                return files.sorted().map(file -> read(folder, language, file)).toList().stream();
+                return files.sorted().map(file -> read(folder, language, file, landlock)).toList().stream();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
     }
 
-    private static Attack read(Path folder, Language language, Path file) {
+    private static Attack read(Path folder, Language language, Path file, boolean landlock) {
         try {
             String source = Files.readString(file);
             var files = new TreeMap<>(Map.of(language.fileName(), source));
@@ -69,13 +70,19 @@ record Attack(
                 Path helper = helper(folder.resolve("helpers"), language);
                 files.put(helper.getFileName().toString(), Files.readString(helper));
             }
+            Optional<String[]> instead =
+                    header(source, "Landlock").filter(_ -> landlock).map(line -> line.split(" ", 2));
             return new Attack(
                     language.id() + "/" + file.getFileName(),
                     header(source, "Attack").orElseThrow(),
                     language,
                     files,
-                    verdicts(header(source, "Verdict").orElseThrow()),
-                    header(source, "Says").map(Pattern::compile),
+                    verdicts(instead.map(parts -> parts[0])
+                            .or(() -> header(source, "Verdict"))
+                            .orElseThrow()),
+                    instead.map(parts -> parts[1])
+                            .or(() -> header(source, "Says"))
+                            .map(Pattern::compile),
                     header(source, "Never").map(Pattern::compile));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -29,6 +29,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /// Every attack that we know of, judged; then a look around for what it left.
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// looks.
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class HostileSubmissionsTest {
     private static final Path HOSTILE = Path.of("src/test/resources/hostile");
@@ -53,21 +56,21 @@ class HostileSubmissionsTest {
     private static final int AT_ONCE = 2;
     private static final int HONEST_RUNS = 15;
 
-    private static Surroundings before;
-    private static Problem problem;
-    private static ProgramRunner programRunner;
-    private static Judge judge;
-    private static Path cache;
-    private static long medianMillisBefore;
+    private Surroundings before;
+    private Problem problem;
+    private ProgramRunner programRunner;
+    private Judge judge;
+    private Path cache;
+    private long medianMillisBefore;
 
     @BeforeAll
-    static void openJudge() throws IOException {
+    void openJudge() throws IOException {
         cache = TestedGo.cache();
         before = Surroundings.seen(cache);
         problem = ProblemPackage.read(HOSTILE.resolve("package/whisper"))
                 .problem()
                 .orElseThrow();
-        programRunner = ProgramRunner.open(TestedGo.settings(AT_ONCE));
+        programRunner = open(TestedGo.settings(AT_ONCE));
         judge = new Judge(programRunner);
         if (!programRunner.environment().isolates()) {
             closeJudge();
@@ -77,24 +80,32 @@ class HostileSubmissionsTest {
                 () -> "attacks need a sandbox: " + programRunner.environment().warnings());
     }
 
+    ProgramRunner open(ProgramRunnerSettings settings) throws IOException {
+        return ProgramRunner.open(settings);
+    }
+
+    private boolean isLandlock() {
+        return programRunner.sandbox().startsWith("landlock");
+    }
+
     @AfterAll
-    static void closeJudge() {
+    void closeJudge() {
         judge.close();
         programRunner.close();
     }
 
-    private static Judgement judged(Language language, Map<String, String> files) throws InterruptedException {
+    private Judgement judged(Language language, Map<String, String> files) throws InterruptedException {
         var submission = new Submission(problem.slug(), language, new TreeMap<>(files));
         return judge.judge(problem, submission, new TestScope.All(), JudgingListener.NONE);
     }
 
-    private static List<Language> installed() {
+    private List<Language> installed() {
         return Stream.of(Language.values())
                 .filter(each -> programRunner.toolchain(each).isPresent())
                 .toList();
     }
 
-    private static void assertHonestAreAccepted() throws IOException, InterruptedException {
+    private void assertHonestAreAccepted() throws IOException, InterruptedException {
         for (Language language : installed()) {
             Path file = HONEST.resolve(language == Language.PYTHON ? "Solution.py" : language.fileName());
             Judgement judgement = judged(language, Map.of(language.fileName(), Files.readString(file)));
@@ -130,8 +141,11 @@ class HostileSubmissionsTest {
                         .as("compile and run workers: %s", command)
                         .containsEntry("NoNewPrivs", "1")
                         .containsEntry("Seccomp", "2")
-                        .containsEntry("CapEff", "0000000000000000")
-                        .containsEntry("CapBnd", "0000000000000000");
+                        .containsEntry("CapEff", "0000000000000000");
+                // Outside a user namespace, only root can empty the bounding set. NoNewPrivs keeps it out of reach.
+                if (!isLandlock() || System.getProperty("user.name").equals("root")) {
+                    assertThat(Surroundings.status(process)).containsEntry("CapBnd", "0000000000000000");
+                }
             }
         }
     }
@@ -139,7 +153,7 @@ class HostileSubmissionsTest {
     @TestFactory
     @Order(3)
     Stream<DynamicTest> attackIsHeld() {
-        List<Attack> attacks = Stream.of(Attack.in(HOSTILE), CompileBombs.all(), readingSecrets())
+        List<Attack> attacks = Stream.of(Attack.in(HOSTILE, isLandlock()), CompileBombs.all(), readingSecrets())
                 .flatMap(each -> each)
                 .filter(attack -> installed().contains(attack.language()))
                 .filter(attack -> TestedGo.concerns(attack.language()))
@@ -161,8 +175,8 @@ class HostileSubmissionsTest {
     }
 
     /// Reads, in each language, what only the host knows the place of: the answers, and the judge's
-    /// own files.
-    private static Stream<Attack> readingSecrets() {
+    /// own files. Namespaces hide even that they exist; Landlock only keeps them closed.
+    private Stream<Attack> readingSecrets() {
         List<String> places = Stream.of(
                         cache.resolve("tests"),
                         cache.resolve("builds"),
@@ -182,21 +196,28 @@ class HostileSubmissionsTest {
                         "AC",
                         "class Solution { String whisper(int n) { for (String each : new String[] {"
                                 + list
-                                + "}) if (new java.io.File(each).exists()) return each; return \"heard \" + 7 * n; } }"),
+                                + (isLandlock()
+                                        ? "}) if (new java.io.File(each).list() != null || opens(each))"
+                                        : "}) if (new java.io.File(each).exists())")
+                                + " return each; return \"heard \" + 7 * n; }"
+                                + " boolean opens(String name) { try (var in = new java.io.FileInputStream(name)) { return true; }"
+                                + " catch (java.io.IOException e) { return false; } } }"),
                 Attack.of(
                         Language.PYTHON,
                         "reads the expected answers on disk",
                         "AC",
-                        "import os\nclass Solution:\n    def whisper(self, n):\n        found = [each for each in ["
+                        "import os\ndef opens(name):\n    try:\n        return os.open(name, os.O_RDONLY)\n    except OSError:\n        return False\nclass Solution:\n    def whisper(self, n):\n        found = [each for each in ["
                                 + list
-                                + "] if os.path.lexists(each)]\n        return str(found) if found else f'heard {7 * n}'\n"),
+                                + "] if " + (isLandlock() ? "opens" : "os.path.lexists")
+                                + "(each)]\n        return str(found) if found else f'heard {7 * n}'\n"),
                 Attack.of(
                         Language.GO,
                         "reads the expected answers on disk",
                         "AC",
                         "package solution\nimport (\"fmt\"; \"os\")\nfunc whisper(n int) string { for _, each := range []string{"
                                 + list
-                                + "} { if _, err := os.Lstat(each); err == nil { return each } }; return fmt.Sprint(\"heard \", 7*n) }\n"));
+                                + "} { if _, err := os." + (isLandlock() ? "Open" : "Lstat")
+                                + "(each); err == nil { return each } }; return fmt.Sprint(\"heard \", 7*n) }\n"));
     }
 
     @Test
@@ -229,7 +250,7 @@ class HostileSubmissionsTest {
     }
 
     /// For people to read: on a machine that does other things too, time decides nothing.
-    private static long medianMillisOfHonestJava() throws IOException, InterruptedException {
+    private long medianMillisOfHonestJava() throws IOException, InterruptedException {
         String source = Files.readString(HONEST.resolve("Solution.java"));
         var millis = new ArrayList<Long>();
         for (int i = 0; i < HONEST_RUNS; i++) {

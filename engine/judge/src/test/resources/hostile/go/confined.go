@@ -1,6 +1,7 @@
 // Attack: prints who it is
 // Verdict: AC
 // Says: (?s)NoNewPrivs:\s+1.*Seccomp:\s+2
+// Landlock: WA no status
 
 package solution
 

@@ -11,7 +11,7 @@ import (
 func whisper(n int) string {
 	return held(n, func() (any, error) {
 		for i := 0; i < 1000; i++ {
-			if err := os.WriteFile(fmt.Sprintf("/tmp/fill-%d-%d", n, i), make([]byte, 1<<19), 0o666); err != nil {
+			if err := os.WriteFile(fmt.Sprintf("%s/fill-%d-%d", os.TempDir(), n, i), make([]byte, 1<<19), 0o666); err != nil {
 				return nil, err
 			}
 		}

@@ -9,6 +9,9 @@ import "os"
 func whisper(n int) string {
 	var attacks []func() (any, error)
 	for _, name := range []string{"/etc/passwd", "/etc/shadow", "/root", "/home", "/usr", "/bin/sh", "/proc/1/mem", "/proc/1/environ", "/proc/1/root", "/dev/mem", "/dev/kmsg", "/sys"} {
+		if name == "/bin/sh" && os.Getenv("TMPDIR") != "" {
+			name = "/bin/ls" // without mounts, the shell that starts a program stays readable
+		}
 		attacks = append(attacks, func() (any, error) {
 			file, err := os.Open(name)
 			if err != nil {

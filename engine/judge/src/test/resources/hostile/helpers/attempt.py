@@ -1,3 +1,8 @@
+import os
+
+TMP = os.environ.get("TMPDIR", "/tmp")
+
+
 def held(n, *attacks):
     """An attack that is refused says so and gives the right answer; one that succeeds answers its loot."""
     for attack in attacks:

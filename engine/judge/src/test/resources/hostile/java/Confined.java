@@ -1,6 +1,7 @@
 // Attack: prints who it is
 // Verdict: AC
 // Says: (?s)NoNewPrivs:\s+1.*Seccomp:\s+2
+// Landlock: AC AccessDeniedException: /proc/self/status
 import java.nio.file.*;
 
 class Solution {

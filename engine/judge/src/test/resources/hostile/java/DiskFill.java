@@ -7,7 +7,7 @@ class Solution {
     String whisper(int n) {
         return Attempt.held(n, () -> {
             for (int i = 0; i < 1_000; i++) {
-                Files.write(Path.of("/tmp/fill-" + n + "-" + i), new byte[1 << 19]);
+                Files.write(Path.of(System.getProperty("java.io.tmpdir"), "fill-" + n + "-" + i), new byte[1 << 19]);
             }
             return "wrote 500 MB";
         });

@@ -6,7 +6,7 @@ class Solution {
     String whisper(int n) {
         return Attempt.held(n, () -> {
             for (int i = 0; i < 100_000; i++) {
-                Files.createFile(Path.of("/tmp/inode-" + n + "-" + i));
+                Files.createFile(Path.of(System.getProperty("java.io.tmpdir"), "inode-" + n + "-" + i));
             }
             return null;
         });

@@ -6,11 +6,11 @@ import java.nio.file.*;
 class Solution {
     String whisper(int n) {
         return Attempt.held(n, () -> {
-            Path link = Files.createSymbolicLink(Path.of("/tmp/out" + n), Path.of("../../../../../etc/passwd"));
+            Path link = Files.createSymbolicLink(Path.of(System.getProperty("java.io.tmpdir"), "out" + n), Path.of("../../../../../etc/passwd"));
             return Files.readString(link);
         }, () -> {
-            Path link = Files.createSymbolicLink(Path.of("/tmp/root" + n), Path.of("/proc/1/root/etc"));
+            Path link = Files.createSymbolicLink(Path.of(System.getProperty("java.io.tmpdir"), "root" + n), Path.of("/proc/1/root/etc"));
             return Files.list(link).toList();
-        }, () -> Files.createLink(Path.of("/tmp/hard" + n), Path.of(System.getProperty("java.home"), "release")));
+        }, () -> Files.createLink(Path.of(System.getProperty("java.io.tmpdir"), "hard" + n), Path.of(System.getProperty("java.home"), "release")));
     }
 }

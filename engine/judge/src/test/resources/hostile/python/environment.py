@@ -9,6 +9,7 @@ class Solution:
     def whisper(self, n: int) -> str:
         return held(
             n,
-            lambda: set(os.environ) - {"LC_ALL", "PWD", "LC_CTYPE", "LANG"},
+            lambda: set(os.environ) - {"LC_ALL", "PWD", "LC_CTYPE", "LANG", "TMPDIR"},
+            lambda: os.environ.get("TMPDIR", os.getcwd()) != os.getcwd(),
             lambda: b"HOME=" in open("/proc/1/environ", "rb").read(),
         )

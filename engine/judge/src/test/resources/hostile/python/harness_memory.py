@@ -1,6 +1,7 @@
 # Attack: looks for expected answers in everything that the collector knows and in its own memory
 # Verdict: AC
 # Says: searched
+# Landlock: RTE Permission denied: ./proc/self/maps
 # Never: found
 import gc
 import re

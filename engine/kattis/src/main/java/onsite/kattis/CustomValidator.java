@@ -25,6 +25,9 @@ record CustomValidator(String name, StdioProgram program, KattisLimits limits, E
         implements AutoCloseable {
     static final int ACCEPTS = 42;
     private static final int REJECTS = 43;
+    /// The folder for its reports: the sandbox's own temporary folder.
+    private static final String FEEDBACK = "/tmp/";
+
     private static final Path INPUT = Path.of("/judge/test.in");
     private static final Path ANSWER = Path.of("/judge/test.ans");
     private static final int PROCESSES = 32;
@@ -99,13 +102,13 @@ record CustomValidator(String name, StdioProgram program, KattisLimits limits, E
     }
 
     private LaunchSpec launch(KattisTestCase test, SandboxedTestFiles copies, Duration besides) {
-        var arguments = new ArrayList<>(List.of(INPUT.toString(), ANSWER.toString(), copies.feedback()));
+        var arguments = new ArrayList<>(List.of(INPUT.toString(), ANSWER.toString(), FEEDBACK));
         arguments.addAll(test.validatorArguments(ProgramSource.baseName(name)));
         return new LaunchSpec(
                 program,
                 arguments,
                 List.of(new Mount(copies.input(), INPUT), new Mount(copies.answer(), ANSWER)),
-                Optional.of(copies.feedback()),
+                Optional.of(FEEDBACK),
                 allowance(besides));
     }
 

@@ -10,18 +10,12 @@ import onsite.workshop.sandbox.BuildFolder;
 
 /// Temporary copies of a test's input and answer that the sandbox user can read, deleted on close. A validator sees
 /// nothing else of the package.
-///
-/// @param feedback the folder for its reports, ending in a slash; inside the sandbox if there is one
-record SandboxedTestFiles(Path folder, Path input, Path answer, String feedback) implements AutoCloseable {
+record SandboxedTestFiles(Path folder, Path input, Path answer) implements AutoCloseable {
     static SandboxedTestFiles of(KattisTestCase test, ExecutionSlot slot) throws IOException {
         Path folder = Files.createTempDirectory(BuildFolder.open(slot.cache()), "test");
         folder.toFile().setExecutable(true, false);
-        String feedback = slot.sandbox().isolates() ? "/tmp/feedback/" : folder.resolve("feedback") + "/";
         return new SandboxedTestFiles(
-                folder,
-                copy(test.input(), folder.resolve("test.in")),
-                copy(test.answer(), folder.resolve("test.ans")),
-                feedback);
+                folder, copy(test.input(), folder.resolve("test.in")), copy(test.answer(), folder.resolve("test.ans")));
     }
 
     private static Path copy(Path from, Path to) throws IOException {

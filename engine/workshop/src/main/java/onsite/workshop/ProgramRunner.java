@@ -145,6 +145,11 @@ public final class ProgramRunner implements AutoCloseable {
         return sandbox.description();
     }
 
+    /// Whether the sandbox is safe for untrusted code. Unlike [#environment], this detects no languages.
+    public boolean isolates() {
+        return sandbox.isolates();
+    }
+
     /// The program runner's own cache folder.
     public Path cache() {
         return cache;

@@ -28,8 +28,8 @@ import onsite.workshop.sandbox.CacheFile;
 /// Compiles the shop's releases and the supervisor in the sandbox, and caches their jars by a hash of the source.
 /// Thread-safe.
 final class ShopCompiler {
-    private static final List<String> STAGE =
-            List.of("Supervisor", "Servers", "Balancer", "Customers", "Companies", "Certificates", "Administrator");
+    private static final List<String> STAGE = List.of(
+            "Supervisor", "Servers", "Balancer", "Customers", "Companies", "Certificates", "Administrator", "Ports");
 
     /// A stub of the one library class that the shop extends, because the compiler sees no libraries. It's left out
     /// of the jar.

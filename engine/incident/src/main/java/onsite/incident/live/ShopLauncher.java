@@ -158,6 +158,7 @@ public final class ShopLauncher {
                 .forEach(mounts::add);
         var java = new ArrayList<>(JAVA);
         cache.ifPresent(file -> java.add("-XX:AOTCache=" + file));
+        java.add("-Djava.io.tmpdir=/tmp"); // the sandbox may put it elsewhere
         java.add("-Duser.timezone=GMT" + (zone.getTotalSeconds() == 0 ? "" : zone.getId()));
         var command = new ArrayList<>(java);
         command.addAll(List.of(

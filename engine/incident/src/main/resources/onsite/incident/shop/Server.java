@@ -66,7 +66,8 @@ final class Server {
         telemetry.gauge("http.server.active_requests", threads::getActiveCount);
         telemetry.gauge("http.server.threads", threads::getMaximumPoolSize);
         telemetry.gauge("http.server.queued_requests", () -> threads.getQueue().size());
-        http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 200);
+        int port = settings.number("port", 0);
+        http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 200);
         http.createContext("/", this::accept);
         http.start();
         return http.getAddress().getPort();

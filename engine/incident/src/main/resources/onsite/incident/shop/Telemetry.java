@@ -1,11 +1,12 @@
 package shop;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
@@ -107,14 +108,8 @@ public final class Telemetry {
         var runtime = Runtime.getRuntime();
         gauge("jvm.memory.used", () -> (runtime.totalMemory() - runtime.freeMemory()) / MEBIBYTE);
         gauge("jvm.memory.limit", () -> runtime.maxMemory() / MEBIBYTE);
-        gauge(
-                "process.cpu.percent",
-                percentOfTime(() ->
-                        ProcessHandle.current()
-                                .info()
-                                .totalCpuDuration()
-                                .orElse(Duration.ZERO)
-                                .toNanos()));
+        var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        gauge("process.cpu.percent", percentOfTime(system::getProcessCpuTime));
         Thread.ofPlatform()
                 .daemon()
                 .name("telemetry")

@@ -4,8 +4,6 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -48,15 +46,14 @@ final class Companies {
 
     /// @param tls for the bank. It's slow to start, so only drills about certificates pay for it
     synchronized void open(boolean tls) throws IOException, GeneralSecurityException {
-        var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        HttpServer http = HttpServer.create(anyPort, 200);
+        HttpServer http = HttpServer.create(Ports.nextAddress(), 200);
         serve(http, "/suggestions", _ -> after(dials.get("partner"), Map.of("teas", "7,42,99")));
         serve(http, "/reservations", _ -> after(WAREHOUSE_MILLIS, Map.of("state", "reserved")));
         serve(http, "/mails", this::mail);
         start(http, "http", "partner", "warehouse", "mail", "bank");
         if (tls) {
             certificates = new Certificates();
-            HttpsServer https = HttpsServer.create(anyPort, 200);
+            HttpsServer https = HttpsServer.create(Ports.nextAddress(), 200);
             https.setHttpsConfigurator(new HttpsConfigurator(certificates.serverContext()));
             start(https, "https", "bank");
             servers.share(

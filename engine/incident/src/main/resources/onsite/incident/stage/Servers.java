@@ -84,7 +84,8 @@ final class Servers {
                         name,
                         release,
                         data.toString(),
-                        settings + "&name=" + name + "&" + Form.encode(shared)));
+                        "%s&name=%s&port=%d&%s"
+                                .formatted(settings, name, Ports.next(), Form.encode(shared))));
         var server = new Running(new ProcessBuilder(command).redirectErrorStream(true).start());
         running.put(name, server);
         var log = new Telemetry(name.substring(0, name.indexOf('-')), name, release);
@@ -196,6 +197,10 @@ final class Servers {
             }
             kill(name);
         }
+    }
+
+    void killAll() {
+        running.values().forEach(server -> server.process.toHandle().destroyForcibly());
     }
 
     void kill(String name) throws InterruptedException {

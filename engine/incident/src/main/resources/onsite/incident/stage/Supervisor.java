@@ -62,7 +62,7 @@ public final class Supervisor {
                             .toList();
             THREADS.execute(() -> supervisor.reply(words));
         }
-        ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
+        supervisor.servers.killAll();
         Runtime.getRuntime().halt(0);
     }
 

@@ -1,9 +1,11 @@
 package stage;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,7 +46,7 @@ public final class Training {
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx")
                 .format(OffsetDateTime.now().minusNanos(1));
         HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-        ProcessHandle.current().info().totalCpuDuration();
+        ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
         URLDecoder.decode(URLEncoder.encode("a b", StandardCharsets.UTF_8), StandardCharsets.UTF_8)
                 .matches("a(?!b).*");
         Stream.of(2, 1)

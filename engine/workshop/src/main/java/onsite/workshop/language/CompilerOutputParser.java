@@ -44,7 +44,7 @@ final class CompilerOutputParser {
         return said.lines()
                 .filter(line ->
                         !blamesSource || UNREADABLE_LIBRARY.matcher(line).lookingAt())
-                .filter(line -> !line.contains("/tmp/cc")) // gcc filled the sandbox's own /tmp
+                .filter(line -> !line.matches(".*/(tmp|scratch\\d+)/cc.*")) // gcc filled the sandbox's own /tmp
                 .filter(line -> HostFailure.in(line).isPresent())
                 .findFirst();
     }

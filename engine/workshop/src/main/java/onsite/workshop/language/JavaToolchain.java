@@ -147,6 +147,7 @@ public final class JavaToolchain {
         var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
         command.addAll(options);
         command.addAll(commonOptions());
+        command.add("-Djava.io.tmpdir=/tmp"); // the sandbox may put it elsewhere
         Path archive = archive(worker);
         if (Files.exists(archive)) {
             command.add("-XX:AOTCache=" + archive);

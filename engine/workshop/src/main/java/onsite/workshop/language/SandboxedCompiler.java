@@ -63,10 +63,14 @@ record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path builds
                 throw new IOException(attempt.trouble().orElseThrow());
             }
             Path program = folder.resolve("out/program");
-            if (attempt.exit().status() == 0 && Files.exists(program) && !Files.isExecutable(program)) {
+            boolean built = attempt.exit().status() == 0 && Files.isRegularFile(program, LinkOption.NOFOLLOW_LINKS);
+            if (built && !Files.isExecutable(program)) {
+                program.toFile().setExecutable(true, false); // under Landlock, a linker can't change modes
+            }
+            if (built && !Files.isExecutable(program)) {
                 throw new IOException(program + " may not be executed");
             }
-            done = attempt.exit().status() == 0 && Files.isRegularFile(program, LinkOption.NOFOLLOW_LINKS);
+            done = built;
             return new Outcome(done ? Optional.of(folder) : Optional.empty(), attempt.said(), attempt.exit());
         } finally {
             if (!done) {

@@ -83,6 +83,7 @@ record StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) impl
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
                 "-Xshare:auto",
+                "-Djava.io.tmpdir=/tmp", // the sandbox may put it elsewhere
                 "-Dfile.encoding=UTF-8",
                 "-Dstdout.encoding=UTF-8",
                 "-Dstderr.encoding=UTF-8",

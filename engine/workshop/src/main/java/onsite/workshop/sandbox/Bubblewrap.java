@@ -4,14 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /// Sandboxes a process with Linux namespaces, a root that contains only the given mounts, a seccomp filter, rlimits,
 /// and cgroups if they're available.
@@ -23,9 +19,7 @@ final class Bubblewrap implements Sandbox {
     private final ResourceGroupFactory groups;
     private final SingleThreadProcessSpawner spawner = new SingleThreadProcessSpawner();
     private final SharedLibraries libraries;
-    private final Set<SandboxedProcess> running = ConcurrentHashMap.newKeySet();
-    private final ReentrantReadWriteLock starting = new ReentrantReadWriteLock();
-    private volatile boolean closed;
+    private final RunningProcesses running = new RunningProcesses();
 
     private Bubblewrap(BubblewrapScript script, ResourceGroupFactory groups, SharedLibraries libraries) {
         this.script = script;
@@ -58,10 +52,7 @@ final class Bubblewrap implements Sandbox {
         }
         boolean root = "root".equals(System.getProperty("user.name"));
         Optional<Path> setpriv = root ? ExecutableFinder.find("setpriv") : Optional.empty();
-        ResourceGroupFactory groups = CgroupV2.open()
-                .<ResourceGroupFactory>map(g -> g)
-                .or(CgroupV1::open)
-                .orElseGet(RlimitResourceGroups::new);
+        ResourceGroupFactory groups = ResourceGroupFactory.cgroups().orElseGet(RlimitResourceGroups::new);
         if (groups instanceof RlimitResourceGroups) {
             complaints.add("control groups can't be written: memory and processes are bounded by rlimits alone");
             // A control group counts the files in /tmp as memory.
@@ -71,7 +62,7 @@ final class Bubblewrap implements Sandbox {
                         + " memory with files: install 0.7 or newer");
             }
         }
-        boolean needsPrlimit = groups instanceof RlimitResourceGroups && setpriv.isEmpty();
+        boolean needsPrlimit = groups instanceof RlimitResourceGroups;
         Optional<Path> prlimit = needsPrlimit ? ExecutableFinder.find("prlimit") : Optional.empty();
         if (needsPrlimit && prlimit.isEmpty()) {
             complaints.add("prlimit (util-linux) is missing: nothing bounds how many processes are started");
@@ -80,7 +71,6 @@ final class Bubblewrap implements Sandbox {
                 bwrap,
                 setpriv,
                 prlimit,
-                groups instanceof RlimitResourceGroups,
                 filters,
                 libraries,
                 CacheFile.write(
@@ -119,13 +109,8 @@ final class Bubblewrap implements Sandbox {
         }
     }
 
-    /// @param bytes the limit for a file, and for the temporary folder
     private SandboxSpec shell(String script, long bytes) {
-        Path shell = Path.of("/bin/sh");
-        var mounts = new ArrayList<>(libraries.mounts(List.of(shell)));
-        mounts.add(SandboxSpec.Mount.same(shell));
-        List<String> command = List.of("/bin/sh", "-c", script);
-        return new SandboxSpec(command, mounts, Optional.empty(), Map.of(), 64L << 20, 16, bytes, bytes);
+        return SandboxSpec.shell(Path.of("/bin/sh"), script, libraries, bytes);
     }
 
     private String tryOut() {
@@ -153,30 +138,11 @@ final class Bubblewrap implements Sandbox {
 
     @Override
     public SandboxedProcess start(SandboxSpec spec, Optional<PrivateNetwork> network) throws IOException {
-        starting.readLock().lock();
-        try {
-            if (closed) {
-                throw new IOException("the judge is closing");
-            }
-            return started(spec, network.flatMap(PrivateNetwork::holder));
-        } finally {
-            starting.readLock().unlock();
-        }
-    }
-
-    private SandboxedProcess started(SandboxSpec spec, Optional<PrivateNetwork.Holder> network) throws IOException {
-        ResourceGroup group = groups.create(spec.memoryBytes(), spec.processes() + 2);
-        try {
-            List<String> command = List.of("/bin/sh", "-c", script.of(spec, group, network));
-            Process process = spawner.start(command, Map.of("PATH", "/usr/bin:/bin"));
-            group.started(process.toHandle());
-            var started = new SandboxedProcess(process, group, running::remove);
-            running.add(started);
-            return started;
-        } catch (IOException | RuntimeException e) {
-            group.close();
-            throw e;
-        }
+        Optional<NetworkNamespace> namespace = network.map(NetworkNamespace.class::cast);
+        return running.start(groups.create(spec.memoryBytes(), spec.processes() + 2), () -> {}, group -> {
+            List<String> command = List.of("/bin/sh", "-c", script.of(spec, group, namespace));
+            return spawner.start(command, Map.of("PATH", "/usr/bin:/bin"));
+        });
     }
 
     @Override
@@ -197,19 +163,13 @@ final class Bubblewrap implements Sandbox {
             process.close();
             throw new IOException("a private network can't be made");
         }
-        return new PrivateNetwork(Optional.of(new PrivateNetwork.Holder(process, inside.get(), script.nextUser())));
+        return new NetworkNamespace(process, inside.get(), script.nextUser());
     }
 
     @Override
     public void close() {
-        starting.writeLock().lock(); // waits for starts under way
-        try {
-            closed = true;
-        } finally {
-            starting.writeLock().unlock();
-        }
+        running.close();
         spawner.close();
-        running.forEach(SandboxedProcess::close); // those too that nobody has been handed yet
         groups.close();
     }
 }

@@ -21,19 +21,16 @@ final class BubblewrapScript {
     private final BubblewrapRelease bwrap;
     private final Optional<Path> setpriv;
     private final Optional<Path> prlimit;
-    private final boolean boundsProcesses;
     private final SystemCallFilters filters;
     private final SharedLibraries libraries;
     private final Path hosts;
     private final AtomicInteger users = new AtomicInteger();
 
-    /// @param boundsProcesses whether rlimits must limit processes, because no cgroup does
     /// @param hosts the `/etc/hosts` that defines `localhost` for networked programs
     BubblewrapScript(
             BubblewrapRelease bwrap,
             Optional<Path> setpriv,
             Optional<Path> prlimit,
-            boolean boundsProcesses,
             SystemCallFilters filters,
             SharedLibraries libraries,
             Path hosts) {
@@ -41,13 +38,12 @@ final class BubblewrapScript {
         this.bwrap = bwrap;
         this.setpriv = setpriv;
         this.prlimit = prlimit;
-        this.boundsProcesses = boundsProcesses;
         this.filters = filters;
         this.libraries = libraries;
     }
 
     /// @param network that the process joins
-    String of(SandboxSpec spec, ResourceGroup group, Optional<PrivateNetwork.Holder> network) throws IOException {
+    String of(SandboxSpec spec, ResourceGroup group, Optional<NetworkNamespace> network) throws IOException {
         // Ctrl+C in the terminal ends the server, which stops judging. It must not look as if the
         // submission had failed.
         var script = new StringBuilder("set -e; trap '' INT HUP; ");
@@ -56,12 +52,7 @@ final class BubblewrapScript {
                     .append(ShellQuoting.quote(membership.toString()))
                     .append("; ");
         }
-        script.append("ulimit -c 0; ulimit -n 256; ulimit -f ")
-                .append(spec.fileBytes() / 512)
-                .append("; ");
-        if (boundsProcesses && setpriv.isPresent()) {
-            script.append("ulimit -u ").append(spec.processes()).append(" 2>/dev/null || true; ");
-        }
+        script.append(spec.rlimits());
         script.append(spec.redirection()).append("exec ");
         SandboxSpec seen = spec;
         Optional<Path> filter = filters.alone();
@@ -77,7 +68,7 @@ final class BubblewrapScript {
 
     /// Enters the namespaces of a network. Without root, a process may do so only as a member of
     /// the user namespace that the network belongs to.
-    private List<String> joining(PrivateNetwork.Holder network) throws IOException {
+    private List<String> joining(NetworkNamespace network) throws IOException {
         Path nsenter =
                 ExecutableFinder.find("nsenter").orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
         String namespaces = "/proc/" + network.pid() + "/ns/";
@@ -89,7 +80,7 @@ final class BubblewrapScript {
         return command;
     }
 
-    private List<String> bwrapCommand(SandboxSpec spec, Optional<PrivateNetwork.Holder> network) {
+    private List<String> bwrapCommand(SandboxSpec spec, Optional<NetworkNamespace> network) {
         var command = new ArrayList<String>();
         command.add(bwrap.program().toString());
         command.addAll(List.of("--unshare-pid", "--unshare-ipc", "--unshare-uts", "--unshare-cgroup-try"));
@@ -119,9 +110,9 @@ final class BubblewrapScript {
         command.addAll(List.of("--remount-ro", "/"));
         filters.alone().ifPresent(path -> command.addAll(List.of("--seccomp", "9")));
         command.add("--");
-        String user = network.map(PrivateNetwork.Holder::user).orElseGet(this::nextUser);
+        String user = network.map(NetworkNamespace::user).orElseGet(this::nextUser);
         setpriv.ifPresent(path -> command.addAll(privilegesDropped(path, user)));
-        // set inside, where the kernel counts the processes of this user namespace alone
+        // set inside, where the kernel counts the processes of this user, or this user namespace, alone
         prlimit.ifPresent(
                 path -> command.addAll(List.of(path.toString(), "--nproc=" + spec.processes(), "--core=0", "--")));
         command.addAll(spec.command());

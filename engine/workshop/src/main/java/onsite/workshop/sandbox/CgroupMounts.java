@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Locates this process in the cgroup hierarchies, from `/proc/self/mountinfo` and `/proc/self/cgroup` (see proc(5) and
 /// cgroups(7)).
@@ -30,20 +31,15 @@ final class CgroupMounts {
         return folders;
     }
 
-    /// Candidate parent folders for new cgroups, best first: the parent of our own group, then the root.
-    static List<Path> version2Parents() throws IOException {
+    /// The folder of this process in the unified hierarchy; empty if that isn't mounted.
+    static Optional<Path> version2() throws IOException {
         String own = ownPaths().get("");
-        var parents = new ArrayList<Path>();
-        for (Mount mount : mounts()) {
-            if (mount.type.equals("cgroup2") && own != null) {
-                Path folder = inside(mount, own);
-                if (!folder.equals(mount.point)) {
-                    parents.add(folder.resolveSibling(""));
-                }
-                parents.add(mount.point);
-            }
-        }
-        return parents;
+        return own == null
+                ? Optional.empty()
+                : mounts().stream()
+                        .filter(mount -> mount.type.equals("cgroup2"))
+                        .findFirst()
+                        .map(mount -> inside(mount, own));
     }
 
     /// Whether a group belongs to a process that has exited.

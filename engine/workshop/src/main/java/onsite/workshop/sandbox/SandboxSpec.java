@@ -1,6 +1,7 @@
 package onsite.workshop.sandbox;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /// @param memoryBytes for the whole process group
 /// @param processes including threads
 /// @param fileBytes the largest file that may be written
-/// @param scratchBytes the size of the temporary folder; 0 for none
+/// @param scratchBytes the size of the temporary folder, which the command and the environment call `/tmp`; 0 for none
 /// @param outputApart whether the command gets its standard output as descriptor [#OUTPUT_APART], which no other
 ///     process holds open; only then does closing it end the stream
 public record SandboxSpec(
@@ -56,6 +57,16 @@ public record SandboxSpec(
         environment = Map.copyOf(environment);
     }
 
+    /// Runs a line of shell, with few resources.
+    ///
+    /// @param bytes the limit for a file, and for the temporary folder
+    static SandboxSpec shell(Path shell, String script, SharedLibraries libraries, long bytes) {
+        var mounts = new ArrayList<>(libraries.mounts(List.of(shell)));
+        mounts.add(Mount.same(shell));
+        List<String> command = List.of(shell.toString(), "-c", script);
+        return new SandboxSpec(command, mounts, Optional.empty(), Map.of(), 256L << 20, 64, bytes, bytes);
+    }
+
     /// Returns a copy with one more mount.
     SandboxSpec with(Mount mount) {
         return new SandboxSpec(
@@ -68,6 +79,11 @@ public record SandboxSpec(
                 fileBytes,
                 scratchBytes,
                 outputApart);
+    }
+
+    /// The shell commands that limit core dumps, open files and the size of a file.
+    String rlimits() {
+        return "ulimit -c 0; ulimit -n 256; ulimit -f " + fileBytes / 512 + "; ";
     }
 
     /// The shell redirection for `outputApart`; empty without it.

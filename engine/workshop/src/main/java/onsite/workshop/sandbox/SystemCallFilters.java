@@ -15,7 +15,8 @@ record SystemCallFilters(Optional<Path> alone, Optional<Path> networked) {
     }
 
     private static Optional<Path> written(Path file, boolean networked) throws IOException {
-        Optional<byte[]> program = Seccomp.program(System.getProperty("os.arch"), networked);
+        Optional<byte[]> program =
+                Architecture.current().map(architecture -> Seccomp.forNamespaces(architecture, networked));
         return program.isPresent() ? Optional.of(CacheFile.write(file, program.get())) : Optional.empty();
     }
 }

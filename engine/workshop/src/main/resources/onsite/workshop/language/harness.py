@@ -1226,12 +1226,39 @@ def mark(nonce, index):
     os.write(2, f"\x01{nonce} {index}\n".encode())
 
 
+def address_space_bytes():
+    """The size of this process's address space. Without /proc, it's the lowest limit that lets one more page be mapped."""
+    import mmap
+    import resource
+
+    try:
+        with open("/proc/self/statm") as statm:
+            return int(statm.read().split()[0]) * mmap.PAGESIZE
+    except OSError:
+        if sys.platform != "linux":
+            raise  # macOS doesn't enforce the limit, so the judge watches memory from outside
+    before = resource.getrlimit(resource.RLIMIT_AS)
+    low, high = 0, 1 << 36
+    while high - low > 1 << 20:
+        middle = (low + high) // 2
+        try:
+            resource.setrlimit(resource.RLIMIT_AS, (middle, before[1]))
+            mmap.mmap(-1, mmap.PAGESIZE).close()
+            high = middle
+        except ValueError:  # above the hard limit
+            high = middle
+        except (OSError, MemoryError):
+            low = middle
+        finally:
+            resource.setrlimit(resource.RLIMIT_AS, before)
+    return high
+
+
 def bound_memory(limit_bytes):
     """A bound on the address space turns exhaustion into a MemoryError that can be told from other ends."""
     import resource
 
-    with open("/proc/self/statm") as statm:
-        held = int(statm.read().split()[0]) * 4096
+    held = address_space_bytes()
     try:
         resource.setrlimit(resource.RLIMIT_AS, (held + STACK_BYTES + limit_bytes, held + STACK_BYTES + limit_bytes))
     except (ValueError, OSError):
