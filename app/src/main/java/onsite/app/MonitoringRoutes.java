@@ -1,6 +1,8 @@
 package onsite.app;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.web.JsonResponses;
@@ -18,10 +20,16 @@ record MonitoringRoutes(PrometheusMeterRegistry registry, SubmissionService subm
                 "/metrics",
                 context -> context.contentType(PROMETHEUS_TEXT).result(registry.scrape()),
                 RouteAccess.ADMINISTRATOR);
-        routes.get(
-                "/health",
-                context -> JsonResponses.send(
-                        context, JsonResponses.object().put("status", "up").put("judging", submissions.underWay())),
-                RouteAccess.ANYONE);
+        routes.get("/health", this::health, RouteAccess.ANYONE);
+    }
+
+    /// A server without workers is still up: restarting it wouldn't bring them back.
+    private void health(Context context) {
+        ObjectNode json = JsonResponses.object().put("status", "up").put("judging", submissions.underWay());
+        submissions.workers().ifPresent(available -> {
+            json.put("workers", available.workers().size());
+            available.warning().ifPresent(warning -> json.put("warning", warning));
+        });
+        JsonResponses.send(context, json);
     }
 }

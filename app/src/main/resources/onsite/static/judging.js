@@ -24,8 +24,13 @@ export async function handIn({ slug, language, source, files, stated, inputs, sc
   return answer.id;
 }
 
+const NO_WORKER = "No worker is running that can judge this. Your code is saved, and waits for one. Tell whoever runs this server";
+
 const steps = {
-  queued: ({ ahead }) => (ahead > 0 ? `Waiting: ${ahead} ahead` : "Waiting for a free core"),
+  queued: ({ ahead, noWorker }) => {
+    if (noWorker) return NO_WORKER;
+    return ahead > 0 ? `Waiting: ${ahead} ahead` : "Waiting for a free core";
+  },
   compiling: () => "Compiling",
   running: ({ done, total }) => (total > 0 ? `Running: ${done} of ${total} tests` : "Running"),
   remeasuring: () => "Over the time limit. Measuring again in case this computer is busy",
@@ -35,13 +40,14 @@ const RETRIES_MAX = 20;
 
 const losses = {
   postponed: "Onsite can't finish this run now. If it was a submission, it will get its verdict later. If not, run it again.",
+  noWorker: `${NO_WORKER}.`,
   lost: "Connection lost. Submissions are saved: reload the page to check again.",
 };
 
 /**
  * Follows one run. It calls `onStep(words, share)` for each step and `onVerdict()` as soon as the verdict
  * is known, perhaps with its explanation. If the explanation comes later, it calls `onExplained()`. If
- * there will be no verdict, it calls `onLoss(name, words)` with `postponed` or `lost`, and a sentence.
+ * there will be no verdict, it calls `onLoss(name, words)` with `postponed`, `noWorker` or `lost`, and a sentence.
  *
  * @returns a function that stops following
  */
@@ -78,7 +84,7 @@ export function follow(id, { onStep, onVerdict, onExplained, onLoss }) {
         onExplained();
       } else onVerdict();
     });
-    events.addEventListener("postponed", () => lose("postponed"));
+    events.addEventListener("postponed", (event) => lose(JSON.parse(event.data).noWorker ? "noWorker" : "postponed"));
     events.addEventListener("error", () => {
       // Browsers don't reconnect after a 502 or 503, which a group's servers send while one of them restarts.
       stop();

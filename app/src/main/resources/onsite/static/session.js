@@ -218,8 +218,9 @@ async function startEditor(problem) {
       },
       // The explanation may have a smaller input for the interviewer to point at.
       onExplained: () => addEvidence(id, location.pathname).then(look, (error) => trouble(error.message)),
-      onLoss: (name) => {
-        words(name === "lost" ? "Connection lost. Reload the page to check again." : "Onsite can't finish this now. Your submission will get its verdict later.");
+      onLoss: (name, why) => {
+        if (name === "noWorker") words(why);
+        else words(name === "lost" ? "Connection lost. Reload the page to check again." : "Onsite can't finish this now. Your submission will get its verdict later.");
         setBusy(false);
       },
     });

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -68,6 +72,61 @@ class GroupJudgingTest {
 
     @Tag("long")
     @Test
+    void aServerWithoutAWorkerSaysSoAndStaysHealthy() throws Exception {
+        try (var group = serverThatDoesntJudge()) {
+            var health = group.nobody().get("/health");
+            assertThat(health.statusCode()).isEqualTo(200);
+            assertThat(health.body()).contains("\"status\":\"up\",\"judging\":0,\"workers\":0", "No worker is running");
+
+            ApiClient ada = group.signedIn("Ada");
+            var accepted = ApiClient.json(ada.post(
+                    "/api/v1/submissions?wait=false",
+                    "{\"problem\": \"two-sum\", \"language\": \"python\", \"source\": \"pass\"}"));
+            assertThat(accepted.path("noWorker").asBoolean()).isTrue();
+            var request = ada.to(accepted.path("events").asText());
+            try (HttpClient http = HttpClient.newHttpClient();
+                    Stream<String> events =
+                            http.send(request.build(), BodyHandlers.ofLines()).body()) {
+                assertThat(events.anyMatch(line -> line.contains("\"noWorker\":true")))
+                        .isTrue();
+            }
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void shopsGoToThoseWhoWaitedLongest() throws Exception {
+        String path = "/capacity/third-server";
+        try (var group = serverThatDoesntJudge()) {
+            String shop = "";
+            for (int i = Math.max(1, Runtime.getRuntime().availableProcessors() / 2); i > 0; i--) {
+                shop = location(group.signedIn("Early " + i).form(path, Map.of()));
+            }
+            ApiClient ada = group.signedIn("Ada");
+            ApiClient ben = group.signedIn("Ben");
+            ApiClient cy = group.signedIn("Cy");
+            ApiClient.assertProblem(ada.form(path, Map.of()), 409, "number 1 in line");
+            ApiClient.assertProblem(
+                    ben.post("/api/v1/drill", "{\"drill\": \"every-other-customer\"}"), 409, "number 2 in line");
+            var page = cy.send(cy.to(path).header("Accept", "text/html").POST(BodyPublishers.noBody()));
+            assertThat(page.statusCode()).isEqualTo(409);
+            assertThat(page.body()).contains("number 3 in line", "Leave the line");
+
+            ada.form(path, Map.of("line", "leave"));
+            assertThat(location(ada.form(path, Map.of("line", "stay")))).isEqualTo(path);
+            group.signedIn("Early 1").form(shop + "/end", Map.of());
+            ApiClient.assertProblem(cy.form(path, Map.of("line", "stay")), 409, "number 2 in line");
+            assertThat(location(ben.form(path, Map.of()))).startsWith(path + "/");
+            assertThat(cy.get(path).body()).contains("next in line");
+        }
+    }
+
+    private static String location(HttpResponse<String> response) {
+        return response.headers().firstValue("Location").orElseGet(response::body);
+    }
+
+    @Tag("long")
+    @Test
     void aWorkerJudgesOtherKindsOfExercises() throws Exception {
         try (var group = serverThatDoesntJudge()) {
             Process worker = worker(group).start();
@@ -105,7 +164,8 @@ class GroupJudgingTest {
         assertThat(bwrap.toFile().setExecutable(true)).isTrue();
         try (var group = serverThatDoesntJudge()) {
             String path = "PATH=" + folder + ":" + System.getenv("PATH");
-            Process worker = worker(group, "env", path, "ONSITE_WITHOUT_SANDBOX=yes")
+            String noLandlock = "JDK_JAVA_OPTIONS=-Donsite.sandbox=bubblewrap";
+            Process worker = worker(group, "env", path, noLandlock, "ONSITE_WITHOUT_SANDBOX=yes")
                     .redirectErrorStream(true)
                     .start();
 

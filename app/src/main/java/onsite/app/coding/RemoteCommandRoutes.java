@@ -173,7 +173,7 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
     /// @return the complete judgement, after the last event
     private static Optional<Judgement> tell(JudgingListener progress, SubmissionEvent event) {
         switch (event) {
-            case SubmissionEvent.Queued(int ahead) -> progress.queued(ahead);
+            case SubmissionEvent.Queued queued -> progress.queued(queued.ahead());
             case SubmissionEvent.Compiling() -> progress.compiling();
             case SubmissionEvent.Running(int done, int total) -> {
                 if (done == 0) {

@@ -78,6 +78,9 @@ public record SubmissionRoutes(AppContext app) implements Routes {
         context.header("Location", address);
         if ("false".equals(context.queryParam("wait"))) {
             ObjectNode json = JsonResponses.object().put("id", id.text()).put("events", address + "/events");
+            if (lacksWorker(submission)) {
+                json.put("noWorker", true);
+            }
             JsonResponses.send(context.status(202), json);
             return;
         }
@@ -85,11 +88,19 @@ public record SubmissionRoutes(AppContext app) implements Routes {
                 .await(id)
                 .orElseThrow(() -> HttpErrors.unavailable(
                         "Postponed",
-                        "Submission "
-                                + id
-                                + " is saved, but Onsite can't finish judging it"
-                                + " now. It will get its verdict later."));
+                        "Submission " + id + " is saved, but "
+                                + (lacksWorker(submission)
+                                        ? "no worker is running that can judge it. Tell whoever runs this server."
+                                        : "Onsite can't finish judging it now.")
+                                + " It will get its verdict later."));
         JsonResponses.send(context, JudgementJson.of(id.text(), judgement));
+    }
+
+    private boolean lacksWorker(Submission submission) {
+        return app.submissions()
+                .workers()
+                .filter(workers -> !workers.canJudge(submission.language()))
+                .isPresent();
     }
 
     private void follow(UserContext user, Context context) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
@@ -99,15 +100,16 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
         CapacityExercise capacity = capacity(user, context);
         ExerciseId id = CapacityFeature.exercise(capacity).id();
         IncidentAttemptLog attempts = attempts(user);
-        RunningShopSession running = shops.of(user.person())
+        Supplier<RunningShopSession> running = () -> shops.of(user.person())
                 .filter(shop -> shop.attempt().exercise().equals(id.text()))
                 .orElseGet(() -> shops.start(
                         user.person(),
+                        id,
                         attempts,
                         () -> attempts.begin(app.newId(), id),
                         (all, folder) -> all.start(capacity.scenario(), folder),
                         _ -> {}));
-        context.redirect(running.attempt().address(), HttpStatus.SEE_OTHER);
+        new ShopStartForm(shops.line(), user.person(), id).handle(context, running, () -> start(user, context));
     }
 
     private void show(UserContext user, Context context) {

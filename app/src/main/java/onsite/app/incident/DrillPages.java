@@ -2,11 +2,11 @@ package onsite.app.incident;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.incident.IncidentAttemptLog.Attempt;
@@ -36,7 +36,9 @@ public final class DrillPages implements Routes {
 
     /// @param running the URL of the user's shop, if one is running
     /// @param own whether that shop belongs to this exercise
-    public record DrillStartView(ExerciseInfo exercise, Optional<String> running, boolean own, List<Past> past) {
+    /// @param position in the line for a shop, from 1
+    public record DrillStartView(
+            ExerciseInfo exercise, Optional<String> running, boolean own, Optional<Integer> position, List<Past> past) {
 
         /// Whether it's a capacity exercise in which the candidate runs their own load tests.
         public boolean measures() {
@@ -109,6 +111,7 @@ public final class DrillPages implements Routes {
                 exercise,
                 running.map(Attempt::address),
                 running.filter(it -> it.exercise().equals(exercise.id().text())).isPresent(),
+                shops.line().position(user.person(), exercise.id()),
                 past);
     }
 
@@ -129,10 +132,12 @@ public final class DrillPages implements Routes {
         }
         DrillService drills = drills(context);
         Drill drill = drills.drill(context.pathParam("slug"));
-        OnCallActions shift = drills.onCall()
+        Supplier<RunningShopSession> running = () -> drills.onCall()
                 .filter(onCall -> onCall.drill().slug().equals(drill.slug()))
-                .orElseGet(() -> drills.start(drill));
-        context.redirect(shift.running().attempt().address(), HttpStatus.SEE_OTHER);
+                .orElseGet(() -> drills.start(drill))
+                .running();
+        new ShopStartForm(shops.line(), drills.user().person(), DrillType.id(drill))
+                .handle(context, running, () -> start(context));
     }
 
     private void show(Context context) {

@@ -59,6 +59,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                 drill,
                 shops.start(
                         user.person(),
+                        DrillType.id(drill),
                         attempts(),
                         () -> attempts().begin(id, DrillType.id(drill)),
                         (all, folder) -> all.start(drill, folder),

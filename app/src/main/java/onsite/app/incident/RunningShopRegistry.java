@@ -18,6 +18,7 @@ import onsite.app.store.PersonId;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
+import onsite.exercise.ExerciseId;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopLauncher;
 import onsite.incident.shift.ShiftEvent;
@@ -34,6 +35,7 @@ public final class RunningShopRegistry implements AutoCloseable {
     private final Path folder;
     private final Map<PersonId, RunningShopSession> latest = new ConcurrentHashMap<>();
     private final Optional<Sharing> sharing;
+    private final ShopWaitingLine line;
     private @Nullable ShopLauncher shops;
 
     /// Settings for a group's server, which may be one of several.
@@ -53,6 +55,7 @@ public final class RunningShopRegistry implements AutoCloseable {
         this.shared = shared;
         this.folder = folder;
         this.sharing = sharing;
+        this.line = new ShopWaitingLine(sharing.map(Sharing::clock).orElseGet(Clock::systemUTC));
     }
 
     /// @param shopsMax the limit on concurrent shops; more would slow each other down and distort measurements
@@ -71,9 +74,10 @@ public final class RunningShopRegistry implements AutoCloseable {
     /// Starts a shop asynchronously. The attempt gets a `Ready` event when the shop is up, or else an `End`.
     ///
     /// @param everySecond called while the shop runs
-    /// @throws HttpErrorException if this user already has one
+    /// @throws HttpErrorException if this user already has one, or has to wait; they then have a place in [#line]
     RunningShopSession start(
             PersonId person,
+            ExerciseId exercise,
             IncidentAttemptLog attempts,
             Supplier<Attempt> begin,
             Opening opening,
@@ -91,13 +95,7 @@ public final class RunningShopRegistry implements AutoCloseable {
                                         .orElse("it")
                                 + " first.");
             }
-            long running =
-                    latest.values().stream().filter(shop -> !shop.hasEnded()).count();
-            if (sharing.filter(it -> running >= it.shopsMax()).isPresent()) {
-                throw HttpErrors.conflict(
-                        "No room for another shop",
-                        "Others are using all the shops that this server can run. Try again in a few minutes.");
-            }
+            sharing.ifPresent(it -> requireTurn(person, exercise, it.shopsMax()));
             discardOldLogs();
             Attempt attempt = begin.get();
             var shop = new RunningShopSession(attempts, attempt);
@@ -105,6 +103,24 @@ public final class RunningShopRegistry implements AutoCloseable {
             shop.run(() -> opening.open(shops(), folder.resolve(attempt.id().text())), everySecond);
             return shop;
         }
+    }
+
+    private void requireTurn(PersonId person, ExerciseId exercise, int shopsMax) {
+        long running = latest.values().stream().filter(shop -> !shop.hasEnded()).count();
+        int position = line.join(person, exercise);
+        if (running + position > shopsMax) {
+            throw HttpErrors.conflict(
+                    "No room for another shop",
+                    ("Others are using all the shops that this server can run. You're number %d in line."
+                                    + " Try again within %d seconds to keep your place.")
+                            .formatted(position, ShopWaitingLine.PATIENCE.toSeconds()));
+        }
+        line.leave(person);
+    }
+
+    /// Always empty on one person's server.
+    ShopWaitingLine line() {
+        return line;
     }
 
     private synchronized ShopLauncher shops() {

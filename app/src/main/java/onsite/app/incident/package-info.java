@@ -4,7 +4,7 @@
 /// stops the shop once no client is watching. [OnCallActions] has the candidate's actions during a shift, from a page
 /// ([ShiftRoutes]) or a terminal ([DrillApi]). [ConsolePanelBuilder] lists the telemetry signals, and
 /// [SignalDetailBuilder] shows one in detail. [DrillConversationType] runs a drill as a conversation, which is a mock
-/// round.
+/// round. In a group, people wait for a shop in a [ShopWaitingLine].
 ///
 /// `onsite.incident.live` runs the shop, and `onsite.incident.shift` does all grading.
 @NullMarked

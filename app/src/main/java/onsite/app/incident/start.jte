@@ -5,7 +5,7 @@
 @param PageLayout chrome
 @param DrillStartView view
 !{var exercise = view.exercise(); boolean drill = exercise.id().is(ExerciseRegistry.DRILL);}
-@template.web.layout(chrome = chrome, content = @`
+@template.web.layout(chrome = chrome, script = view.position().isPresent() ? "shop-line.js" : null, content = @`
 <div class="page beside">
   <section class="next whole" aria-labelledby="next">
     <div>
@@ -13,8 +13,13 @@
       <h1 id="next">${exercise.name()}</h1>
       <p>${exercise.question()}</p>
       @if(view.running().isPresent() && !view.own())<p>Another shop is still running. End it before you start this one.</p>@endif
+      @if(view.position().isPresent())
+      <p id="position" role="status" data-reloads="${ExerciseRegistry.address(exercise.id())}"><b>${view.position().get() == 1 ? "You're next in line." : "You're number " + view.position().get() + " in line."}</b></p>
+      <p>Others are using all the shops that this server can run. Keep this page open, and yours starts when it's your turn.</p>
+      @endif
       <form class="row" method="post">
-        @if(view.running().isPresent())<a class="button primary big" href="${view.running().get()}">${view.own() ? "Continue" : "Go to that shop"}</a>@else<button class="primary big">Start</button>@endif
+        @if(view.position().isPresent())<noscript><button class="primary big">Check again</button></noscript><button class="big" name="line" value="leave">Leave the line</button>
+        @elseif(view.running().isPresent())<a class="button primary big" href="${view.running().get()}">${view.own() ? "Continue" : "Go to that shop"}</a>@else<button class="primary big">Start</button>@endif
         @if(drill)<button class="link or" name="talk" value="yes">Talk it through instead</button>@endif
       </form>
     </div>

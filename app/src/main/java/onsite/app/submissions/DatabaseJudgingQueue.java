@@ -83,6 +83,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
         this.group = new QueueDepthMetrics(metrics.registry());
         this.clock = clock;
         store.machines().heartbeat(self);
+        group.saw(List.of(), store.machines().living(), edition);
         DatabasePubSub signals = store.signals();
         listening = List.of(
                 signals.listen(JudgingNotifications.TOPIC, text -> later(() -> step(text)), () -> {}),
@@ -176,6 +177,11 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     }
 
     @Override
+    public Optional<WorkerAvailability> workers() {
+        return Optional.of(group.workers());
+    }
+
+    @Override
     public int size() {
         return followed.size();
     }
@@ -235,7 +241,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
         if (one.looksStranded >= STRANDED_MAX.dividedBy(ServerHeartbeatRegistry.BEAT)) {
             end(job.id(), new SubmissionEvent.Postponed());
         } else if (!job.taken()) {
-            one.events.tell(new SubmissionEvent.Queued(job.ahead()));
+            one.events.tell(new SubmissionEvent.Queued(job.ahead(), job.stranded()));
         } else if (!one.started) {
             one.events.tell(new SubmissionEvent.Compiling());
         }

@@ -46,6 +46,11 @@ sealed interface JudgingQueue extends AutoCloseable permits InMemoryJudgingQueue
         return false;
     }
 
+    /// Empty for a single user, who needs no workers. Never waits for the database.
+    default Optional<WorkerAvailability> workers() {
+        return Optional.empty();
+    }
+
     /// The number of submissions that this server is waiting for.
     int size();
 

@@ -75,6 +75,10 @@ final class QueueDepthMetrics {
         seen = new Seen(true, jobs, workers, all.size() - workers.size());
     }
 
+    WorkerAvailability workers() {
+        return new WorkerAvailability(seen.workers());
+    }
+
     void databaseIsDown() {
         Seen last = seen;
         seen = new Seen(false, last.jobs(), last.workers(), last.others());

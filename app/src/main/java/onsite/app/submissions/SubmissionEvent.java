@@ -7,7 +7,13 @@ import onsite.exercise.Judgement;
 public sealed interface SubmissionEvent {
 
     /// The submission is stored, and waiting for a free core behind `ahead` others.
-    record Queued(int ahead) implements SubmissionEvent {}
+    ///
+    /// @param noWorker whether none of a group's running workers can take it
+    record Queued(int ahead, boolean noWorker) implements SubmissionEvent {
+        public Queued(int ahead) {
+            this(ahead, false);
+        }
+    }
 
     record Compiling() implements SubmissionEvent {}
 
@@ -26,7 +32,7 @@ public sealed interface SubmissionEvent {
     record Judged(Judgement judgement) implements SubmissionEvent {}
 
     /// The last event of a submission that has no judgement for now, because Onsite is shutting
-    /// down or can't store it.
+    /// down, can't store it, or has no worker for it.
     record Postponed() implements SubmissionEvent {}
 
     static SubmissionEvent last(Optional<Judgement> judgement) {

@@ -40,6 +40,9 @@ public final class SubmissionEventStream {
     private final BlockingQueue<SubmissionEvent> events = new LinkedBlockingQueue<>();
     private long countedNanos;
 
+    /// Whether the latest step was to wait for a worker that isn't there.
+    private boolean noWorker;
+
     /// Whether the submission was handed to another server. If so, the stream just ends, and the browser
     /// reconnects.
     private BooleanSupplier handedOver = () -> false;
@@ -81,9 +84,12 @@ public final class SubmissionEventStream {
             write(": still there\n\n");
             return true;
         }
+        noWorker &= event instanceof SubmissionEvent.Postponed;
         switch (event) {
-            case SubmissionEvent.Queued(int ahead) ->
-                write("queued", JsonResponses.object().put("ahead", ahead));
+            case SubmissionEvent.Queued queued -> {
+                noWorker = queued.noWorker();
+                write("queued", reason().put("ahead", queued.ahead()));
+            }
             case SubmissionEvent.Compiling() -> write("compiling", JsonResponses.object());
             case SubmissionEvent.Running(int done, int total) -> {
                 if (done == 0 || System.nanoTime() - countedNanos >= COUNT_NANOS_MIN) {
@@ -96,11 +102,15 @@ public final class SubmissionEventStream {
             case SubmissionEvent.Judged(var judgement) -> write("verdict", JudgementJson.of(id.text(), judgement));
             case SubmissionEvent.Postponed() -> {
                 if (!handedOver.getAsBoolean()) {
-                    write("postponed", JsonResponses.object());
+                    write("postponed", reason());
                 }
             }
         }
         return !event.last();
+    }
+
+    private ObjectNode reason() {
+        return noWorker ? JsonResponses.object().put("noWorker", true) : JsonResponses.object();
     }
 
     private void write(String name, ObjectNode data) throws IOException {

@@ -278,6 +278,11 @@ public final class SubmissionService implements AutoCloseable {
                         .isPresent();
     }
 
+    /// Empty for a single user, who needs no workers.
+    public Optional<WorkerAvailability> workers() {
+        return queue.workers();
+    }
+
     /// The number of submissions being judged.
     public int underWay() {
         return queue.size() + unstored.size();

@@ -54,6 +54,7 @@ public final class Assets {
             "submitting.js",
             "interview.js",
             "incident.js",
+            "shop-line.js",
             "editor.js",
             "typing.js",
             "drafts.js",

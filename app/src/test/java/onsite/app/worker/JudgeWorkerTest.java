@@ -212,6 +212,22 @@ class JudgeWorkerTest {
     }
 
     @Test
+    @Tag("long")
+    void whoeverWaitsHearsThatNoWorkerHasTheirLanguage() throws Exception {
+        assertThat(server.workers().orElseThrow().warning())
+                .hasValue("No worker is running, so submissions have to wait.");
+        worker();
+        var heard = new LinkedBlockingQueue<SubmissionEvent>();
+        server.listen(submit(server, ada, Language.GO, "Go"), heard::add);
+        SubmissionEvent.Queued queued = next(heard, SubmissionEvent.Queued.class);
+        while (!queued.noWorker() || !server.workers().orElseThrow().canJudge(Language.JAVA)) {
+            queued = next(heard, SubmissionEvent.Queued.class);
+        }
+        assertThat(server.workers().orElseThrow().warning())
+                .hasValue("Submissions in Python and Go have to wait: no worker can judge them.");
+    }
+
+    @Test
     void aWorkerTakesNoJobsOnceItsContentHasChanged() throws Exception {
         JudgeWorker worker = worker();
         Path added = Files.writeString(content.resolve("tests.txt"), "new");
