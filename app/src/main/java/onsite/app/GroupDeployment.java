@@ -26,6 +26,7 @@ import onsite.app.submissions.JudgingMetrics;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.teaching.AssignmentPages;
+import onsite.app.teaching.CompletionPages;
 import onsite.app.teaching.DueAssignments;
 import onsite.app.teaching.TeacherPages;
 import onsite.app.web.Html;
@@ -95,6 +96,7 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
         return List.of(
                 new AuthRoutes(app, settings.group(), settings.provider()),
                 new TeacherPages(app),
+                new CompletionPages(app),
                 new AssignmentPages(app));
     }
 
@@ -122,6 +124,9 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
         lines.add("Onsite is at " + address + " (press Ctrl+C to stop it)");
         if (!address.equals(web.address())) {
             lines.add("This server listens on " + web.address());
+        }
+        if (!settings.judging()) {
+            lines.add("This server doesn't judge. Submissions wait unless a worker is running: ./onsite worker");
         }
         new InvitationService(store, context.clock())
                 .first()

@@ -264,6 +264,9 @@ final class Belongings {
         }
         common("/assignments/{n}", "1");
         common("/teaching/{n}", "2");
+        assertThat(teacher.form("/teaching/classes", Map.of("name", "Monday")).statusCode())
+                .isEqualTo(303);
+        common("/teaching/classes/{n}", "1");
         send("/assignments/consent", Map.of("share", "yes"));
     }
 }

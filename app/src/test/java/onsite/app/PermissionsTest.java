@@ -75,7 +75,7 @@ class PermissionsTest {
                     "Use the interviewer's controls from the candidate's seat",
                     "POST /together/\\{id}/(begin|pause|resume|stage|show|grade)"),
             new Row("Be the interviewer of your mock loop, if you sent them its link", "\\w+ /interviewer/.*", true),
-            new Row("Assign work, and see who is stuck among those who agreed", "\\w+ /teaching.*"),
+            new Row("Manage classes, assign work, and see what members agreed to share", "\\w+ /teaching.*"),
             new Row("See the members' names, and invite members", "\\w+ /people(/invitations.*)?"),
             new Row("Change roles and emails, make reset links, and remove members", "\\w+ /people/\\{n}.*"),
             new Row("Read `/metrics`", "GET /metrics"),

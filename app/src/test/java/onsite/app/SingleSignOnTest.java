@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import no.nav.security.mock.oauth2.MockOAuth2Server;
 import no.nav.security.mock.oauth2.token.DefaultOAuth2TokenCallback;
+import onsite.app.store.ClassroomStore;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import org.junit.jupiter.api.AfterAll;
@@ -104,6 +105,24 @@ class SingleSignOnTest {
         return new ApiClient(one.address(), Map.of("Cookie", cookie(arrived, "onsite")))
                 .get("/account")
                 .body();
+    }
+
+    @Test
+    void aNameThatIsTakenGetsANumberAndAMemberCanJoinAClass() throws Exception {
+        Member teacher = one.member("Noor", Role.TEACHER);
+        String asMember = one.store().authTokens().invite(Optional.empty(), Role.MEMBER, "", Instant.now());
+        expect("5001", Map.of("name", "NOOR"));
+        assertThat(account(leave("invitation=" + asMember).arrive())).contains("NOOR (2)");
+
+        var classrooms = new ClassroomStore(one.store());
+        classrooms.add("Monday");
+        String toClass = one.store()
+                .authTokens()
+                .invite(teacher.person(), classrooms.all().getFirst(), "", Instant.now());
+        expect("5001", Map.of("name", "NOOR"));
+        assertThat(account(leave("invitation=" + toClass).arrive())).contains("NOOR (2)");
+        assertThat(classrooms.all().getFirst().members())
+                .containsExactly(one.member("NOOR (2)", Role.MEMBER).person());
     }
 
     @Test

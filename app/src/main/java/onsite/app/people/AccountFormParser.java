@@ -4,8 +4,6 @@ import io.javalin.http.Context;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import onsite.app.store.AuthTokenStore;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -16,7 +14,6 @@ import onsite.app.web.HttpErrors;
 final class AccountFormParser {
     static final int NAME_MAX = 80;
     private static final int EMAIL_MAX = 200;
-    private static final Pattern EMAIL_IN_LINE = Pattern.compile("[ ,;<(]*([^ ,;<>()@]+@[^ ,;<>()@]+)[ ,;>)]*");
 
     private AccountFormParser() {}
 
@@ -25,13 +22,6 @@ final class AccountFormParser {
         return new Form(Map.of(
                 "name", line(FormParams.field(context, "name"), NAME_MAX),
                 "email", line(FormParams.field(context, "email"), EMAIL_MAX).toLowerCase(Locale.ROOT)));
-    }
-
-    /// Splits an invitee such as `Ines <ines@example.org>` into a name and an email.
-    static Form invited(String line) {
-        Matcher email = EMAIL_IN_LINE.matcher(line);
-        String found = email.find() ? email.group(1).toLowerCase(Locale.ROOT) : "";
-        return new Form(Map.of("name", email.replaceFirst(" ").strip(), "email", found));
     }
 
     /// Reads the field `email`; adds a form error if it's invalid.

@@ -68,10 +68,12 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
     private void rename(Context context) {
         Form form = AccountFormParser.form(context);
         form.require("name", "Enter your name.");
+        if (!form.hasComplaints()) {
+            new MemberAdministration(app.store()).rename(member(context), form);
+        }
         if (form.hasComplaints()) {
             show(context, form, "");
         } else {
-            app.store().members().setName(member(context).person(), form.value("name"));
             context.redirect(PATH, HttpStatus.SEE_OTHER);
         }
     }

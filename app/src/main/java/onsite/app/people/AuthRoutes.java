@@ -18,7 +18,8 @@ public record AuthRoutes(AppContext app, GroupInfo group, Optional<OidcProvider>
                         new SignInPages(app, auth, provider),
                         new OidcRoutes(provider, auth),
                         new AccountPages(app, auth),
-                        new MemberPages(app, auth))
+                        new MemberPages(app, auth),
+                        new ClassroomPages(app))
                 .forEach(part -> part.addTo(routes));
     }
 }

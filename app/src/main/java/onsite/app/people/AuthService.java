@@ -26,12 +26,19 @@ final class AuthService {
         this.invitations = new InvitationService(store, clock);
     }
 
-    /// Empty if another account has this email; the invitation then stays valid.
-    Optional<String> join(String invitation, String name, String email, String password) {
+    /// Reads the fields `name` and `email`. If either is taken, adds a form error and returns nothing; the invitation
+    /// then stays valid.
+    Optional<String> join(String invitation, Form form, String password) {
+        String name = form.value("name");
+        String email = form.value("email");
         String hash = passwords.hash(password);
         return store.callInTransaction(() -> {
             var _ = invitations.open(invitation);
             if (store.members().withEmail(email).isPresent()) {
+                form.complain("email", "Somebody has already joined with this email.");
+            }
+            DisplayNames.objection(name, store.members().all()).ifPresent(why -> form.complain("name", why));
+            if (form.hasComplaints()) {
                 return Optional.empty();
             }
             PersonId person = invitations.accept(invitation, name).person();
@@ -64,14 +71,15 @@ final class AuthService {
         });
     }
 
-    /// Signs in an existing member, leaving any invitation unused, or else accepts the invitation.
+    /// Signs in an existing member, who uses an invitation only if it's to a class, or else accepts the invitation.
     ///
     /// @throws HttpErrorException if there's neither an account nor an invitation
     String signIn(OidcProvider.Identity identity, Optional<String> invitation) {
-        return store.callInTransaction(() -> admit(store.members()
-                .withOidcSubject(identity.issuer(), identity.subject())
-                .orElseGet(() -> join(identity, invitation))
-                .person()));
+        return store.callInTransaction(() -> {
+            Optional<Member> known = store.members().withOidcSubject(identity.issuer(), identity.subject());
+            known.ifPresent(member -> invitation.ifPresent(secret -> invitations.enroll(secret, member)));
+            return admit(known.orElseGet(() -> join(identity, invitation)).person());
+        });
     }
 
     private Member join(OidcProvider.Identity identity, Optional<String> invitation) {
@@ -80,7 +88,9 @@ final class AuthService {
                     "You aren't a member yet",
                     "Ask your teacher or administrator for an invitation, and open its link.");
         }
-        Member member = invitations.accept(invitation.get(), identity.name());
+        Member member = invitations.accept(
+                invitation.get(),
+                DisplayNames.available(identity.name(), store.members().all()));
         store.members().setSubject(member.person(), identity.issuer(), identity.subject());
         return member;
     }

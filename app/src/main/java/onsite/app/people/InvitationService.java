@@ -4,6 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.store.AuthToken;
+import onsite.app.store.Classroom;
+import onsite.app.store.ClassroomStore;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
@@ -32,6 +34,18 @@ public record InvitationService(Store store, Clock clock) {
     /// @return the path of the invitation
     String send(Optional<Member> sender, Role role, String note) {
         return PATH + store.authTokens().invite(sender.map(Member::person), role, note, clock.instant());
+    }
+
+    /// @return the path of the invitation
+    String send(Member sender, Classroom classroom, String note) {
+        return PATH + store.authTokens().invite(sender.person(), classroom, note, clock.instant());
+    }
+
+    /// The pending invitations to a class, whoever sent them.
+    List<AuthToken> to(Classroom classroom) {
+        return store.authTokens().invitations(clock.instant()).stream()
+                .filter(invitation -> invitation.classroom().equals(Optional.of(classroom.n())))
+                .toList();
     }
 
     /// The pending invitations that a member may see and revoke: a teacher's own, or all for an administrator.
@@ -64,6 +78,23 @@ public record InvitationService(Store store, Clock clock) {
                     .filter(other -> other.person().isEmpty() && other.note().equals(FIRST))
                     .forEach(store.authTokens()::withdraw);
         }
-        return store.members().add(name, invitation.role(), clock.instant());
+        Member member = store.members().add(name, invitation.role(), clock.instant());
+        invitation.classroom().ifPresent(n -> new ClassroomStore(store).enroll(n, member.person()));
+        return member;
+    }
+
+    /// Consumes an invitation to a class for a student who has an account already. Leaves any other invitation unused.
+    void enroll(String secret, Member member) {
+        store.inTransaction(() -> find(secret)
+                .filter(invitation -> enrolls(invitation, member))
+                .ifPresent(invitation -> {
+                    store.authTokens().withdraw(invitation);
+                    new ClassroomStore(store).enroll(invitation.classroom().orElseThrow(), member.person());
+                }));
+    }
+
+    /// A teacher who tries a student's link doesn't use it up.
+    static boolean enrolls(AuthToken invitation, Member member) {
+        return invitation.classroom().isPresent() && member.role() == Role.MEMBER;
     }
 }

@@ -1,15 +1,34 @@
 package onsite.app.people;
 
 import java.text.Collator;
+import java.util.List;
 import java.util.Locale;
 import onsite.app.store.AuthToken;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
+import onsite.app.web.Form;
 import onsite.app.web.HttpErrors;
 
-/// Changes roles and removes members, ensuring that at least one administrator remains.
+/// Changes names and roles, and removes members, ensuring that at least one administrator remains.
 record MemberAdministration(Store store) {
+    /// Reads the field `name`; adds a form error if the member can't have it. Anyone may keep the name they have.
+    void rename(Member member, Form form) {
+        String name = form.value("name");
+        if (name.equals(member.name())) {
+            return;
+        }
+        store.inTransaction(() -> {
+            List<Member> others = store.members().all().stream()
+                    .filter(other -> !other.person().equals(member.person()))
+                    .toList();
+            DisplayNames.objection(name, others)
+                    .ifPresentOrElse(
+                            why -> form.complain("name", why),
+                            () -> store.members().setName(member.person(), name));
+        });
+    }
+
     void setRole(Member member, Role role) {
         store.inTransaction(() -> {
             store.members().setRole(member.person(), role);

@@ -6,6 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import onsite.app.context.AppContext;
 import onsite.app.store.Member;
 import onsite.app.store.PersonId;
@@ -29,7 +30,7 @@ public final class MemberPages implements Routes {
     private final MemberAdministration roster;
 
     /// @param links newly created invitations, each after its name if there are several; shown only once
-    public record Everybody(List<Member> members, List<AuthTokenListItem> invitations, List<String> links) {}
+    public record Everybody(Form form, List<Member> members, List<AuthTokenListItem> invitations, List<String> links) {}
 
     /// @param link to reset the password, if one was just made
     public record One(Member member, Form form, String link) {}
@@ -43,7 +44,7 @@ public final class MemberPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, context -> list(context, List.of()), RouteAccess.TEACHER);
+        routes.get(PATH, context -> list(context, new Form(Map.of()), List.of()), RouteAccess.TEACHER);
         routes.post(PATH + "/invitations", this::invite, RouteAccess.TEACHER);
         routes.post(PATH + "/invitations/{n}/withdraw", this::withdraw, RouteAccess.TEACHER);
         routes.get(ONE, context -> show(context, ""), RouteAccess.ADMINISTRATOR);
@@ -53,8 +54,9 @@ public final class MemberPages implements Routes {
         routes.post(ONE + "/remove", this::remove, RouteAccess.ADMINISTRATOR);
     }
 
-    private void list(Context context, List<String> links) {
+    private void list(Context context, Form form, List<String> links) {
         var view = new Everybody(
+                form,
                 app.store().members().all(),
                 AuthTokenListItem.of(
                         invitations.managedBy(RequestIdentity.of(context).signedIn()), app),
@@ -70,23 +72,28 @@ public final class MemberPages implements Routes {
             throw HttpErrors.forbidden(
                     "For administrators", "Only an administrator can invite teachers and administrators.");
         }
-        List<String> names = FormParams.field(context, "names")
-                .lines()
-                .map(line -> AccountFormParser.line(line, AccountFormParser.NAME_MAX))
-                .filter(name -> !name.isEmpty())
-                .toList();
-        if (names.isEmpty() || names.size() > InvitationService.AT_ONCE_MAX) {
-            throw HttpErrors.unprocessable(
-                    "Nobody was invited", "Enter 1 to " + InvitationService.AT_ONCE_MAX + " names, one per line.");
+        var form = new Form(Map.of("names", FormParams.field(context, "names"), "role", role.id()));
+        List<Invitee> people = RosterParser.read(form);
+        if (form.hasComplaints()) {
+            list(context.status(HttpStatus.UNPROCESSABLE_CONTENT), form, List.of());
+            return;
         }
-        list(
-                context,
-                app.store()
-                        .callInTransaction(() -> names.stream()
-                                .map(name -> (names.size() == 1 ? "" : name + "\t")
-                                        + RequestIdentity.link(
-                                                context, invitations.send(Optional.of(sender), role, name)))
-                                .toList()));
+        List<String> links = app.store()
+                .callInTransaction(() -> links(
+                        context, people, people.size() > 1, note -> invitations.send(Optional.of(sender), role, note)));
+        list(context, new Form(Map.of()), links);
+    }
+
+    /// Invites everyone. The lines have tabs, so that they can be pasted into a spreadsheet for a mail merge.
+    ///
+    /// @param named whether each link follows its name and email
+    /// @param send turns a note into the path of an invitation
+    static List<String> links(Context context, List<Invitee> people, boolean named, UnaryOperator<String> send) {
+        boolean emails = people.stream().anyMatch(person -> !person.email().isEmpty());
+        return people.stream()
+                .map(person -> (named ? person.name() + "\t" + (emails ? person.email() + "\t" : "") : "")
+                        + RequestIdentity.link(context, send.apply(person.note())))
+                .toList();
     }
 
     private void withdraw(Context context) {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.store.AuthToken;
 import onsite.app.store.AuthTokenStore;
+import onsite.app.store.Classroom;
+import onsite.app.store.ClassroomStore;
 import onsite.app.store.Member;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -35,7 +37,15 @@ public final class SignInPages implements Routes {
     /// @param left whether somebody has just deleted their account
     public record SignIn(Form form, String next, Optional<SingleSignOn> provider, boolean left) {}
 
-    public record Join(Form form, String invited, String until, Optional<SingleSignOn> provider) {}
+    /// @param toClass whether somebody who has an account can use the invitation, too
+    /// @param student whoever is signed in, if they can
+    public record Join(
+            Form form,
+            String invited,
+            String until,
+            Optional<SingleSignOn> provider,
+            boolean toClass,
+            Optional<Member> student) {}
 
     public record Reset(Form form, String email) {}
 
@@ -106,42 +116,56 @@ public final class SignInPages implements Routes {
         }
         AuthToken invitation = invitations.open(secret);
         // Without a sender, the note says where the invitation came from.
-        invite(context, AccountFormParser.invited(invitation.person().isPresent() ? invitation.note() : ""));
+        invite(
+                context,
+                Invitee.of(invitation.person().isPresent() ? invitation.note() : "")
+                        .form());
     }
 
     private void invite(Context context, Form form) {
         String secret = context.pathParam("secret");
         AuthToken invitation = invitations.open(secret);
+        Optional<Classroom> classroom =
+                invitation.classroom().flatMap(n -> new ClassroomStore(app.store()).find(String.valueOf(n)));
         String invited = invitation
                         .person()
                         .flatMap(app.store().members()::find)
                         .map(sender -> sender.name() + " invited you")
                         .orElse("You're invited")
                 + switch (invitation.role()) {
-                    case MEMBER -> " to practice for interviews.";
+                    case MEMBER ->
+                        classroom.map(it -> " to the class " + it.name() + ".").orElse(" to practice for interviews.");
                     case TEACHER -> " to teach here.";
                     case ADMINISTRATOR -> " to be an administrator.";
                 };
         String until = app.formatted(invitation.expires()).day();
         String title =
                 "Join " + RequestIdentity.of(context).group().orElseThrow().name();
-        show(context, "join", title, form, new Join(form, invited, until, provider("invitation", secret)));
+        Optional<Member> student =
+                RequestIdentity.of(context).member().filter(member -> InvitationService.enrolls(invitation, member));
+        var view = new Join(form, invited, until, provider("invitation", secret), classroom.isPresent(), student);
+        show(context, "join", title, form, view);
     }
 
     private void join(Context context) {
         String secret = context.pathParam("secret");
         var _ = invitations.open(secret);
+        Optional<Member> member = RequestIdentity.of(context).member();
+        if (member.isPresent() && FormParams.field(context, "enroll").equals("yes")) {
+            invitations.enroll(secret, member.get());
+            context.redirect("/assignments", HttpStatus.SEE_OTHER);
+            return;
+        }
         Form form = AccountFormParser.form(context);
         String email = AccountFormParser.email(form);
         form.require("name", "Enter your name.");
         String password = AccountFormParser.newPassword(context, form, email);
         if (!form.hasComplaints()) {
-            Optional<String> cookie = auth.join(secret, form.value("name"), email, password);
+            Optional<String> cookie = auth.join(secret, form, password);
             if (cookie.isPresent()) {
                 enter(context, cookie.get(), "/");
                 return;
             }
-            form.complain("email", "Somebody has already joined with this email.");
         }
         invite(context, form);
     }

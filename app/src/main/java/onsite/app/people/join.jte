@@ -1,11 +1,16 @@
 @param onsite.app.web.PageLayout chrome
 @param onsite.app.people.SignInPages.Join view
 @template.people.door(chrome = chrome, lead = view.invited(), note = "This invitation works once, until " + view.until() + ".", content = @`
+@if(view.student().isPresent())
+<form method="post"><button class="primary big" name="enroll" value="yes">Join the class as ${view.student().get().name()}</button></form>
+@else
 <form method="post">
+  @if(view.toClass())<p>If you have an account already, <a href="/sign-in">sign in</a> and open this link again.</p>@endif
   @template.people.provider(provider = view.provider())
   @template.people.input(form = view.form(), name = "name", label = "Your name", fill = "name")
   @template.people.input(form = view.form(), name = "email", label = "Email", fill = "username", hint = "You sign in with it. Onsite sends no mail.")
   @template.people.new-password(form = view.form(), label = "Password")
   <button class="${view.provider().isEmpty() ? "primary" : null} big">Join</button>
 </form>
+@endif
 `)

@@ -7,6 +7,9 @@
 /// only way to an account, and [MemberAdministration] ensures that an administrator remains. All state is in the
 /// database, so any server can handle any request.
 ///
+/// [DisplayNames] keeps names apart. [ClassroomPages] puts members into classes, from a roster that [RosterParser]
+/// reads.
+///
 /// `PermissionsTest` tries every route in every role.
 @NullMarked
 package onsite.app.people;

@@ -12,8 +12,8 @@
   @template.people.secret(page = "/people", title = view.links().size() == 1 ? "Send this link" : "Send each person their link", text = String.join("\n", view.links()), hint = "A link works once, for 14 days. Onsite can't show it again.")
   @endif
   <form method="post" action="/people/invitations">
-    <div class="field"><label for="names">Who do you want to invite?</label><textarea id="names" name="names" rows="3" required aria-describedby="names-about"></textarea><p id="names-about" class="hint-line">One name per line, with an email if you like. You get a link for each, to send yourself.</p></div>
-    @if(manages)@template.people.roles(chosen = Role.MEMBER)@endif
+    @template.people.roster(form = view.form(), label = "Who do you want to invite?")
+    @if(manages)@template.people.roles(chosen = Role.of(view.form().value("role")).orElse(Role.MEMBER))@endif
     <div class="row"><button class="${view.links().isEmpty() ? "primary" : null} big">Create invitations</button></div>
   </form>
   @if(!view.invitations().isEmpty())

@@ -8,11 +8,12 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
-/// A task that a teacher assigned to the whole group.
+/// A task that a teacher assigned to a class, or to the whole group.
 ///
 /// @param n its database id
 /// @param at when it was assigned
-public record Assignment(long n, String title, Task task, LocalDate due, Instant at) {
+/// @param classroom the number of its class; empty for the whole group
+public record Assignment(long n, String title, Task task, LocalDate due, Instant at, Optional<Long> classroom) {
     public sealed interface Task {
         /// The only exercises whose progress teachers can see.
         List<ExerciseId> exercises();

@@ -24,16 +24,17 @@ public final class AssignmentStore {
     }
 
     /// Idempotent, so a form that is sent twice adds one assignment.
-    public void add(String title, Task task, LocalDate due, Instant at) {
-        store.write(handle -> handle.createUpdate("insert into assignments (title, kind, body, due, at)"
-                        + " select :title, :kind, :body, :due, :at where not exists"
+    public void add(String title, Task task, LocalDate due, Instant at, Optional<Long> classroom) {
+        store.write(handle -> handle.createUpdate("insert into assignments (title, kind, body, due, at, class)"
+                        + " select :title, :kind, :body, :due, :at, nullif(:class, 0) where not exists"
                         + " (select 1 from assignments where withdrawn = 0"
-                        + " and title = :title and body = :body and due = :due)")
+                        + " and title = :title and body = :body and due = :due and coalesce(class, 0) = :class)")
                 .bind("title", title)
                 .bind("kind", kind(task))
                 .bind("body", RecordJson.write(task))
                 .bind("due", due.toString())
                 .bind("at", at)
+                .bind("class", classroom.orElse(0L))
                 .execute());
     }
 
@@ -47,9 +48,20 @@ public final class AssignmentStore {
 
     /// The active assignments due on or after this day, earliest first.
     public List<Assignment> dueSince(LocalDate day) {
+        return dueSince(day, "");
+    }
+
+    /// Only those for the whole group, and for this person's classes.
+    public List<Assignment> dueSince(LocalDate day, PersonId person) {
+        return dueSince(
+                day,
+                " and (class is null or class in (select class from enrollments where person = " + person.n() + "))");
+    }
+
+    private List<Assignment> dueSince(LocalDate day, String condition) {
         return store.read(handle -> LenientRowReader.list(
-                handle.createQuery("select n, title, kind, body, due, at from assignments"
-                                + " where withdrawn = 0 and due >= :day order by due, n")
+                handle.createQuery("select n, title, kind, body, due, at, class from assignments"
+                                + " where withdrawn = 0 and due >= :day" + condition + " order by due, n")
                         .bind("day", day.toString()),
                 AssignmentStore::assignment));
     }
@@ -62,7 +74,8 @@ public final class AssignmentStore {
                 row.getColumn("title", String.class),
                 RecordJson.read(row.getColumn("body", String.class), type),
                 LocalDate.parse(row.getColumn("due", String.class)),
-                row.getColumn("at", Instant.class));
+                row.getColumn("at", Instant.class),
+                Optional.ofNullable(row.getColumn("class", Long.class)));
     }
 
     /// @param withdrawn false restores it
@@ -81,10 +94,27 @@ public final class AssignmentStore {
                 .map(shares -> shares == 1);
     }
 
+    /// Refusing also ends the consent of [#setCompletionConsent].
     public void setConsent(PersonId person, boolean shares, Instant at) {
         String upsert = "insert into consents (person, shares, at) values (?, ?, ?)"
-                + " on conflict (person) do update set shares = excluded.shares, at = excluded.at";
+                + " on conflict (person) do update set shares = excluded.shares, at = excluded.at,"
+                + " completion = consents.completion * excluded.shares";
         store.update(upsert, person.n(), shares ? 1 : 0, at);
+    }
+
+    /// Lets teachers see by name what a person has finished. Does nothing unless the person shares their progress.
+    public void setCompletionConsent(PersonId person, boolean shares, Instant at) {
+        String update = "update consents set completion = ?, at = ? where person = ? and shares = 1";
+        store.update(update, shares ? 1 : 0, at, person.n());
+    }
+
+    public boolean sharesCompletion(PersonId person) {
+        return store.number("select count(*) from consents where person = ? and completion = 1", person.n()) > 0;
+    }
+
+    /// Like [#shared], but only for those who let teachers see what they've finished.
+    public AssignmentProgressQueries sharedCompletion() {
+        return new AssignmentProgressQueries(store, "in (select person from consents where completion = 1)");
     }
 
     /// The teachers' view. Each query includes only the people who consent at that moment.

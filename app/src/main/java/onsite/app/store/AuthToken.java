@@ -11,7 +11,15 @@ import onsite.exercise.KebabCaseEnum;
 /// @param person its owner; for an invitation, the sender, or empty if it came from the command line
 /// @param role the role that an invitation grants
 /// @param note its creator's description
-public record AuthToken(long n, Optional<PersonId> person, Role role, String note, Instant at, Instant expires) {
+/// @param classroom the number of the class that an invitation is for
+public record AuthToken(
+        long n,
+        Optional<PersonId> person,
+        Role role,
+        String note,
+        Instant at,
+        Instant expires,
+        Optional<Long> classroom) {
 
     public enum Kind implements KebabCaseEnum {
         INVITATION(14),

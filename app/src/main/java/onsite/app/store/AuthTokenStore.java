@@ -33,6 +33,15 @@ public final class AuthTokenStore {
         return issue(AuthToken.Kind.INVITATION, sender, role, note, now);
     }
 
+    /// @return the secret of an invitation that also enrolls the new member in a class
+    public String invite(PersonId sender, Classroom classroom, String note, Instant now) {
+        return store.callInTransaction(() -> {
+            String secret = invite(Optional.of(sender), Role.MEMBER, note, now);
+            store.update("update tickets set class = ? where hash = ?", classroom.n(), hash(secret));
+            return secret;
+        });
+    }
+
     private String issue(AuthToken.Kind kind, Optional<PersonId> person, Role role, String note, Instant now) {
         byte[] bytes = new byte[SECRET_BYTES];
         RANDOM.nextBytes(bytes);
@@ -79,7 +88,8 @@ public final class AuthTokenStore {
                 Role.of(row.getString("role")).orElseThrow(),
                 row.getString("note"),
                 Instant.ofEpochMilli(row.getLong("at")),
-                Instant.ofEpochMilli(row.getLong("expires")));
+                Instant.ofEpochMilli(row.getLong("expires")),
+                Optional.of(row.getLong("class")).filter(n -> n != 0));
     }
 
     /// @return false if it was already gone

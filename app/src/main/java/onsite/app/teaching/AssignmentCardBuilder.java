@@ -11,6 +11,8 @@ import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentProgressQueries.Run;
+import onsite.app.store.Classroom;
+import onsite.app.store.Member;
 import onsite.app.store.PersonId;
 import onsite.app.store.SubmissionId;
 import onsite.app.teaching.AssignmentStatus.State;
@@ -23,14 +25,23 @@ import onsite.exercise.ExerciseInfo;
 /// Builds one member's assignment cards: their progress, and their next action.
 final class AssignmentCardBuilder {
     private final CourseAssignmentLoader course;
+    private final Member member;
     private final PersonId person;
+    private final boolean sharesCompletion;
+    private final List<Classroom> classrooms;
     private final AssignmentProgressQueries work;
     private final AssignmentProgress standings;
     private final Function<ExerciseId, Optional<ExerciseInfo>> exercises;
 
-    AssignmentCardBuilder(CourseAssignmentLoader course, UserContext user, List<Assignment> assignments) {
+    AssignmentCardBuilder(
+            CourseAssignmentLoader course, UserContext user, Member member, List<Assignment> assignments) {
         this.course = course;
         this.person = user.person();
+        this.member = member;
+        this.sharesCompletion = course.assignments().sharesCompletion(person);
+        this.classrooms = assignments.stream().anyMatch(each -> each.classroom().isPresent())
+                ? course.classrooms().all()
+                : List.of();
         this.work = course.assignments().own(person);
         this.standings = new AssignmentProgress(work, assignments, user.exercises());
         this.exercises = user.exercises().finder();
@@ -49,11 +60,18 @@ final class AssignmentCardBuilder {
         return new Card(
                 assignment.n(),
                 assignment.title(),
-                course.about(assignment.task()),
+                course.about(assignment.task())
+                        + new Enrollment(List.of(member), classrooms)
+                                .classroom(assignment)
+                                .map(it -> ", for " + it.name())
+                                .orElse(""),
                 course.due(assignment),
                 next.progress(),
                 next.action(),
                 next.shared(),
+                sharesCompletion
+                        ? Completion.of(member, assignment, standings, exercises)
+                        : Completion.notShared(member),
                 rows);
     }
 

@@ -16,6 +16,7 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Assignment;
+import onsite.app.store.Classroom;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.career.typed.InputParser;
@@ -30,7 +31,8 @@ import onsite.exercise.interview.Level;
 public final class AssignmentForm extends Form {
     public static final int TITLE_MAX = 80;
     private static final int DAYS_MAX = 366;
-    private static final List<String> FIELDS = List.of("title", "due", "company", "level", "hours", "list", "seed");
+    private static final List<String> FIELDS =
+            List.of("title", "due", "company", "level", "hours", "list", "seed", "class");
 
     /// The assignment type. Its `word` is part of the form's URL.
     public enum Type {
@@ -48,7 +50,11 @@ public final class AssignmentForm extends Form {
     }
 
     /// The form's options.
-    record Offer(ExerciseRegistry exercises, List<Company> companies, List<CuratedProblemList> lists) {}
+    record Offer(
+            ExerciseRegistry exercises,
+            List<Company> companies,
+            List<CuratedProblemList> lists,
+            List<Classroom> classrooms) {}
 
     /// @param chapters with their exercises, in learning order
     public record Choice(String name, Map<String, List<ExerciseInfo>> chapters, int chosen) {}
@@ -78,6 +84,21 @@ public final class AssignmentForm extends Form {
 
     public List<CuratedProblemList> lists() {
         return offer.lists();
+    }
+
+    public List<Classroom> classrooms() {
+        return offer.classrooms();
+    }
+
+    /// The number of the chosen class; empty for the whole group, or if validation fails.
+    Optional<Long> classroom() {
+        return read(
+                "class",
+                text -> classrooms().stream()
+                        .map(Classroom::n)
+                        .filter(n -> n.toString().equals(text))
+                        .findFirst(),
+                "This class doesn't exist anymore. Choose another.");
     }
 
     public boolean isChecked(ExerciseInfo exercise) {

@@ -12,6 +12,7 @@ import onsite.app.context.UserContext;
 import onsite.app.store.Assignment;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.Member;
+import onsite.app.store.PersonId;
 import onsite.app.store.Role;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.FormParams;
@@ -43,14 +44,15 @@ public final class AssignmentPages implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, this::show);
         routes.post(PATH + "/consent", this::answer);
+        routes.post(PATH + "/completion", this::answerAboutCompletion);
         routes.get(PATH + "/{n}/plan", context -> adopt(context, false));
         routes.post(PATH + "/{n}/plan", context -> adopt(context, true));
     }
 
     /// Renders the section of Today; empty for teachers, and while nothing is assigned.
     public Html today(Context context) {
-        List<Assignment> current = RequestIdentity.of(context).is(Role.TEACHER) ? List.of() : course.current();
-        return current.isEmpty() ? Html.NONE : app.templates().part("teaching/today", view(app.user(context), current));
+        List<Assignment> current = RequestIdentity.of(context).is(Role.TEACHER) ? List.of() : current(context);
+        return current.isEmpty() ? Html.NONE : app.templates().part("teaching/today", view(context, current));
     }
 
     private void show(Context context) {
@@ -58,28 +60,47 @@ public final class AssignmentPages implements Routes {
             context.redirect(TeacherPages.PATH, HttpStatus.SEE_OTHER);
             return;
         }
-        MemberAssignmentsView view = view(app.user(context), course.current());
+        MemberAssignmentsView view = view(context, current(context));
         app.show(context, "teaching/assignments", "Assignments", Section.TODAY, view);
     }
 
-    private MemberAssignmentsView view(UserContext user, List<Assignment> current) {
-        var homework = new AssignmentCardBuilder(course, user, current);
+    private List<Assignment> current(Context context) {
+        return course.current(app.user(context).person());
+    }
+
+    private MemberAssignmentsView view(Context context, List<Assignment> current) {
+        UserContext user = app.user(context);
+        var homework = new AssignmentCardBuilder(
+                course, user, RequestIdentity.of(context).signedIn(), current);
         return new MemberAssignmentsView(
                 current.stream().map(homework::card).toList(),
                 course.assignments().consent(user.person()),
+                course.assignments().sharesCompletion(user.person()),
                 CourseAssignmentLoader.names(app.store().members().all().stream()
                         .filter(member -> member.role().includes(Role.TEACHER))
                         .map(Member::name)
                         .toList()));
     }
 
-    private void answer(Context context) {
-        boolean shares = switch (FormParams.field(context, "share")) {
+    private static boolean shares(Context context) {
+        return switch (FormParams.field(context, "share")) {
             case "yes" -> true;
             case "no" -> false;
             default -> throw HttpErrors.unprocessable("No answer", "The field 'share' must be yes or no.");
         };
-        course.assignments().setConsent(app.user(context).person(), shares, app.now());
+    }
+
+    private void answerAboutCompletion(Context context) {
+        course.assignments().setCompletionConsent(app.user(context).person(), shares(context), app.now());
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    private void answer(Context context) {
+        PersonId person = app.user(context).person();
+        course.assignments().setConsent(person, shares(context), app.now());
+        if (FormParams.field(context, "completion").equals("yes")) {
+            course.assignments().setCompletionConsent(person, true, app.now());
+        }
         boolean fromToday = FormParams.field(context, "from").equals("today");
         context.redirect(fromToday ? "/today" : PATH, HttpStatus.SEE_OTHER);
     }
@@ -87,7 +108,7 @@ public final class AssignmentPages implements Routes {
     /// Adopts an assigned plan. Only replaces an active plan if the request has its version, which comes from the
     /// confirmation page.
     private void adopt(Context context, boolean sent) {
-        Assignment assignment = course.find(context.pathParam("n"))
+        Assignment assignment = CourseAssignmentLoader.find(current(context), context.pathParam("n"))
                 .filter(each -> each.due().isAfter(course.today()))
                 .orElseThrow(AssignmentPages::gone);
         if (!(assignment.task() instanceof Assignment.Plan plan)) {

@@ -11,6 +11,9 @@ import onsite.app.practice.CuratedProblemList;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentStore;
+import onsite.app.store.ClassroomStore;
+import onsite.app.store.PersonId;
+import onsite.app.store.Role;
 import onsite.career.application.DateLabels;
 import onsite.catalog.InputNotation;
 import onsite.exercise.ExerciseId;
@@ -53,11 +56,27 @@ final class CourseAssignmentLoader {
         return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE));
     }
 
+    /// Those that a member gets, sorted by due date.
+    List<Assignment> current(PersonId person) {
+        return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE), person);
+    }
+
+    ClassroomStore classrooms() {
+        return new ClassroomStore(app.store());
+    }
+
+    /// The students and classes as they are now.
+    Enrollment enrollment() {
+        return new Enrollment(
+                app.store().members().all().stream()
+                        .filter(member -> member.role() == Role.MEMBER)
+                        .toList(),
+                classrooms().all());
+    }
+
     /// @param n the assignment number from the URL
-    Optional<Assignment> find(String n) {
-        return current().stream()
-                .filter(each -> String.valueOf(each.n()).equals(n))
-                .findFirst();
+    static Optional<Assignment> find(List<Assignment> among, String n) {
+        return among.stream().filter(each -> String.valueOf(each.n()).equals(n)).findFirst();
     }
 
     /// Such as `Due on Friday`.

@@ -25,9 +25,10 @@ public record DueAssignments(Store store, LocalDate today) {
     /// Sorted by due date. Empty for teachers.
     public List<AssignedExercise> of(PersonId person, ExerciseRegistry exercises) {
         var assignments = new AssignmentStore(store);
-        List<Assignment> lists = assignments.dueSince(today.minusDays(CourseAssignmentLoader.DAYS_AFTER_DUE)).stream()
-                .filter(each -> each.task() instanceof Assignment.ExerciseList)
-                .toList();
+        List<Assignment> lists =
+                assignments.dueSince(today.minusDays(CourseAssignmentLoader.DAYS_AFTER_DUE), person).stream()
+                        .filter(each -> each.task() instanceof Assignment.ExerciseList)
+                        .toList();
         if (lists.isEmpty() || !store.members().find(person).map(Member::role).equals(Optional.of(Role.MEMBER))) {
             return List.of();
         }

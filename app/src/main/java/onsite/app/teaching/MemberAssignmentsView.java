@@ -7,8 +7,10 @@ import java.util.Optional;
 /// A member's assignments, with everything that teachers see of them if they consent.
 ///
 /// @param consent empty if they haven't answered
+/// @param sharesCompletion whether teachers see by name what they've finished
 /// @param teachers their names
-public record MemberAssignmentsView(List<Card> assignments, Optional<Boolean> consent, String teachers) {
+public record MemberAssignmentsView(
+        List<Card> assignments, Optional<Boolean> consent, boolean sharesCompletion, String teachers) {
     public MemberAssignmentsView {
         assignments = List.copyOf(assignments);
     }
@@ -16,6 +18,7 @@ public record MemberAssignmentsView(List<Card> assignments, Optional<Boolean> co
     /// @param progress such as `3 of 12 done`
     /// @param action empty if there's nothing left to do
     /// @param shared the status that teachers see for a plan or a loop; may be empty
+    /// @param completion their row in the teachers' list of who has finished
     public record Card(
             long n,
             String title,
@@ -24,6 +27,7 @@ public record MemberAssignmentsView(List<Card> assignments, Optional<Boolean> co
             String progress,
             Optional<Action> action,
             String shared,
+            Completion completion,
             List<Row> rows) {
         public Card {
             rows = List.copyOf(rows);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.store.Assignment;
-import onsite.app.store.Role;
+import onsite.app.store.Classroom;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.GroupInfo;
@@ -48,12 +48,11 @@ public final class TeacherPages implements Routes {
     }
 
     private void overview(Context context) {
-        var overview = new TeacherViewBuilder(
-                course,
-                app.store().members().all().stream()
-                        .filter(member -> member.role() == Role.MEMBER)
-                        .toList(),
-                app.user(context).exercises());
+        Optional<Classroom> chosen = FormParams.query(context, "class")
+                .map(n -> course.classrooms()
+                        .find(n)
+                        .orElseThrow(() -> HttpErrors.notFound("No such class", "This class doesn't exist anymore.")));
+        var overview = new TeacherViewBuilder(course, chosen, app.user(context).exercises());
         TeacherView view = overview.view(
                 RequestIdentity.of(context).group().map(GroupInfo::name).orElseThrow(),
                 number(context.queryParam("withdrawn")));
@@ -62,17 +61,26 @@ public final class TeacherPages implements Routes {
         context.header("Cache-Control", "no-store");
     }
 
+    private static String address(Optional<Long> classroom) {
+        return PATH + classroom.map(n -> "?class=" + n).orElse("");
+    }
+
     private AssignmentForm.Offer offer(Context context) {
         return new AssignmentForm.Offer(
                 app.user(context).exercises(),
                 List.copyOf(app.interview().companies().values()),
-                course.lists());
+                course.lists(),
+                course.classrooms().all());
     }
 
     private AssignmentForm empty(AssignmentForm.Type type, Context context) {
         String seed = String.valueOf(app.random().nextInt(Integer.MAX_VALUE));
+        String classroom = FormParams.query(context, "class").orElse("");
         return new AssignmentForm(
-                type, offer(context), Map.of("level", "senior", "hours", "2", "seed", seed), List.of());
+                type,
+                offer(context),
+                Map.of("level", "senior", "hours", "2", "seed", seed, "class", classroom),
+                List.of());
     }
 
     private void show(Context context, AssignmentForm form) {
@@ -84,13 +92,14 @@ public final class TeacherPages implements Routes {
         String title = form.title();
         Optional<LocalDate> due = AssignmentForm.due(form, course.today(), type == AssignmentForm.Type.PLAN);
         Optional<Assignment.Task> task = form.task();
+        Optional<Long> classroom = form.classroom();
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             show(context, form);
             return;
         }
-        course.assignments().add(title, task.orElseThrow(), due.orElseThrow(), app.now());
-        context.redirect(PATH, HttpStatus.SEE_OTHER);
+        course.assignments().add(title, task.orElseThrow(), due.orElseThrow(), app.now(), classroom);
+        context.redirect(address(classroom), HttpStatus.SEE_OTHER);
     }
 
     /// The form that changes an assignment's due date.
@@ -101,10 +110,11 @@ public final class TeacherPages implements Routes {
     }
 
     private Assignment assignment(Context context) {
-        return course.find(context.pathParam("n")).orElseThrow(TeacherPages::missing);
+        return CourseAssignmentLoader.find(course.current(), context.pathParam("n"))
+                .orElseThrow(TeacherPages::missing);
     }
 
-    private static HttpErrorException missing() {
+    static HttpErrorException missing() {
         return HttpErrors.notFound("No such assignment", "This assignment doesn't exist anymore.");
     }
 
@@ -128,7 +138,7 @@ public final class TeacherPages implements Routes {
             return;
         }
         course.assignments().setDue(moving.assignment().n(), due.get());
-        context.redirect(PATH, HttpStatus.SEE_OTHER);
+        context.redirect(address(moving.assignment().classroom()), HttpStatus.SEE_OTHER);
     }
 
     private void withdraw(Context context, boolean withdrawn) {

@@ -4,21 +4,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
+import onsite.app.store.Classroom;
 import onsite.exercise.text.HumanFormat;
 
 /// The view model of the teacher's page. Every number but `members` counts only members who consented.
 ///
+/// @param group its name, or the chosen class's
+/// @param chosen the class that the page is about; empty for the whole group
 /// @param topic empty if nobody is stuck
 /// @param withdrawn the number of an assignment that was just withdrawn
 public record TeacherView(
         String group,
+        Optional<Classroom> chosen,
+        List<Classroom> classrooms,
         Optional<Topic> topic,
         List<Block> assignments,
         int sharing,
         int members,
         Optional<Long> withdrawn) {
     public TeacherView {
+        classrooms = List.copyOf(classrooms);
         assignments = List.copyOf(assignments);
+    }
+
+    /// Carries the chosen class to the form for a new assignment.
+    public String query() {
+        return chosen.map(classroom -> "?class=" + classroom.n()).orElse("");
     }
 
     /// The suggested topic for class: the exercise that most members are stuck on.

@@ -15,6 +15,7 @@ import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentProgressQueries.Run;
+import onsite.app.store.Classroom;
 import onsite.app.store.Member;
 import onsite.app.store.PersonId;
 import onsite.app.store.SubmissionId;
@@ -36,22 +37,28 @@ final class TeacherViewBuilder {
     private final List<Assignment> assignments;
     private final Function<ExerciseId, Optional<ExerciseInfo>> exercises;
     private final AssignmentProgress standings;
-    private final List<Member> students;
-    private final List<Member> sharing;
+    private final Enrollment enrollment;
+    private final Optional<Classroom> chosen;
+    private final Set<PersonId> agreed;
 
-    /// @param students the members who get assignments
-    TeacherViewBuilder(CourseAssignmentLoader course, List<Member> students, ExerciseRegistry exercises) {
+    /// @param chosen the class whose assignments to show; empty for all assignments
+    TeacherViewBuilder(CourseAssignmentLoader course, Optional<Classroom> chosen, ExerciseRegistry exercises) {
         this.course = course;
         this.work = course.assignments().shared();
-        this.assignments = course.current();
+        this.assignments = course.current().stream()
+                .filter(each -> chosen.isEmpty() || each.classroom().equals(chosen.map(Classroom::n)))
+                .toList();
         this.exercises = exercises.finder();
-        this.students = students;
+        this.enrollment = course.enrollment();
+        this.chosen = chosen;
         // A member who changes their consent meanwhile is left out, rather than shown with half of their work.
-        Set<PersonId> agreed = new HashSet<>(work.people());
+        this.agreed = new HashSet<>(work.people());
         this.standings = new AssignmentProgress(work, assignments, exercises);
         agreed.retainAll(new HashSet<>(work.people()));
-        this.sharing =
-                students.stream().filter(each -> agreed.contains(each.person())).toList();
+    }
+
+    private List<Member> sharing(List<Member> students) {
+        return students.stream().filter(each -> agreed.contains(each.person())).toList();
     }
 
     private record Stuck(String name, String verdict, Run run) {}
@@ -70,14 +77,17 @@ final class TeacherViewBuilder {
             blocks.add(block(
                     assignment, tallies.stream().map(TeacherViewBuilder::row).toList()));
         }
+        List<Member> students = chosen.map(enrollment::students).orElse(enrollment.students());
         return new TeacherView(
-                group,
+                chosen.map(Classroom::name).orElse(group),
+                chosen,
+                enrollment.classrooms(),
                 all.stream()
                         .filter(tally -> !tally.stuck().isEmpty())
                         .max(Comparator.comparingInt(tally -> tally.stuck().size()))
                         .map(this::topic),
                 blocks,
-                sharing.size(),
+                sharing(students).size(),
                 students.size(),
                 withdrawn);
     }
@@ -85,7 +95,7 @@ final class TeacherViewBuilder {
     private Tally tally(Assignment assignment, ExerciseInfo exercise) {
         List<AssignmentStatus> all = new ArrayList<>();
         List<Stuck> stuck = new ArrayList<>();
-        for (Member member : sharing) {
+        for (Member member : sharing(enrollment.students(assignment))) {
             AssignmentStatus standing = standings.of(member.person(), assignment, exercise.id());
             all.add(standing);
             standing.mistake().ifPresent(run -> stuck.add(new Stuck(member.name(), standing.verdict(), run)));
@@ -132,15 +142,25 @@ final class TeacherViewBuilder {
         return new Block(
                 assignment.n(),
                 assignment.title(),
-                course.about(assignment.task()),
+                course.about(assignment.task())
+                        + enrollment
+                                .classroom(assignment)
+                                .filter(_ -> chosen.isEmpty())
+                                .map(it -> ", for " + it.name())
+                                .orElse(""),
                 course.due(assignment),
-                sharing.isEmpty() ? "" : summary(assignment),
+                summary(assignment),
                 rows.stream().filter(row -> !folds || !row.stuck().isEmpty()).toList(),
                 rows.stream().filter(row -> folds && row.stuck().isEmpty()).toList());
     }
 
     private String summary(Assignment assignment) {
-        List<PersonId> people = sharing.stream().map(Member::person).toList();
+        List<PersonId> people = sharing(enrollment.students(assignment)).stream()
+                .map(Member::person)
+                .toList();
+        if (people.isEmpty()) {
+            return "";
+        }
         return switch (assignment.task()) {
             case Assignment.ExerciseList _ -> "";
             case Assignment.Plan plan -> {

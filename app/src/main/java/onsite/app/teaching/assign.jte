@@ -8,7 +8,7 @@
 <div class="page teaching">
   <h1>${view.type().title}</h1>
   <p class="lead">
-    @if(view.type() == Type.LIST)Choose a well-known list, single exercises, or both. Everyone in the group gets them.
+    @if(view.type() == Type.LIST)Choose a well-known list, single exercises, or both.
     @elseif(view.type() == Type.PLAN)Everyone gets a daily plan until the due date, fitted to what they already know. People who have a plan of their own decide whether to replace it. To see where they get stuck, include a list.
     @else Everyone goes through this company's rounds, alone or with a classmate as the interviewer. You see how many have finished, but no grades.@endif
   </p>
@@ -16,6 +16,9 @@
     <div class="fields">
       @template.web.field(form = view, name = "title", label = "Title (optional)", example = "Week 3", length = AssignmentForm.TITLE_MAX)
       @template.web.field(form = view, name = "due", label = "Due date", example = "Friday")
+      @if(!view.classrooms().isEmpty() || view.has("class"))
+      @template.web.select(form = view, name = "class", label = "Who gets it", options = @`<option value="">The whole group</option>@for(var each : view.classrooms())<option value="${each.n()}" selected="${String.valueOf(each.n()).equals(view.value("class"))}">${each.name()}</option>@endfor`)
+      @endif
       @if(view.type() != Type.LIST)
       @template.web.select(form = view, name = "company", label = "Company", options = @`@if(view.type() == Type.PLAN)<option value="">A typical company</option>@else<option value="">Choose a company</option>@endif@for(var company : view.companies())<option value="${company.slug().text()}" selected="${company.slug().text().equals(view.value("company"))}">${company.name()}</option>@endfor`)
       @template.web.select(form = view, name = "level", label = "Level", options = @`@for(var level : Level.values())<option value="${level.id()}" selected="${level.id().equals(view.value("level"))}">${level.label()}</option>@endfor`)

@@ -4,7 +4,11 @@
 @param TeacherView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside teaching">
+  @if(view.chosen().isPresent())
+  <header class="whole"><p class="trail"><a href="/teaching">Teaching</a></p><h1>${view.group()}</h1></header>
+  @else
   <h1 class="unseen">Teaching</h1>
+  @endif
   @if(view.withdrawn().isPresent())
   <form class="notice whole row" method="post" action="/teaching/${view.withdrawn().get()}/restore"><span role="status">You withdrew the assignment.</span> <button class="link">Undo</button></form>
   @endif
@@ -27,7 +31,7 @@
     </div>
   </section>
   @elseif(view.assignments().isEmpty())
-  @template.web.panel(eyebrow = view.group(), size = "whole", title = "Give your group something to do", text = "People see assignments on their Today page. If they agree, you see here where they get stuck.", actions = @`<a class="button primary big" href="/teaching/list">Assign exercises</a>`)
+  @template.web.panel(eyebrow = view.group(), size = "whole", title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do", text = "People see assignments on their Today page. If they agree, you see here where they get stuck.", actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
   @elseif(view.sharing() == 0)
   <div class="whole">@template.web.empty(title = "Nobody shares with you yet", text = "Onsite asks each person on their Today page. Until somebody agrees, there's nothing to see here.")</div>
   @else
@@ -40,7 +44,7 @@
         <h2 id="assignment-${block.n()}">${block.title()}</h2>
         <form class="row" method="post" action="/teaching/${block.n()}/withdraw"><a href="/teaching/${block.n()}/due" title="Change the due date">${block.due()}</a> <button class="small" aria-label="Withdraw ${block.title()}">Withdraw</button></form>
       </div>
-      <p class="about"><span class="muted">${block.about()}.</span> ${block.summary()}</p>
+      <p class="about"><span class="muted">${block.about()}.</span> ${block.summary()} <a href="/teaching/${block.n()}/finished" aria-label="Who has finished ${block.title()}">Who has finished</a></p>
       @template.teaching.tallies(rows = block.rows())
       @if(!block.folded().isEmpty())
       <details class="more"><summary>${block.rows().isEmpty() ? "Show the exercises" : "Show the other exercises"}</summary>@template.teaching.tallies(rows = block.folded())</details>
@@ -50,12 +54,17 @@
   </div>
   <aside class="stack" aria-labelledby="assign">
     <h2 id="assign">Assign</h2>
-    <ul class="shortcuts"><li><a href="/teaching/list">A list of exercises</a></li><li><a href="/teaching/plan">A plan until a date</a></li><li><a href="/teaching/loop">A mock loop</a></li></ul>
+    <ul class="shortcuts"><li><a href="/teaching/list${view.query()}">A list of exercises</a></li><li><a href="/teaching/plan${view.query()}">A plan until a date</a></li><li><a href="/teaching/loop${view.query()}">A mock loop</a></li></ul>
+    <h2>Classes</h2>
+    <ul class="shortcuts">
+      @for(var each : view.classrooms())<li><a href="/teaching?class=${each.n()}" aria-current="${view.chosen().filter(it -> it.n() == each.n()).isPresent() ? "page" : null}">${each.name()}</a></li>@endfor
+      <li><a href="/teaching/classes">New class</a></li>
+    </ul>
     <h2>People</h2>
-    @if(view.members() == 0)<p>The group has no members yet.</p>
+    @if(view.members() == 0)<p>The ${view.chosen().isPresent() ? "class" : "group"} has no members yet.</p>
     @elseif(view.sharing() == view.members())<p>Everyone shares their progress with you.</p>
     @elseif(view.sharing() > 0)<p>${view.sharing()} of ${view.members()} members ${view.sharing() == 1 ? "shares" : "share"} their progress with you. This page leaves out the others.</p>@endif
-    <p><a href="/people">Invite someone</a></p>
+    <p>@if(view.chosen().isPresent())<a href="/teaching/classes/${view.chosen().get().n()}">Add or remove people</a>@else<a href="/people">Invite someone</a>@endif</p>
     @template.teaching.meanings()
   </aside>
 </div>

@@ -1,7 +1,8 @@
-/// Teaching: a teacher assigns a list, a plan or a mock loop to the group, and sees who is stuck on what.
+/// Teaching: a teacher assigns a list, a plan or a mock loop to a class or the group, and sees who is stuck on what.
 ///
-/// In: assignments, and the work of members who agreed to share it. Out: one page for teachers ([TeacherPages]); for
-/// members, a section of Today and a page that shows what teachers see of them ([AssignmentPages]).
+/// In: assignments, and the work of members who agreed to share it. Out: one page for teachers ([TeacherPages]), and
+/// the list of who has finished, which needs a consent of its own ([CompletionPages]); for members, a section of Today
+/// and a page that shows what teachers see of them ([AssignmentPages]). [Enrollment] decides who gets an assignment.
 ///
 /// [AssignmentStatus] defines "done" and "stuck", and [AssignmentProgress] computes them for everybody. Members' and
 /// teachers' pages use the same two classes. They read only through [onsite.app.store.AssignmentProgressQueries], whose

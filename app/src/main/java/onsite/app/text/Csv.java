@@ -2,15 +2,31 @@ package onsite.app.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Splits a table into cells (RFC 4180), as spreadsheets save it or put it on the clipboard.
+/// Reads and writes tables (RFC 4180), as spreadsheets save them or put them on the clipboard.
 public final class Csv {
     /// @param line on which it begins, from 1
     /// @param cells without spaces around them
     /// @param open whether its last quote never closes
     public record Row(int line, List<String> cells, boolean open) {}
 
+    /// The place before a formula. A spreadsheet that expects another separator also starts a cell after that one.
+    private static final Pattern FORMULA = Pattern.compile("(?<=^|[,;\\t\\r\\n])(?=[\\s\\p{Z}\\p{Cf}\"]*[-=+@－＝＋＠])");
+
     private Csv() {}
+
+    /// Writes a table that a spreadsheet opens as UTF-8, without running any cell as a formula.
+    public static String forSpreadsheet(List<List<String>> rows) {
+        return rows.stream()
+                .map(row -> row.stream().map(Csv::quoted).collect(Collectors.joining(",", "", "\r\n")))
+                .collect(Collectors.joining("", "\ufeff", ""));
+    }
+
+    private static String quoted(String cell) {
+        return '"' + FORMULA.matcher(cell).replaceAll("'").replace("\"", "\"\"") + '"';
+    }
 
     /// Leaves out empty rows. A quote only counts at the start of a cell.
     public static List<Row> rows(String table, char separator) {

@@ -17,11 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import onsite.app.ApiClient;
 import onsite.app.TestGroup;
 import onsite.app.rounds.InterviewLoopState;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentStore;
+import onsite.app.store.ClassroomStore;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PersonId;
@@ -81,6 +84,8 @@ class TeachingTest {
     @BeforeEach
     void emptyTheGroup() {
         assignments.dueSince(LocalDate.EPOCH).forEach(old -> assignments.setWithdrawn(old.n(), true));
+        var classrooms = new ClassroomStore(store);
+        classrooms.all().forEach(old -> classrooms.remove(old.n()));
         store.members().all().stream()
                 .filter(member -> !member.name().equals("Mara"))
                 .forEach(member -> store.members().remove(member.person()));
@@ -239,8 +244,8 @@ class TeachingTest {
         run("Ada", "subsets", Verdict.ACCEPTED, new TestScope.All(), yesterday);
         // With an older assignment, the page reads older runs.
         var old = new Assignment.ExerciseList(List.of(ExerciseId.of("trie")));
-        assignments.add("Overdue", old, TODAY.minusDays(14), NOW.minus(Duration.ofDays(20)));
-        assignments.add("Over", old, TODAY.minusDays(15), NOW.minus(Duration.ofDays(20)));
+        assignments.add("Overdue", old, TODAY.minusDays(14), NOW.minus(Duration.ofDays(20)), Optional.empty());
+        assignments.add("Over", old, TODAY.minusDays(15), NOW.minus(Duration.ofDays(20)), Optional.empty());
         assign("two-sum", "subsets");
         assertThat(text(teacher.get("/teaching")))
                 .contains("Two Sum Nothing yet from 1", "Subsets 1 done", "Overdue Was due")
@@ -335,6 +340,131 @@ class TeachingTest {
         assertThat(text(teacher.form(path, Map.of("due", "2026-01-05")))).contains("in the past");
         teacher.form(path, Map.of("due", "tomorrow"));
         assertThat(text(teacher.get("/teaching"))).contains("Due tomorrow", "Wrong Answer: Ada");
+    }
+
+    @Test
+    void onlyItsClassGetsAnAssignment() throws Exception {
+        ApiClient ada = sharing("Ada");
+        ApiClient ben = sharing("Ben");
+        String monday = classOf("Monday", "Ada");
+        String friday = classOf("Friday", "Ben");
+        assertThat(teacher.form("/teaching/classes", Map.of("name", "monday")).statusCode())
+                .isEqualTo(422);
+        for (String n : List.of(monday, friday)) {
+            var fields = Map.of("due", DUE, "exercise", "problem:trie", "class", n);
+            assertThat(location(teacher.form("/teaching/list", fields))).isEqualTo("/teaching?class=" + n);
+        }
+        teacher.form("/teaching/plan", Map.of("due", DUE, "level", "senior", "hours", "2", "class", monday));
+        long plan = assignments.dueSince(TODAY).getLast().n();
+        fail("Ada", "trie", 3);
+        fail("Ben", "trie", 3);
+
+        assertThat(text(ada.get("/assignments")))
+                .contains("for Monday", "Study plan")
+                .doesNotContain("for Friday");
+        assertThat(ben.form("/assignments/" + plan + "/plan", Map.of()).statusCode())
+                .isEqualTo(404);
+        assertThat(text(teacher.get("/teaching?class=" + friday)))
+                .contains("Wrong Answer: Ben")
+                .doesNotContain("Ada", "Study plan");
+        assertThat(text(teacher.get("/teaching")))
+                .contains("for Monday", "for Friday")
+                .doesNotContain("Ada and Ben");
+        assertThat(text(teacher.get("/teaching/" + plan + "/finished")))
+                .contains("Ada")
+                .doesNotContain("Ben");
+
+        teacher.form(
+                "/teaching/classes/" + friday + "/unenroll",
+                Map.of("person", "" + person("Ben").n()));
+        assertThat(upNext(ben)).doesNotContain("Exercises, due");
+        assertThat(upNext(ada)).contains("Exercises, due");
+        teacher.form("/teaching/classes/" + monday + "/delete", Map.of("confirmation", "Monday"));
+        assertThat(text(ada.get("/assignments"))).contains("Nothing is assigned");
+        assertThat(refused("list", Map.of("due", DUE, "exercise", "problem:trie", "class", monday)))
+                .contains("This class doesn't exist");
+    }
+
+    @Test
+    void aRosterEnrollsMembersAndInvitesTheOthersOnce() throws Exception {
+        store.members().setPassword(person("Ada"), "ada@x.example", "");
+        store.members().setPassword(person("Cy Wu"), "private@x.example", "");
+        ApiClient cy = group.signedIn("Cy Wu");
+        person("Ben Díaz");
+        String n = classOf("Roster");
+        String path = "/teaching/classes/" + n + "/roster";
+        var roster = Map.of("names", """
+                Email;Last name;First name
+                ada@x.example;Byron;Ada
+                ben@x.example;Diaz;Ben
+                cy@x.example;Wu;Cy
+                dee@x.example;Ray;Dee""");
+        HttpResponse<String> page = teacher.form(path, roster);
+        assertThat(text(page)).contains("now in this class: Ada and Ben Díaz.");
+        List<String> links = Pattern.compile("/join/\\w+")
+                .matcher(page.body())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertThat(links).hasSize(2);
+        assertThat(text(teacher.form(path, roster)))
+                .contains("2 people have an invitation already")
+                .doesNotContain("/join/");
+
+        teacher.form(links.getFirst(), Map.of("enroll", "yes"));
+        assertThat(text(cy.get(links.getFirst()))).contains("to the class Roster", "Join the class as Cy Wu");
+        cy.form(links.getFirst(), Map.of("enroll", "yes"));
+        assertThat(group.nobody().get(links.getFirst()).statusCode()).isEqualTo(404);
+        group.nobody()
+                .form(
+                        links.getLast(),
+                        Map.of("name", "Dee", "email", "dee@x.example", "password", "correct horse battery staple"));
+        assertThat(text(teacher.get("/teaching/classes/" + n)))
+                .contains("4 people", "Cy Wu", "Dee")
+                .doesNotContain("Invited");
+    }
+
+    @Test
+    void whoHasFinishedNeedsItsOwnConsentAndMembersSeeTheSameRow() throws Exception {
+        String path = "/teaching/" + assign("two-sum", "trie") + "/finished";
+        ApiClient ada = sharing("Ada");
+        submit("Ada", "two-sum", Verdict.ACCEPTED);
+        assertRow(ada, path, "Not shared");
+        ada.form("/assignments/completion", Map.of("share", "yes"));
+        assertRow(ada, path, "Not finished, 1 of 2 done");
+        submit("Ada", "trie", Verdict.ACCEPTED);
+        assertRow(ada, path, "Finished, 2 of 2 done");
+
+        group.signedIn("=1+1;@\"x\"").form("/assignments/consent", Map.of("share", "no", "completion", "yes"));
+        group.signedIn("Zoë").form("/assignments/consent", Map.of("share", "yes", "completion", "yes"));
+        assertThat(teacher.get(path + ".csv").body().lines())
+                .containsExactlyInAnyOrder(
+                        "\ufeff\"Name\",\"Status\",\"Exercises done\",\"Exercises assigned\"",
+                        "\"'=1+1;'@\"\"x\"\"\",\"Not shared\",\"\",\"\"",
+                        "\"Ada\",\"Finished\",\"2\",\"2\"",
+                        "\"Zoë\",\"Not finished\",\"0\",\"2\"");
+
+        ada.form("/assignments/completion", Map.of("share", "no"));
+        assertRow(ada, path, "Not shared");
+        ada.form("/assignments/completion", Map.of("share", "yes"));
+        answer(ada, "no");
+        assertRow(ada, path, "Not shared");
+        answer(ada, "yes");
+        assertRow(ada, path, "Not shared");
+    }
+
+    private static void assertRow(ApiClient ada, String path, String words) throws Exception {
+        assertThat(text(teacher.get(path))).contains("Ada " + words);
+        assertThat(text(ada.get("/assignments"))).contains("Ada: " + words);
+    }
+
+    /// @return its number
+    private static String classOf(String name, String... members) throws Exception {
+        String path = location(teacher.form("/teaching/classes", Map.of("name", name)));
+        for (String member : members) {
+            teacher.form(path + "/enroll", Map.of("person", "" + person(member).n()));
+        }
+        return path.substring("/teaching/classes/".length());
     }
 
     @Test

@@ -1,0 +1,15 @@
+@param onsite.app.web.PageLayout chrome
+@param onsite.app.web.Form view
+@template.web.layout(chrome = chrome, content = @`
+<div class="page narrow sections accounts" data-once>
+  <header>
+    <p class="trail"><a href="/teaching">Teaching</a></p>
+    <h1>New class</h1>
+    <p class="lead">A class gets its own assignments. You add its people next.</p>
+  </header>
+  <form method="post" action="/teaching/classes">
+    @template.people.input(form = view, name = "name", label = "Name of the class", fill = "off")
+    <div class="row"><button class="primary big">Create the class</button></div>
+  </form>
+</div>
+`)
