@@ -34,12 +34,12 @@ const look = EditorView.theme({
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.55" },
   ".cm-content": { caretColor: "var(--ink)", padding: "8px 0" },
   ".cm-cursor, .cm-dropCursor": { borderLeftColor: "var(--ink)", borderLeftWidth: "2px" },
-  "&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground": { backgroundColor: "light-dark(#cfe0fb, #2c436b)" },
+  "&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground": { backgroundColor: "var(--editor-selection)" },
   ".cm-gutters": { backgroundColor: "var(--ground)", color: "var(--ink-2)", borderRight: "1px solid var(--line)" },
-  ".cm-activeLine": { backgroundColor: "light-dark(#1a5bc40d, #82b0ff12)" },
-  ".cm-activeLineGutter": { backgroundColor: "light-dark(#1a5bc40d, #82b0ff12)", color: "var(--ink)" },
-  ".cm-selectionMatch": { backgroundColor: "light-dark(#e2e6eb, #373d46)" },
-  "&.cm-focused .cm-matchingBracket": { backgroundColor: "light-dark(#d6ecd9, #2b4a33)", outline: "1px solid var(--line-strong)" },
+  ".cm-activeLine": { backgroundColor: "var(--editor-active-line)" },
+  ".cm-activeLineGutter": { backgroundColor: "var(--editor-active-line)", color: "var(--ink)" },
+  ".cm-selectionMatch": { backgroundColor: "var(--editor-same-text)" },
+  "&.cm-focused .cm-matchingBracket": { backgroundColor: "var(--editor-bracket)", outline: "1px solid var(--line-strong)" },
   ".cm-foldPlaceholder": { backgroundColor: "var(--ground-3)", border: "none", color: "var(--ink-2)" },
   ".cm-panels": { backgroundColor: "var(--ground-2)", color: "var(--ink)" },
   ".cm-panels.cm-panels-top": { borderBottom: "1px solid var(--line)" },
@@ -51,8 +51,8 @@ const look = EditorView.theme({
   ".cm-diagnostic": { whiteSpace: "pre-wrap", fontFamily: "var(--mono)", padding: "4px 8px" },
   ".cm-diagnostic-error": { borderLeftColor: "var(--wa)" },
   ".cm-diagnostic-warning": { borderLeftColor: "var(--tle)" },
-  ".cm-searchMatch": { backgroundColor: "light-dark(#fbe7b5, #5a4715)" },
-  ".cm-searchMatch-selected": { backgroundColor: "light-dark(#f6cf6b, #7d6114)" },
+  ".cm-searchMatch": { backgroundColor: "var(--editor-match)" },
+  ".cm-searchMatch-selected": { backgroundColor: "var(--editor-current-match)" },
 });
 
 /**
