@@ -15,7 +15,8 @@ import onsite.app.models.LanguageModelClient.Message;
 /// @param text what the model said, without its thoughts
 /// @param cutOff whether it ran out of tokens; the text may then be unfinished thoughts without any tag
 /// @param promptTokens how many tokens the model read; 0 if the server doesn't say
-record ChatCompletion(String text, boolean cutOff, long promptTokens) {
+/// @param ollama whether Ollama sent it
+record ChatCompletion(String text, boolean cutOff, long promptTokens, boolean ollama) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Many chat templates put the opening tag into the prompt, so a closing tag alone ends the thoughts, too.
@@ -43,7 +44,8 @@ record ChatCompletion(String text, boolean cutOff, long promptTokens) {
                                 .replaceAll("")
                                 .strip(),
                         choice.path("finish_reason").asText().matches("(?:model_)?length"),
-                        response.at("/usage/prompt_tokens").asLong()));
+                        response.at("/usage/prompt_tokens").asLong(),
+                        response.path("system_fingerprint").asText().equals("fp_ollama")));
     }
 
     /// @param content a string, or a list of typed parts
@@ -64,6 +66,12 @@ record ChatCompletion(String text, boolean cutOff, long promptTokens) {
                 .mapToLong(i -> PIECE.matcher(prompt.get(i).content()).results().count())
                 .sum();
         // No context is that small, so a lower count has another meaning, such as "not cached".
-        return promptTokens >= 1_000 && promptTokens < pieces * TOKENS_PER_PIECE_MIN;
+        return promptTokens >= 1_000 && (promptTokens < pieces * TOKENS_PER_PIECE_MIN || isCutByOllama());
+    }
+
+    /// Ollama cuts a prompt to exactly its context, or in later versions to half of it plus 2.
+    /// Its contexts are powers of two, unless somebody chose another size.
+    private boolean isCutByOllama() {
+        return ollama && (Long.bitCount(promptTokens) == 1 || Long.bitCount(promptTokens - 2) == 1);
     }
 }

@@ -162,6 +162,18 @@ class LanguageModelClientTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"fp_ollama, 4096, true", "fp_ollama, 2050, true", "fp_ollama, 4000, false", "fp_other, 4096, false"})
+    void ollamasCutIsKnownByItsSize(String fingerprint, int tokens, boolean cut) {
+        String body = ChatServer.responding(
+                        "{'system_fingerprint':'%s','choices':[{'message':{}}],'usage':{'prompt_tokens':%d}}"
+                                .formatted(fingerprint, tokens))
+                .body();
+
+        assertThat(ChatCompletion.parse(body).orElseThrow().missedPartOf(List.of(new Message("user", "Why?"))))
+                .isEqualTo(cut);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"none", "EMPTY", "x", "1234", "anything"})
     void aPlaceholderKeyIsAnOrdinaryWord(String key) throws Exception {
         String text = "What if none of x, EMPTY or 1234 matches anything?";
