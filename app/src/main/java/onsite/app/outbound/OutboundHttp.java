@@ -22,7 +22,9 @@ public final class OutboundHttp {
     /// @param silenceMax how long to wait for the connection, and for each read
     /// @throws MalformedURLException unless it's an HTTP or HTTPS URL with a host
     public static HttpURLConnection open(URI address, Duration silenceMax) throws IOException {
-        if (!isHttp(address) || !(address.toURL().openConnection() instanceof HttpURLConnection connection)) {
+        // A proxy would log credentials that are part of the URL.
+        URI bare = URI.create(address.toString().replaceFirst("^(\\w+://)[^/?#]*@", "$1"));
+        if (!isHttp(bare) || !(bare.toURL().openConnection() instanceof HttpURLConnection connection)) {
             throw new MalformedURLException("not an HTTP URL");
         }
         int millis = Math.clamp(silenceMax.toMillis(), 1, Integer.MAX_VALUE); // 0 would wait forever
