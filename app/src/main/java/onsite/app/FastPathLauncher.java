@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import onsite.app.coding.JudgeCommand;
 import onsite.app.command.CommandContext;
 import onsite.app.command.CommandErrorHandler;
+import onsite.app.outbound.EnvironmentProxySelector;
 import onsite.app.terminal.Terminal;
 
 /// The fast path for plain `serve` and `judge` commands. Bypasses picocli, because loading it would delay the first
@@ -42,6 +43,7 @@ public final class FastPathLauncher {
     /// @param server serves on a port until shutdown, and returns the exit code
     /// @return the exit code
     static int run(CommandContext context, IntFunction<Integer> server, String... words) {
+        EnvironmentProxySelector.install(context.environment());
         OptionalInt port = port(words);
         if (port.isPresent()) {
             return run(context.terminal(), () -> server.apply(port.getAsInt()));

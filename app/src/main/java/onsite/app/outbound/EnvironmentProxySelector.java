@@ -27,8 +27,11 @@ public final class EnvironmentProxySelector extends ProxySelector {
         this.fallback = fallback;
     }
 
-    /// Applies to the whole process. Call it before the first request.
+    /// Applies to the whole process, if the environment names a proxy. Call it before the first request.
     public static void install(Map<String, String> environment) {
+        if (Stream.of("https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY").noneMatch(environment::containsKey)) {
+            return;
+        }
         var selector = new EnvironmentProxySelector(environment, ProxySelector.getDefault());
         ProxySelector.setDefault(selector);
         Authenticator.setDefault(selector.new ProxyAuthenticator());
@@ -78,7 +81,7 @@ public final class EnvironmentProxySelector extends ProxySelector {
     }
 
     private boolean isExempt(URI address) {
-        return new NoProxyList(variable("no_proxy").map(environment::get).orElse("")).contains(address);
+        return new NoProxyList(environment.getOrDefault(variable("no_proxy").orElse("NO_PROXY"), "")).contains(address);
     }
 
     private Optional<String> variable(URI address) {

@@ -47,7 +47,7 @@ class ModelDownloaderTest {
     }
 
     private static InputStream open(String address) throws ModelException {
-        PretrainedModel model = PretrainedModel.values()[0];
+        PretrainedModel model = PretrainedModel.MEANING;
         return new ModelDownloader(address).open(model, model.files().getFirst());
     }
 
