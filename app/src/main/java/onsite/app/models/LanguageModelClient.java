@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import onsite.app.outbound.EnvironmentProxySelector;
 import onsite.app.outbound.OutboundHttp;
@@ -122,10 +123,12 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
     private static Response read(HttpURLConnection connection, long deadline) throws IOException {
         int status = connection.getResponseCode();
         var body = new ByteArrayOutputStream();
-        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+        try (InputStream in = status < 400
+                ? connection.getInputStream()
+                : Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream)) {
             var buffer = new byte[8192];
             // Some servers send spaces while the model works, so no single read times out.
-            for (int count; in != null && (count = in.read(buffer)) >= 0; ) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 body.write(buffer, 0, count);
                 if (deadline - System.nanoTime() < 0) {
                     throw new SocketTimeoutException();

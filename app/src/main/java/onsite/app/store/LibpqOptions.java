@@ -52,7 +52,8 @@ final class LibpqOptions {
         options.forEach((name, value) -> jdbc.put(NAMES.getOrDefault(name, name), value(name, value)));
         jdbc.keySet().removeAll(IGNORED);
         if (jdbc.remove("sslrootcert", "system")) {
-            if (!jdbc.computeIfAbsent("sslmode", _ -> "verify-full").equals("verify-full")) {
+            jdbc.putIfAbsent("sslmode", "verify-full");
+            if (!"verify-full".equals(jdbc.get("sslmode"))) {
                 throw new StoreException(
                         "In the address of the database, sslrootcert=system needs sslmode=verify-full.");
             }
