@@ -190,7 +190,7 @@ public final class ClassroomPages implements Routes {
     /// Enrolls those who have an account, and invites the others once, so that a roster can be pasted again.
     private RosterResult add(Context context, List<Invitee> people) {
         Classroom classroom = classroom(context);
-        var accounts = new RosterMatcher(students());
+        var accounts = new RosterMatcher(students(), people);
         Set<String> pending =
                 invitations.to(classroom).stream().map(AuthToken::note).collect(Collectors.toSet());
         List<String> found = new ArrayList<>();

@@ -425,6 +425,15 @@ class TeachingTest {
     }
 
     @Test
+    void namesakesOnARosterEachGetAnInvitation() throws Exception {
+        person("Sam Lee");
+        var roster = Map.of("names", "Sam Lee, one@x.example\nSam Lee, two@x.example");
+        assertThat(text(teacher.form("/teaching/classes/" + classOf("Twins") + "/roster", roster)))
+                .containsPattern("one@x.example http.* two@x.example http")
+                .doesNotContain("now in this class");
+    }
+
+    @Test
     void whoHasFinishedNeedsItsOwnConsentAndMembersSeeTheSameRow() throws Exception {
         String path = "/teaching/" + assign("two-sum", "trie") + "/finished";
         ApiClient ada = sharing("Ada");
