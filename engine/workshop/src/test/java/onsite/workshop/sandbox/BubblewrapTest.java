@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,5 +67,23 @@ class BubblewrapTest {
 
         Files.writeString(kernel.resolve("apparmor_restrict_unprivileged_userns"), "1\n");
         assertThat(Bubblewrap.remedy(folder)).contains("AppArmor");
+    }
+
+    /// Also for root, whose shell may not know `ulimit -u`.
+    @Test
+    void withoutCgroupsAnRlimitBoundsProcesses() throws Exception {
+        var libraries = new SharedLibraries(folder);
+        String before = System.getProperty(SandboxSelector.ONLY, "");
+        System.setProperty(SandboxSelector.ONLY, "bubblewrap+rlimits");
+        try (Sandbox sandbox = SandboxSelector.open(folder, libraries, new ArrayList<>())) {
+            assumeTrue(sandbox.isolates(), "needs bubblewrap");
+            String script = "while read -r line; do echo \"$line\"; done < /proc/self/limits";
+            SandboxSpec spec = SandboxSpec.shell(Path.of("/bin/sh"), script, libraries, 0);
+            try (SandboxedProcess process = sandbox.start(spec)) {
+                assertThat(process.output()).asString(StandardCharsets.UTF_8).containsPattern("Max processes +64 +64 ");
+            }
+        } finally {
+            System.setProperty(SandboxSelector.ONLY, before);
+        }
     }
 }
