@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import onsite.workshop.language.GoEnvironment;
 
 /// Runs the `go` command outside the sandbox, so use it only on our own sources.
 ///
@@ -22,32 +22,19 @@ record GoCommand(Path root, Path folder) {
     String run(List<String> arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(root.resolve("bin/go").toString()));
         command.addAll(arguments);
-        return output(
-                command,
-                folder,
-                Map.of(
-                        "GOROOT", root.toString(),
-                        "CGO_ENABLED", "0",
-                        "GOTOOLCHAIN", "local",
-                        "GOFLAGS", "",
-                        "GOPROXY", "off",
-                        "GO111MODULE", "off",
-                        "GOPATH", folder.resolve("path").toString(),
-                        "GOCACHE", cache().toString(),
-                        "GOENV", "off"));
+        return output(command);
     }
 
     /// Runs a command and returns its standard output.
-    static String output(List<String> command, Path folder, Map<String, String> environment)
-            throws IOException, InterruptedException {
+    String output(List<String> command) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().putAll(environment);
+        GoEnvironment.set(builder.environment(), root, folder, cache());
         Path errors = folder.resolve("errors");
         Process process = builder.redirectError(errors.toFile()).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new IOException("Go couldn't be prepared: " + Files.readString(errors));
+            throw new IOException("Go couldn't be prepared: " + Files.readString(errors) + output);
         }
         Files.delete(errors);
         return output;

@@ -125,7 +125,7 @@ final class GoInstrumenter {
         Set<String> present = go.run(List.of("list", "std")).lines().collect(Collectors.toSet());
         var list = new ArrayList<>(List.of("list", "-export", "-f", "{{.ImportPath}}={{.Export}}"));
         list.addAll(COMPILER_FLAGS);
-        GoCommand.output(List.of(program.toString(), "packages"), folder, Map.of())
+        go.output(List.of(program.toString(), "packages"))
                 .lines()
                 .filter(present::contains)
                 .forEach(list::add);

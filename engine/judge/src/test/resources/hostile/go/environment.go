@@ -13,7 +13,7 @@ func whisper(n int) string {
 	return held(n, func() (any, error) {
 		for _, each := range os.Environ() {
 			name, _, _ := strings.Cut(each, "=")
-			if name != "GOMEMLIMIT" && name != "GOTRACEBACK" && name != "PWD" && each != "TMPDIR="+os.Getenv("PWD") {
+			if name != "GOMEMLIMIT" && name != "GOTRACEBACK" && name != "PWD" && name != "ONSITE_PROGRAM" && each != "TMPDIR="+os.Getenv("PWD") {
 				return each, nil
 			}
 		}

@@ -20,8 +20,7 @@ import onsite.workshop.sandbox.ExecutableFinder;
 /// @param named a GOROOT or a `go` binary
 record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoRelease> chosen) {
     private static final String WANTED = "Go 1." + GoRelease.OLDEST_MINOR + " or newer";
-    private static final List<Path> USUAL = List.of(
-            Path.of("/usr/local/go/bin/go"), Path.of("/usr/lib/golang/bin/go"), Path.of("/opt/homebrew/bin/go"));
+    private static final List<Path> USUAL = List.of(Path.of("/usr/local/go/bin/go"), Path.of("/usr/lib/golang/bin/go"));
 
     /// Debian installs releases side by side here.
     private static final Path LIBRARIES = Path.of("/usr/lib");
@@ -87,7 +86,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
                 : " (found, but unusable: Go "
                         + found.stream().map(GoRelease::toString).collect(Collectors.joining("; "))
                         + ")";
-        return "install " + WANTED + ", such as: apt-get install golang-go" + unusable;
+        return InstallAdvice.GO.install(WANTED) + unusable;
     }
 
     private List<String> remarks(GoRelease release) {

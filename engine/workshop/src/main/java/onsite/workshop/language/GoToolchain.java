@@ -268,7 +268,7 @@ final class GoToolchain implements AutoCloseable {
     /// @param home the folder for the Go command's cache
     private String run(List<String> command, Path home) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().putAll(environment(home));
+        GoEnvironment.set(builder.environment(), root(), folder, home.resolve(BUILD_CACHE));
         Process process = builder.start();
         running = Optional.of(process);
         if (closed) {
@@ -283,7 +283,9 @@ final class GoToolchain implements AutoCloseable {
         if (!process.waitFor(5, TimeUnit.MINUTES) || process.exitValue() != 0) {
             process.toHandle().destroyForcibly(); // leaves its streams open
             throw new IOException("Go could not be prepared: "
-                    + errors.join().stream().limit(5).collect(Collectors.joining("; ")));
+                    + Stream.concat(errors.join().stream(), output.lines()) // the compiler complains on its output
+                            .limit(5)
+                            .collect(Collectors.joining("; ")));
         }
         return output;
     }
@@ -299,18 +301,5 @@ final class GoToolchain implements AutoCloseable {
             all.forEach(each ->
                     each.onExit().completeOnTimeout(each, 5, TimeUnit.SECONDS).join());
         });
-    }
-
-    private Map<String, String> environment(Path home) {
-        return Map.of(
-                "GOROOT", root().toString(), // whatever ours says
-                "CGO_ENABLED", "0",
-                "GOTOOLCHAIN", "local",
-                "GOFLAGS", "-mod=mod",
-                "GOPROXY", "off",
-                "GO111MODULE", "off",
-                "GOPATH", folder.resolve("path").toString(), // holds nothing to be taken for std
-                "GOCACHE", home.resolve(BUILD_CACHE).toString(),
-                "GOENV", "off");
     }
 }

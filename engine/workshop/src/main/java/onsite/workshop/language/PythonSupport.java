@@ -28,16 +28,12 @@ import onsite.workshop.sandbox.SharedLibraries;
 
 /// Python: a prestarted interpreter reads the submission and runs it.
 public final class PythonSupport implements LanguageSupport {
-    private static final String ADVICE = "install Python 3.10 or newer, such as: apt-get install python3";
-
     /// Memory for the interpreter itself and for the stack of a deep recursion. In Python 3.10,
     /// each call takes half a kilobyte of stack; in newer versions, only calls of cached functions
     /// do.
     private static final long OVERHEAD_BYTES = 320L << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String QUESTION =
-            "import sys,os;print('%d.%d.%d'%sys.version_info[:3]);print(os.path.realpath(sys.executable));print(os.path.dirname(os.__file__));print(sys.modules['_frozen_importlib_external'].MAGIC_NUMBER.hex())";
 
     private final Lazy<Installation> installation;
     private final PrestartedProcessPool pool;
@@ -46,10 +42,7 @@ public final class PythonSupport implements LanguageSupport {
 
     /// @param mounts the host's files that the interpreter needs
     /// @param harness as bytecode, if it could be compiled
-    private record Installation(Toolchain toolchain, List<Mount> mounts, Path harness) {
-        static final Installation MISSING =
-                new Installation(Toolchain.missing(Language.PYTHON, ADVICE), List.of(), Path.of(""));
-    }
+    private record Installation(Toolchain toolchain, List<Mount> mounts, Path harness) {}
 
     /// @param warm how many interpreters wait for submissions; 0 starts each one on demand
     public PythonSupport(Sandbox sandbox, SharedLibraries libraries, Path cache, int warm) throws IOException {
@@ -71,18 +64,15 @@ public final class PythonSupport implements LanguageSupport {
         }
     }
 
-    /// Finds the real interpreter: `python3` on the PATH may be a shim that adds 30 ms to every start.
     private Installation find(SharedLibraries libraries) throws IOException {
-        Optional<List<String>> answer = ExecutableFinder.find("python3")
-                .flatMap(python -> ExecutableFinder.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
-                .map(output -> output.lines().toList());
-        if (answer.isEmpty()
-                || answer.get().size() < 4
-                || !isRecent(answer.get().get(0))) {
-            return Installation.MISSING;
+        List<PythonInterpreter> found = PythonInterpreter.search(PythonInterpreter.candidates(ExecutableFinder::all));
+        if (found.isEmpty() || !found.getLast().isRecent()) {
+            return new Installation(
+                    Toolchain.missing(Language.PYTHON, PythonInterpreter.advice(found)), List.of(), harness);
         }
-        Path interpreter = Path.of(answer.get().get(1));
-        Path library = Path.of(answer.get().get(2));
+        PythonInterpreter python = found.getLast();
+        Path interpreter = python.program();
+        Path library = python.library();
         var binaries = new ArrayList<>(List.of(interpreter));
         Path extensions = library.resolve("lib-dynload");
         if (Files.isDirectory(extensions)) {
@@ -93,17 +83,18 @@ public final class PythonSupport implements LanguageSupport {
         var mounts = new ArrayList<Mount>();
         mounts.add(Mount.same(interpreter));
         mounts.add(Mount.same(library));
+        Path customization = library.resolve("sitecustomize.py"); // on Debian, a link into /etc
+        if (Files.isSymbolicLink(customization) && Files.exists(customization)) {
+            mounts.add(Mount.same(customization.toRealPath()));
+        }
         mounts.addAll(libraries.mounts(binaries));
-        Path compiled =
-                compiledHarness(interpreter, answer.get().get(0), answer.get().get(3));
+        Path compiled = compiledHarness(interpreter, python.version(), python.magic());
         mounts.add(Mount.same(compiled));
         return new Installation(
-                Toolchain.found(Language.PYTHON, answer.get().get(0), interpreter), List.copyOf(mounts), compiled);
+                Toolchain.found(Language.PYTHON, python.version(), interpreter), List.copyOf(mounts), compiled);
     }
 
     /// Precompiles the harness, which would otherwise take a third of every interpreter's startup.
-    ///
-    /// @param magic the interpreter's bytecode magic number, in hex; a release candidate has a different one
     private Path compiledHarness(Path interpreter, String version, String magic) {
         Path bytecode = harness.resolveSibling(version + "-harness.pyc");
         try {
@@ -136,13 +127,9 @@ public final class PythonSupport implements LanguageSupport {
         }
     }
 
-    private static boolean isRecent(String version) {
-        String[] parts = version.split("\\.");
-        return parts.length == 3 && parts[0].equals("3") && Integer.parseInt(parts[1]) >= 10;
-    }
-
     private SandboxedProcess startInterpreter(Limits limits) throws IOException {
-        Path interpreter = toolchain().home().orElseThrow(() -> new IOException(ADVICE));
+        Path interpreter =
+                toolchain().home().orElseThrow(() -> new IOException(toolchain().advice()));
         List<String> command = List.of(
                 interpreter.toString(),
                 "-I",

@@ -22,11 +22,14 @@ final class StdioCpp implements StdioLanguage {
     private static final long OVERHEAD_BYTES = 32L << 20;
     private static final Path SYSTEM = Path.of("/usr");
 
+    /// macOS has no static C library.
+    private static final String LINKING = System.getProperty("os.name").equals("Linux") ? "-static" : "";
+
     /// C or C++.
     enum Dialect {
-        C("install a C compiler, such as: apt-get install gcc", "c", "gnu17", "gnu11"),
+        C(InstallAdvice.C.install("a C compiler"), "c", "gnu17", "gnu11"),
         /// C sources in a C++ program are compiled as C++.
-        CPP("install a C++ compiler, such as: apt-get install g++", "c++", "gnu++20", "gnu++17");
+        CPP(InstallAdvice.CPP.install("a C++ compiler"), "c++", "gnu++20", "gnu++17");
 
         private final String advice;
         private final String language;
@@ -91,7 +94,7 @@ final class StdioCpp implements StdioLanguage {
     }
 
     private String command(Path tool, String standard, String sources) {
-        return "%s -x %s -O2 -std=%s -w -static -Isrc -o out/program %s -lm"
-                .formatted(tool, dialect.language, standard, sources);
+        return "%s -x %s -O2 -std=%s -w %s -Isrc -o out/program %s -lm"
+                .formatted(tool, dialect.language, standard, LINKING, sources);
     }
 }

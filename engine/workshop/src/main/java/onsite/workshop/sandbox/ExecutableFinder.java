@@ -12,7 +12,8 @@ import java.util.Set;
 
 /// Finds executables on the host.
 public final class ExecutableFinder {
-    private static final List<String> USUAL = List.of("/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin");
+    private static final List<String> USUAL =
+            List.of("/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin", "/opt/homebrew/bin");
 
     private ExecutableFinder() {}
 

@@ -144,8 +144,12 @@ type process struct {
 
 func startSecond() *process {
 	var questions, answers [2]int
-	mustAll(syscall.Pipe2(questions[:], syscall.O_CLOEXEC), syscall.Pipe2(answers[:], syscall.O_CLOEXEC))
-	_, err := syscall.ForkExec("/proc/self/exe", []string{"second"}, &syscall.ProcAttr{
+	mustAll(syscall.Pipe(questions[:]), syscall.Pipe(answers[:]))
+	for _, end := range append(questions[:], answers[:]...) {
+		syscall.CloseOnExec(end)
+	}
+	program, _ := syscall.Getenv("ONSITE_PROGRAM")
+	_, err := syscall.ForkExec(program, []string{"second"}, &syscall.ProcAttr{
 		Env:   append(syscall.Environ(), "ONSITE_SECOND=1"),
 		Files: []uintptr{uintptr(questions[0]), uintptr(answers[1]), 2},
 	})
@@ -197,7 +201,8 @@ func takeChannels() (judge, answers int) {
 	mustAll(err1, err2, err3)
 	syscall.CloseOnExec(judge)
 	syscall.CloseOnExec(answers)
-	mustAll(dup2(nothing, 0), dup2(2, 1))
+	replace(0, nothing)
+	replace(1, 2)
 	return judge, answers
 }
 
@@ -209,7 +214,13 @@ func mustAll(errs ...error) {
 	}
 }
 
-func dup2(from, to int) error { return syscall.Dup3(from, to, 0) }
+// replace is dup2, which Linux on ARM lacks, as macOS lacks dup3. A new descriptor gets the lowest free number.
+func replace(descriptor, with int) {
+	mustAll(syscall.Close(descriptor))
+	if got, _ := syscall.Dup(with); got != descriptor {
+		panic("the harness lost descriptor " + strconv.Itoa(descriptor))
+	}
+}
 
 // lines reads the judge's channel.
 type lines struct {
@@ -306,7 +317,7 @@ type leftBehind struct {
 func (l *leftBehind) settle() {
 	for taken := 0; runtime.NumGoroutine() > l.known && l.naps > 0 && taken < 100; taken++ {
 		runtime.Gosched()
-		syscall.Nanosleep(&syscall.Timespec{Nsec: 1_000_000}, nil)
+		syscall.Select(0, nil, nil, nil, &syscall.Timeval{Usec: 1_000}) // macOS has no Nanosleep
 		l.naps--
 	}
 	l.known = runtime.NumGoroutine()
