@@ -82,7 +82,6 @@ if stale; then
     check_folder
     find_jdk || missing=jdk
     command -v mvn >/dev/null 2>&1 || missing="$missing maven"
-    [ "$(uname -s)" != Linux ] || command -v bwrap >/dev/null 2>&1 || missing="$missing bubblewrap"
     provide_missing
     check_maven
     in_turn build

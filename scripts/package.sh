@@ -122,8 +122,8 @@ Version: $version
 Architecture: $debian
 Maintainer: The Onsite project
 Installed-Size: $(find "$folder" -type f -printf '%s\n' | awk '{ sum += int(($1 + 1023) / 1024) } END { print sum }')
-Depends: bubblewrap (>= 0.5), libc6, libstdc++6, zlib1g
-Recommends: python3 (>= 3.10)
+Depends: libc6, libstdc++6, zlib1g
+Recommends: bubblewrap (>= 0.5), python3 (>= 3.10)
 Suggests: golang-go, ffmpeg
 Section: education
 Priority: optional

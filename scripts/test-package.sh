@@ -118,8 +118,7 @@ if ! compgen -G "$work/*.deb" >/dev/null; then
     say "There's no .deb to test on this system."
 elif [ "$(id -u)" = 0 ] && [ ! -e /opt/onsite ] && [ ! -e /usr/bin/onsite ]; then
     installed=yes
-    # Bubblewrap may come from elsewhere than a package.
-    dpkg --ignore-depends=bubblewrap --install "$work"/*.deb >/dev/null
+    dpkg --install "$work"/*.deb >/dev/null
     check_licenses /opt/onsite
     try ".deb, installed" /usr/bin/onsite
 else

@@ -34,7 +34,6 @@ class LauncherTest {
                 List.of("onsite", "scripts/build.sh", "scripts/jdk.sh", "scripts/install.sh", "scripts/commit.sh")) {
             Files.copy(Path.of("..", file), root.resolve(file));
         }
-        program(folder.resolve("bin/bwrap"), "");
     }
 
     private static void program(Path file, String script) throws IOException {

@@ -31,7 +31,7 @@ class JudgeTest {
 
     @Test
     void submissionsAreIsolatedWhereTheseTestsRun() {
-        assertThat(Fixture.workshop().environment().sandbox()).startsWith("bubblewrap+");
+        assertThat(Fixture.workshop().environment().sandbox()).matches("(bubblewrap|landlock|seatbelt)\\+.*");
         assertThat(Fixture.workshop().environment().isolates()).isTrue();
     }
 

@@ -23,7 +23,8 @@ record HostCommand(String script, Map<String, String> environment) {
         ports.ifPresent(range -> environment.put(PrivateNetwork.PORTS_VARIABLE, range.first() + "-" + range.last()));
         List<String> command =
                 spec.command().stream().map(word -> onHost(word, spec, scratch)).toList();
-        String script = "set -e; cd %s; unset OLDPWD; %s%sexec %s"
+        // Ctrl+C in the terminal ends the server. It must not look as if the submission had failed.
+        String script = "set -e; trap '' INT HUP; cd %s; unset OLDPWD; %s%sexec %s"
                 .formatted(
                         ShellQuoting.quote(scratch.path().toString()),
                         spec.rlimits(),
