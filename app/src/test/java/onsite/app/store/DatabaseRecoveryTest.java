@@ -38,6 +38,9 @@ class DatabaseRecoveryTest {
     private static byte[] whole;
     private static Set<String> original;
 
+    /// Numbered from 1. They move with every migration.
+    private static Set<Integer> schemaPages;
+
     @TempDir
     private Path folder;
 
@@ -49,6 +52,10 @@ class DatabaseRecoveryTest {
         }
         whole = Files.readAllBytes(file);
         original = rows(file);
+        schemaPages = Jdbi.create("jdbc:sqlite:" + file)
+                .withHandle(handle -> handle.createQuery("select pageno from dbstat where name = 'sqlite_schema'")
+                        .mapTo(Integer.class)
+                        .set());
     }
 
     /// Rows of all sizes: many to a page, and one across several pages.
@@ -113,7 +120,13 @@ class DatabaseRecoveryTest {
     void oneDestroyedPageCostsOnlyItsRowsAndEachIsListed() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 12; seed++) {
-            Salvaged got = salvage(withPagesDestroyed(new Random(seed * 7919L), 1));
+            byte[] bytes = withPagesDestroyed(new Random(seed * 7919L), 1);
+            Salvaged got = salvage(bytes);
+            if (schemaPages.contains(Arrays.mismatch(bytes, whole) / PAGE + 1)) {
+                // As without its header, SQLite can't open the file to confirm that nothing is missing.
+                assertThat(got.rows().equals(original)).as("seed %d", seed).isTrue();
+                continue;
+            }
 
             assertThat(original.containsAll(got.rows())).as("seed %d", seed).isTrue();
             assertThat(got.losses().complete()).as("seed %d", seed).isTrue();
