@@ -47,7 +47,7 @@ services:
     volumes:
       - worker:/data
     healthcheck:
-      disable: true # it opens no port
+      test: [NONE] # it opens no port
     depends_on:
       server:
         condition: service_healthy # it creates the tables
