@@ -58,6 +58,40 @@ class TxnRwRegister(right.TxnRwRegister):
     store = "lww-kv"
 
 
+class TxnListAppend(TxnRwRegister):
+    pass
+
+
+class KeepsThree(right.Kafka):
+    def poll(self, body):
+        logs = (yield from super().poll(body))["msgs"]
+        return {"msgs": {key: [pair for pair in log if pair[0] < 3] for key, log in logs.items()}}
+
+
+class RefusesLatePolls(right.Kafka):
+    polls = 0
+
+    def poll(self, body):
+        self.polls += 1
+        return super().poll(body) if self.polls < 20 else {"type": "error", "code": 11}
+
+
+class EvictsOldKeys(right.LinKv):
+    newest = 0
+
+    def read(self, body):
+        self.newest = max(self.newest, body["key"])
+        return super().read(body) if body["key"] > self.newest - 4 else {"type": "error", "code": 20}
+
+
+class NeverReplicates(right.TxnRwRegister):
+    def get(self, key, default):
+        return super().get(self.me, default)
+
+    def swap(self, key, old, new):
+        return super().swap(self.me, old, new)
+
+
 class SendsOnce(right.Broadcast):
     def repeat(self):
         pass

@@ -170,6 +170,24 @@ class Kafka(Stored):
         return {"offsets": offsets}
 
 
+class ReluctantKafka(Kafka):
+    """Of three polls, one fails, one returns nothing, and one returns a single message."""
+
+    polls = itertools.count()
+
+    def poll(self, body):
+        turn = next(self.polls) % 3
+        if turn < 2:
+            return {"msgs": {}} if turn else {"type": "error", "code": 11}
+        logs = (yield from super().poll(body))["msgs"]
+        return {"msgs": dict([(key, log[:1]) for key, log in logs.items() if log][:1])}
+
+
+class LeaderOnlyKafka(Kafka):
+    def poll(self, body):
+        return super().poll(body) if self.me == "n0" else {"type": "error", "code": 11}
+
+
 class LinKv(Stored):
     def read(self, body):
         return (yield self.store, body)
@@ -184,10 +202,16 @@ class TxnRwRegister(Stored):
         for function, key, value in body["txn"]:
             if function == "w":
                 new[str(key)] = value
-            done.append([function, key, new.get(str(key))])
+            elif function == "append":
+                new[str(key)] = new.get(str(key), []) + [value]
+            done.append([function, key, new.get(str(key)) if function == "r" else value])
         if (yield from self.swap("root", old, new)):
             return {"txn": done}
         return {"type": "error", "code": 30}
+
+
+class TxnListAppend(TxnRwRegister):
+    pass
 
 
 def start(classes):

@@ -5,17 +5,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import onsite.app.command.CommandContext;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
-import onsite.app.terminal.Terminal;
 import onsite.exercise.Language;
 import onsite.labs.maelstrom.MaelstromRunner;
 import onsite.labs.maelstrom.NodeLaunchSpec;
+import onsite.labs.maelstrom.RunListener;
 import onsite.labs.maelstrom.RunReport;
 import onsite.labs.maelstrom.RunSettings;
+import onsite.labs.maelstrom.RunVerdict;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +47,8 @@ public final class MaelstromCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WORKLOAD",
             hideParamSyntax = true,
-            description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv or txn-rw-register")
+            description =
+                    "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv, txn-rw-register or txn-list-append")
     private List<String> words = List.of();
 
     @Option(
@@ -60,6 +63,9 @@ public final class MaelstromCommand implements Callable<Integer> {
     @Mixin
     private MaelstromOptions options = new MaelstromOptions();
 
+    @Mixin
+    private MaelstromOnlyOptions missing = new MaelstromOnlyOptions();
+
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
@@ -71,14 +77,10 @@ public final class MaelstromCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         List<String> typed = spec.commandLine().getParseResult().expandedArgs();
         int passed = typed.contains("--") ? typed.size() - typed.indexOf("--") - 1 : 0;
+        missing.refuse();
         RunSettings settings = options.settings(workload(words.subList(0, words.size() - passed)));
-        RunReport report = run(command(words.subList(words.size() - passed, words.size())), settings);
-        var printed = new MaelstromReport(settings, report);
-        if (json) {
-            context.out().println(printed.json());
-        } else {
-            printed.print(context.terminal());
-        }
+        int runs = options.testCount();
+        RunReport report = repeat(command(words.subList(words.size() - passed, words.size())), settings, runs);
         return switch (report.conclusion().validity()) {
             case VALID -> ExitCode.DONE;
             case INVALID -> ExitCode.NOT_ACCEPTED;
@@ -107,12 +109,58 @@ public final class MaelstromCommand implements Callable<Integer> {
         }
     }
 
-    private RunReport run(NodeLaunchSpec command, RunSettings settings) throws IOException, InterruptedException {
-        Terminal terminal = context.terminal();
+    /// Runs until a result isn't valid, and returns the last report. With `--json`, prints only that one.
+    private RunReport repeat(NodeLaunchSpec command, RunSettings settings, int runs)
+            throws IOException, InterruptedException {
         // Nodes bring their own runtime, and the program runner for Python starts fastest.
-        try (SharedProgramRunner shared = context.runnerForOneSubmission(Language.PYTHON);
-                var progress = new ProgressLine(terminal)) {
-            return MaelstromRunner.run(shared.runner(), command, settings, new Random(), progress::detail);
+        try (SharedProgramRunner shared = context.runnerForOneSubmission(Language.PYTHON)) {
+            for (int run = 1; ; run++) {
+                RunReport report;
+                try (var progress = new ProgressLine(context.terminal())) {
+                    report = MaelstromRunner.run(shared.runner(), command, settings, new Random(), listener(progress));
+                }
+                boolean last = run == runs || report.conclusion().validity() != RunVerdict.Validity.VALID;
+                var printed = new MaelstromReport(settings, report);
+                if (!json) {
+                    if (runs > 1) {
+                        context.out().println((run > 1 ? "\n" : "") + "Run " + run + " of " + runs);
+                    }
+                    printed.print(context.terminal());
+                } else if (last) {
+                    context.out().println(runs > 1 ? printed.json().put("run", run) : printed.json());
+                }
+                if (last) {
+                    return report;
+                }
+            }
         }
+    }
+
+    private RunListener listener(ProgressLine progress) {
+        return new RunListener() {
+            @Override
+            public void phase(String description) {
+                progress.detail(description);
+            }
+
+            @Override
+            public void sent(Supplier<String> message) {
+                if (options.logsSent()) {
+                    log("sent " + message.get());
+                }
+            }
+
+            @Override
+            public void received(Supplier<String> message) {
+                if (options.logsReceived()) {
+                    log("recv " + message.get());
+                }
+            }
+
+            private void log(String line) {
+                progress.erase();
+                context.terminal().err().println(line);
+            }
+        };
     }
 }

@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.terminal.BadInputException;
 import onsite.labs.maelstrom.ConsistencyModel;
@@ -18,10 +20,14 @@ import picocli.CommandLine.Option;
 /// The options of `lab run`, which have the same names as Maelstrom's.
 final class MaelstromOptions {
     private static final int REQUESTS_MAX = 100_000;
+    private static final int NODES_MAX = 100;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @Option(names = "--node-count", paramLabel = "N", description = "default: 5")
-    private String nodeCount = "5";
+    private @Nullable String nodeCount;
+
+    @Option(names = "--nodes", paramLabel = "NAMES", description = "such as n1,n2,n3; --node-count overrides it")
+    private @Nullable String nodeNames;
 
     @Option(
             names = "--concurrency",
@@ -66,20 +72,47 @@ final class MaelstromOptions {
             names = "--consistency-models",
             paramLabel = "NAMES",
             description =
-                    "for txn-rw-register: read-uncommitted, read-committed, serializable or strict-serializable (default)")
+                    "for transactions: read-uncommitted, read-committed, serializable or strict-serializable (default)")
     private String models = "strict-serializable";
+
+    @Option(
+            names = "--key-count",
+            paramLabel = "N",
+            description = "for kafka and transactions: keys in use at a time (default: 4)")
+    private String keyCount = String.valueOf(RunSettings.Keys.DEFAULT.count());
+
+    @Option(
+            names = "--max-writes-per-key",
+            paramLabel = "N",
+            description = "for kafka and transactions: move on to new keys after that many")
+    private @Nullable String writesMax;
+
+    @Option(names = "--max-txn-length", paramLabel = "N", description = "operations in a transaction (default: 4)")
+    private String txnLengthMax = String.valueOf(RunSettings.Keys.DEFAULT.txnLengthMax());
+
+    @Option(
+            names = "--test-count",
+            paramLabel = "N",
+            description = "runs; stops at the first that isn't valid (default: 1)")
+    private String testCount = "1";
+
+    @Option(names = "--log-net-send", description = "print every message to standard error when it's sent")
+    private boolean logsSent;
+
+    @Option(names = "--log-net-recv", description = "print every message to standard error when it arrives")
+    private boolean logsReceived;
 
     @Option(names = "--log-stderr", description = "show the end of every node's standard error")
     private boolean allLogs;
 
     RunSettings settings(String workload) {
-        int nodes = whole("--node-count", nodeCount, 100);
+        List<String> nodes = nodes();
         RunSettings.Links links = links();
         return new RunSettings(
                 choice("workload", workload, WorkloadKind.values()),
                 nodes,
                 concurrency.matches("\\d{1,2}n")
-                        ? nodes * whole("--concurrency", concurrency.replace("n", ""), 99)
+                        ? nodes.size() * whole("--concurrency", concurrency.replace("n", ""), 99)
                         : whole("--concurrency", concurrency, 1_000),
                 number("--rate", rate, 0.01, 100_000),
                 seconds(number("--time-limit", timeLimit, 0.1, 3_600)),
@@ -93,7 +126,46 @@ final class MaelstromOptions {
                         .map(name -> choice("consistency model", name.strip(), ConsistencyModel.values()))
                         .max(Comparator.naturalOrder())
                         .orElseThrow(),
+                new RunSettings.Keys(
+                        whole("--key-count", keyCount, 100),
+                        writesMax == null
+                                ? OptionalInt.empty()
+                                : OptionalInt.of(whole("--max-writes-per-key", writesMax, REQUESTS_MAX)),
+                        whole("--max-txn-length", txnLengthMax, 20)),
                 allLogs);
+    }
+
+    int testCount() {
+        return whole("--test-count", testCount, 1_000);
+    }
+
+    boolean logsSent() {
+        return logsSent;
+    }
+
+    boolean logsReceived() {
+        return logsReceived;
+    }
+
+    private List<String> nodes() {
+        if (nodeCount != null || nodeNames == null) {
+            return RunSettings.numberedNodes(nodeCount == null ? 5 : whole("--node-count", nodeCount, NODES_MAX));
+        }
+        List<String> names =
+                Stream.of(nodeNames.split(",", -1)).map(String::strip).toList();
+        if (names.size() > NODES_MAX
+                || Set.copyOf(names).size() < names.size()
+                || !names.stream().allMatch(name -> name.matches("[\\w.-]{1,64}"))) {
+            throw new BadInputException("--nodes must be up to %d different names such as n1,n2,n3, not %s."
+                    .formatted(NODES_MAX, nodeNames));
+        }
+        for (String name : names) {
+            if (RunSettings.isReserved(name)) {
+                throw new BadInputException(
+                        "%s is the name of a client or a service. Use names such as --nodes n1,n2,n3.".formatted(name));
+            }
+        }
+        return names;
     }
 
     private RunSettings.Links links() {

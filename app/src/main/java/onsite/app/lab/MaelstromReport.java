@@ -18,7 +18,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
     /// Evidence is JSON, which reads worse when it's wrapped.
     private static final int LINE_WIDTH = 400;
 
-    String json() {
+    ObjectNode json() {
         var mapper = new ObjectMapper();
         RunVerdict conclusion = report.conclusion();
         ObjectNode json = mapper.createObjectNode();
@@ -37,7 +37,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
         report.latency().ifPresent(it -> json.set("latencyMillis", mapper.valueToTree(it)));
         report.propagation().ifPresent(it -> json.set("propagationMillis", mapper.valueToTree(it)));
         json.set("stderr", mapper.valueToTree(report.logs()));
-        return json.toString();
+        return json;
     }
 
     void print(Terminal terminal) {

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import onsite.app.Ran;
 import onsite.labs.maelstrom.ConsistencyModel;
 import onsite.labs.maelstrom.RunSettings;
@@ -56,7 +57,7 @@ class MaelstromCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     --bin sh                                        | Name a workload
-                    txn-list-append --bin sh                        | Onsite has no workload txn-list-append. Use one of: echo, unique-ids,
+                    lin-tso --bin sh                                | Onsite has no workload lin-tso. Use one of: echo, unique-ids,
                     echo --bin ./nowhere                            | There is no program ./nowhere.
                     echo --bin /                                    | is a folder
                     echo --bin sh stray                             | stray isn't an option
@@ -65,6 +66,16 @@ class MaelstromCommandTest {
                     echo --bin sh --rate NaN                        | --rate must be a number
                     echo --bin sh --availability 2                  | --availability must be a number from 0 to 1, not 2.
                     echo --bin sh --nemesis kill                    | Onsite has no nemesis kill.
+                    echo --bin sh --nodes n1,n1                     | --nodes must be up to 100 different names
+                    echo --bin sh --nodes n1,                       | --nodes must be up to 100 different names
+                    echo --bin sh --nodes n1,c1                     | c1 is the name of a client or a service.
+                    echo --bin sh --nodes lin-kv                    | lin-kv is the name of a client or a service.
+                    echo --bin sh --test-count 0                    | --test-count must be a whole number
+                    kafka --bin sh --max-writes-per-key 0           | --max-writes-per-key must be a whole number
+                    echo --bin sh --node n1 --node n2               | Onsite has no --node or --nodes-file. Use --nodes
+                    echo --bin sh --no-ssh                          | Onsite has no SSH options
+                    echo --bin sh --username me                     | Onsite has no SSH options
+                    echo --bin sh --logging-json                    | Onsite has no --logging-json. Use --json
                     -w echo --bin sh --consistency-models read-atomic | Onsite has no consistency model read-atomic.
                     """)
     void badUsageGetsOneSentence(String words, String sentence) {
@@ -78,9 +89,9 @@ class MaelstromCommandTest {
 
     @Test
     void anOptionThatOnlyMaelstromHasIsRefusedByName() {
-        Ran ran = run("echo --bin sh --log-net-send");
+        Ran ran = run("echo --bin sh --leave-db-running");
 
-        assertThat(ran.err()).contains("--log-net-send");
+        assertThat(ran.err()).contains("--leave-db-running");
         assertThat(ran.exit()).isEqualTo(2);
     }
 
@@ -98,6 +109,42 @@ class MaelstromCommandTest {
         assertThat(settings.links().partitionInterval()).isPresent();
         assertThat(settings.topology()).isEqualTo(Topology.TREE4);
         assertThat(settings.consistency()).isEqualTo(ConsistencyModel.READ_COMMITTED);
+    }
+
+    @Test
+    void acceptsTheOptionsOfMaelstromsTutorial() {
+        String words = "--nodes a,b --concurrency 3n --key-count 2 --max-writes-per-key 16 --max-txn-length 7";
+
+        RunSettings settings = CommandLine.populateCommand(new MaelstromOptions(), words.split(" "))
+                .settings("txn-list-append");
+
+        assertThat(settings.nodes()).containsExactly("a", "b");
+        assertThat(settings.clients()).isEqualTo(6);
+        assertThat(settings.keys()).isEqualTo(new RunSettings.Keys(2, OptionalInt.of(16), 7));
+        assertThat(CommandLine.populateCommand(new MaelstromOptions(), "--node-count", "1", "--nodes", "a,b")
+                        .settings("echo")
+                        .nodes())
+                .containsExactly("n0");
+    }
+
+    @Test
+    @Tag("long")
+    void repeatsUntilARunIsNotValidAndLogsMessages() throws IOException {
+        String words = "echo --nodes solo --time-limit 0.1 --test-count 2 --bin " + node("rwxr-xr-x");
+
+        Ran valid = run(words + " --log-net-send");
+        assertThat(valid.exit()).as(valid.out() + valid.err()).isZero();
+        assertThat(valid.out()).containsSubsequence("Run 1 of 2\nValid", "Run 2 of 2\nValid");
+        assertThat(valid.err())
+                .contains("sent ", "c1 to solo: {\"type\":\"echo\"", "solo to c1: ")
+                .doesNotContain("recv ");
+
+        Ran invalid = run(words + " --json --log-net-recv -- !");
+        assertThat(invalid.exit()).isEqualTo(1);
+        assertThat(invalid.out()).hasLineCount(1).contains("\"run\":1");
+        assertThat(invalid.err())
+                .contains("recv ", "c1 to solo: ", "solo to c1: ")
+                .doesNotContain("sent ");
     }
 
     @Test

@@ -1,8 +1,5 @@
 package onsite.labs.maelstrom;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,10 +11,13 @@ import onsite.linearizability.LinearizabilityResult;
 import onsite.linearizability.Operation;
 import onsite.linearizability.SearchBudget;
 
-/// Finds isolation anomalies that a consistency model forbids, in transactions that share keys. The names come from
-/// Adya, "Weak Consistency" (1999). Every dependency edge here holds in all orders that could explain the responses, so
-/// a cycle is a proof.
+/// Finds isolation anomalies that a consistency model forbids, in transactions that share registers. The names come
+/// from Adya, "Weak Consistency" (1999). Every dependency edge here holds in all orders that could explain the
+/// responses, so a cycle is a proof.
 final class AnomalyDetector {
+    static final String REAL_TIME_CYCLE =
+            "each must come before the next, by real time or by what they read, as after a stale read";
+
     private static final RunVerdict UNDECIDED = RunVerdict.unknown(
             "Onsite found no anomaly, but there are too many orders of the transactions to try them all.");
 
@@ -127,7 +127,7 @@ final class AnomalyDetector {
         return found.or(() -> cycle(
                         (first, second) ->
                                 first.precedes(second) || readsFrom(first, second) || misses(first, second, true),
-                        "each must come before the next, by real time or by what they read, as after a stale read"))
+                        REAL_TIME_CYCLE))
                 .or(() -> conclusion(strict));
     }
 
@@ -147,49 +147,8 @@ final class AnomalyDetector {
 
     /// @param edge whether the first transaction must come before the second one
     private Optional<RunVerdict> cycle(BiPredicate<Transaction, Transaction> edge, String meaning) {
-        var edges = new ArrayList<BitSet>();
-        for (Transaction from : all) {
-            var targets = new BitSet();
-            for (int to = 0; to < all.size(); to++) {
-                targets.set(to, from.call() != all.get(to).call() && edge.test(from, all.get(to)));
-            }
-            edges.add(targets);
-        }
-        return IntStream.range(0, all.size())
-                .mapToObj(start -> shortestCycle(edges, start))
-                .filter(cycle -> !cycle.isEmpty())
-                .min(Comparator.comparingInt(List::size))
-                .map(cycle -> new RunVerdict(
-                        RunVerdict.Validity.INVALID,
-                        "%s closes a cycle of %d transactions: %s."
-                                .formatted(cycle.getLast().name(), cycle.size(), meaning),
-                        cycle.stream().map(Transaction::line).toList()));
-    }
-
-    /// Breadth-first. Empty if no cycle goes through the start.
-    private List<Transaction> shortestCycle(List<BitSet> edges, int start) {
-        int[] parents = new int[all.size()];
-        var reached = new BitSet();
-        var queue = new ArrayDeque<>(List.of(start));
-        while (!queue.isEmpty()) {
-            int from = queue.removeFirst();
-            BitSet targets = edges.get(from);
-            if (targets.get(start)) {
-                var cycle = new ArrayList<Transaction>();
-                for (int at = from; at != start; at = parents[at]) {
-                    cycle.addFirst(all.get(at));
-                }
-                cycle.addFirst(all.get(start));
-                return cycle;
-            }
-            for (int to = targets.nextSetBit(0); to >= 0; to = targets.nextSetBit(to + 1)) {
-                if (!reached.get(to)) {
-                    reached.set(to);
-                    parents[to] = from;
-                    queue.addLast(to);
-                }
-            }
-        }
-        return List.of();
+        var graph = new DependencyGraph(all);
+        graph.addAll(edge);
+        return graph.cycle(meaning);
     }
 }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import onsite.linearizability.SearchBudget;
 
 /// `g-counter` and `pn-counter`: in the end, every node has the sum of the acknowledged deltas, plus any subset of the
@@ -15,6 +17,7 @@ final class CounterWorkload implements Workload {
     private final int deltaMin;
     private final Random random;
     private final List<Integer> open = new ArrayList<>();
+    private final Map<String, RequestResponsePair> finalReads = new TreeMap<>();
     private long sum;
     private boolean changed;
 
@@ -46,19 +49,32 @@ final class CounterWorkload implements Workload {
     }
 
     @Override
-    public boolean converges() {
+    public boolean mayLag() {
         return true;
     }
 
     @Override
-    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
+    public List<ObjectNode> finalReads(String node) {
+        return finalReads.containsKey(node) ? List.of() : List.of(MessageJson.of("read"));
+    }
+
+    @Override
+    public boolean seeFinal(RequestResponsePair read) {
+        if (read.isOk()) {
+            finalReads.put(read.node(), read);
+        }
+        return read.isOk();
+    }
+
+    @Override
+    public RunVerdict check(SearchBudget budget) {
         long lowest = sum + open.stream().mapToLong(delta -> Math.min(delta, 0)).sum();
         // Bit i says whether lowest + i is possible. Leaving out a negative delta adds its size.
         BigInteger possible = BigInteger.ONE;
         for (int delta : open) {
             possible = possible.or(possible.shiftLeft(Math.abs(delta)));
         }
-        for (RequestResponsePair read : finalReads) {
+        for (RequestResponsePair read : finalReads.values()) {
             long value = read.integer(read.field("value"));
             if (value < lowest || value >= lowest + possible.bitLength() || !possible.testBit((int) (value - lowest))) {
                 String others =

@@ -2,7 +2,6 @@ package onsite.labs.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import onsite.linearizability.SearchBudget;
 
 /// `echo`: every response repeats its request's text.
@@ -24,7 +23,7 @@ final class EchoWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
+    public RunVerdict check(SearchBudget budget) {
         return RunVerdict.valid("Every answer repeated its request.");
     }
 }

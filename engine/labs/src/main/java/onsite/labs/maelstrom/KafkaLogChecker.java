@@ -7,21 +7,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Checks one log against what clients have observed. Offsets may have gaps, and polls may lag by any amount, but a
-/// poll never skips a message.
+/// Checks one log against what clients have observed. Offsets may have gaps, and polls may lag, but a poll never
+/// skips a message, and in the end, some node returns every acknowledged one.
 final class KafkaLogChecker {
     private final String key;
     private final NavigableMap<Long, Entry> byOffset = new TreeMap<>();
     private final Map<Long, Entry> byMessage = new HashMap<>();
     private final Map<Long, Send> sends = new HashMap<>();
     private final Map<Integer, Entry> lastSends = new HashMap<>();
+    private final NavigableMap<Long, Entry> acknowledged = new TreeMap<>();
+
+    /// The next offset of the final polls, for each node that has answered one.
+    private final Map<String, Long> finalOffsets = new TreeMap<>();
+
     private final List<Jump> jumps = new ArrayList<>();
     private final List<Commit> commits = new ArrayList<>();
     private final List<Listing> listings = new ArrayList<>();
+    private long furthestOffset;
+    private String furthestPoll = "";
 
     private record Entry(long offset, long message, String node, String line) {}
 
@@ -47,6 +55,7 @@ final class KafkaLogChecker {
         }
         var entry = new Entry(send.integer(send.field("offset")), message, send.node(), line);
         place(entry);
+        acknowledged.put(entry.offset(), entry);
         Entry before = lastSends.put(send.client(), entry);
         if (before != null && before.offset() > entry.offset()) {
             throw new RunAbortedException(RunVerdict.invalid(
@@ -57,8 +66,7 @@ final class KafkaLogChecker {
         }
     }
 
-    /// @param messages at least one
-    /// @return the last offset
+    /// @return the last offset, or the one before `from` if there are no messages
     long polled(RequestResponsePair poll, long from, JsonNode messages) {
         String line = poll.line();
         long next = from;
@@ -80,6 +88,48 @@ final class KafkaLogChecker {
             next = offset + 1;
         }
         return next - 1;
+    }
+
+    /// @return whether the poll returned a message
+    boolean finalPolled(RequestResponsePair poll, long from, JsonNode messages) {
+        long next = polled(poll, from, messages) + 1;
+        finalOffsets.put(poll.node(), next);
+        furthestPoll = next >= furthestOffset ? poll.line() : furthestPoll;
+        furthestOffset = Math.max(furthestOffset, next);
+        return next > from;
+    }
+
+    /// Returns where a node's next final poll starts, if it lags, or if no node has returned the whole log. So
+    /// followers
+    /// may refuse to be polled.
+    OptionalLong finalOffset(String node) {
+        long next = finalOffsets.getOrDefault(node, furthestOffset);
+        return acknowledged.ceilingKey(next) == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(finalOffsets.getOrDefault(node, 0L));
+    }
+
+    Stream<String> laggingNodes() {
+        return finalOffsets.keySet().stream().filter(node -> finalOffset(node).isPresent());
+    }
+
+    /// Reports the first acknowledged message outside the offsets that the final polls covered.
+    Optional<RunVerdict> lostMessage() {
+        List<Entry> lost = acknowledged.values().stream()
+                .filter(it -> it.offset() < 0 || it.offset() >= furthestOffset)
+                .toList();
+        return lost.stream()
+                .findFirst()
+                .map(first -> RunVerdict.invalid(
+                        "%s acknowledged message %d at offset %d of %s, but no node's final polls returned it%s."
+                                .formatted(
+                                        first.node(),
+                                        first.message(),
+                                        first.offset(),
+                                        key,
+                                        lost.size() == 1 ? "" : " or %d more of that log".formatted(lost.size() - 1)),
+                        first.line(),
+                        furthestPoll.isEmpty() ? first.line() : furthestPoll));
     }
 
     private void place(Entry entry) {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import onsite.linearizability.History;
 import onsite.linearizability.Linearizability;
 import onsite.linearizability.LinearizabilityResult;
@@ -30,6 +32,10 @@ final class LinKvWorkload implements Workload {
     private final List<Operation> operations = new ArrayList<>();
     private final Map<Integer, String> lines = new HashMap<>();
     private final Map<Integer, Integer> lastWritten = new HashMap<>();
+
+    /// Keys with an acknowledged write, until any node answers a final read. Followers may refuse to.
+    private final Set<Integer> unread = new TreeSet<>();
+
     private int writes;
 
     /// With two clients for each node, one of them only reads. Otherwise, all clients of a deposed
@@ -69,6 +75,7 @@ final class LinKvWorkload implements Workload {
             add(exchange, argument, null, exchange.isOk() ? exchange.end() : Operation.NEVER);
             if (exchange.isOk()) {
                 lastWritten.put(request.path("key").asInt(), (int) value);
+                unread.add(request.path("key").asInt());
             }
         }
     }
@@ -80,7 +87,24 @@ final class LinKvWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
+    public List<ObjectNode> finalReads(String node) {
+        return unread.stream()
+                .map(key -> MessageJson.of("read").put("key", key))
+                .toList();
+    }
+
+    @Override
+    public boolean seeFinal(RequestResponsePair read) {
+        see(read);
+        boolean answered = read.isOk() || read.got(ErrorCode.KEY_DOES_NOT_EXIST);
+        if (answered) {
+            unread.remove(read.request().path("key").asInt());
+        }
+        return answered;
+    }
+
+    @Override
+    public RunVerdict check(SearchBudget budget) {
         operations.sort(Comparator.comparingInt(Operation::call));
         SequentialModel<?> register =
                 Objects.requireNonNull(SequentialModel.byName().get("cas-register"));

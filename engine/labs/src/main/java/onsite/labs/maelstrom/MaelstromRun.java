@@ -28,7 +28,7 @@ final class MaelstromRun implements AutoCloseable {
     private final RunSettings settings;
     private final List<String> names;
     private final Random random;
-    private final Consumer<String> progress;
+    private final RunListener listener;
     private final EventLoop loop = new EventLoop();
     private final Workload workload;
     private final MessageRouter router;
@@ -51,13 +51,13 @@ final class MaelstromRun implements AutoCloseable {
         }
     }
 
-    MaelstromRun(RunSettings settings, Random random, Consumer<String> progress) {
+    MaelstromRun(RunSettings settings, Random random, RunListener listener) {
         this.settings = settings;
         this.names = settings.nodes();
         this.random = random;
-        this.progress = progress;
+        this.listener = listener;
         this.workload = settings.workload().create(settings, random);
-        this.router = new MessageRouter(loop, settings.links(), names, random);
+        this.router = new MessageRouter(loop, settings.links(), names, random, listener);
         this.clients = new ClientPool(loop, router);
     }
 
@@ -107,7 +107,7 @@ final class MaelstromRun implements AutoCloseable {
     }
 
     private void initialize() throws InterruptedException {
-        progress.accept("starting the nodes");
+        listener.phase("starting the nodes");
         // All nodes start at once, on however few cores.
         Duration patience = settings.timeout().multipliedBy(10 + names.size()).dividedBy(5);
         askAll(
@@ -134,17 +134,21 @@ final class MaelstromRun implements AutoCloseable {
         }
     }
 
-    /// Sends a request to every node, each from a dedicated client.
+    /// Sends a request from the node's dedicated client.
+    private void ask(String node, ObjectNode request, Duration timeout, Consumer<RequestResponsePair> ended) {
+        clients.ask(settings.clients() + 1 + names.indexOf(node), node, request, timeout, ended);
+    }
+
     private void askAll(Function<String, ObjectNode> request, Duration timeout, Consumer<RequestResponsePair> ended)
             throws InterruptedException {
-        for (int i = 0; i < names.size(); i++) {
-            clients.ask(settings.clients() + 1 + i, names.get(i), request.apply(names.get(i)), timeout, ended);
+        for (String node : names) {
+            ask(node, request.apply(node), timeout, ended);
         }
         loop.runUntil(clients::isIdle);
     }
 
     private void sendRequests() throws InterruptedException {
-        progress.accept("sending requests");
+        listener.phase("sending requests");
         IntStream.rangeClosed(1, settings.clients()).forEach(idle::add);
         dueNanos = loop.now();
         endNanos = dueNanos + settings.timeLimit().toNanos();
@@ -186,34 +190,37 @@ final class MaelstromRun implements AutoCloseable {
         loop.after(Math.max(0, dueNanos - loop.now()), this::sendNext);
     }
 
-    private List<RequestResponsePair> finalReads() throws InterruptedException {
-        var reads = new ArrayList<RequestResponsePair>();
-        if (workload.converges()) {
-            progress.accept("letting the nodes catch up");
+    /// @return "unknown" if a node didn't answer a read that the check needs
+    private Optional<RunVerdict> finalReads() throws InterruptedException {
+        boolean reads = !workload.finalReads(names.getFirst()).isEmpty();
+        if (reads && (workload.mayLag() || router.traffic().partitions() > 0)) {
+            listener.phase("letting the nodes catch up");
             loop.runFor(settings.recovery());
-            askAll(_ -> MessageJson.of("read"), settings.timeout(), reads::add);
         }
-        return reads;
+        listener.phase("sending the final reads");
+        List<FinalReader> readers = names.stream()
+                .map(node -> new FinalReader(node, workload, settings, loop, (read, ended) -> {
+                    sent++;
+                    ask(node, read, settings.timeout(), ended);
+                }))
+                .toList();
+        readers.forEach(FinalReader::startPass);
+        loop.runUntil(() -> readers.stream().allMatch(FinalReader::isDone));
+        return readers.stream().flatMap(it -> it.unanswered().stream()).findFirst();
     }
 
-    private RunVerdict check(List<RequestResponsePair> finalReads) {
-        progress.accept("checking the answers");
+    private RunVerdict check(Optional<RunVerdict> unanswered) {
+        listener.phase("checking the answers");
         long deadline = loop.now() + CHECK_TIME.toNanos();
-        RunVerdict conclusion = workload.check(
-                finalReads.stream().filter(RequestResponsePair::isOk).toList(),
-                new SearchBudget(STATES_MAX, () -> loop.now() > deadline));
+        RunVerdict conclusion = workload.check(new SearchBudget(STATES_MAX, () -> loop.now() > deadline));
         if (conclusion.isInvalid()) {
             return conclusion;
         }
         return tally.unavailable(settings.availability())
+                .or(() -> unanswered.isEmpty() ? workload.lostWrite() : Optional.empty())
                 .or(tally::untested)
                 .or(() -> router.traffic().partitions() == 0 ? tally.stalled() : Optional.empty())
-                .or(() -> finalReads.stream()
-                        .filter(it -> !it.isOk())
-                        .findFirst()
-                        .map(it -> RunVerdict.unknown(
-                                "At the end, %s, so Onsite can't tell whether it caught up.".formatted(it.failure()),
-                                it.line())))
+                .or(() -> unanswered)
                 .orElse(conclusion);
     }
 

@@ -2,7 +2,6 @@ package onsite.labs.maelstrom;
 
 import java.io.IOException;
 import java.util.Random;
-import java.util.function.Consumer;
 import onsite.exercise.JudgingListener;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
@@ -14,19 +13,14 @@ public final class MaelstromRunner {
     private MaelstromRunner() {}
 
     /// @param random decides requests, delays and partitions. Runs differ anyway, because they depend on real time
-    /// @param progress gets a short description of each phase
     /// @throws IOException if our own infrastructure failed
     public static RunReport run(
-            ProgramRunner runner,
-            NodeLaunchSpec command,
-            RunSettings settings,
-            Random random,
-            Consumer<String> progress)
+            ProgramRunner runner, NodeLaunchSpec command, RunSettings settings, Random random, RunListener listener)
             throws IOException, InterruptedException {
         try (ExecutionSlot slot = runner.acquire(JudgingListener.NONE);
                 StdioProgram program = NodeSandboxMounts.program(command, runner);
                 ProgramGroup job = slot.runner().job();
-                var run = new MaelstromRun(settings, random, progress)) {
+                var run = new MaelstromRun(settings, random, listener)) {
             return run.play(job, program);
         }
     }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,16 +19,18 @@ import java.util.regex.Pattern;
 /// The network. It delays messages between servers, and drops those that cross a partition.
 /// Partitions separate only nodes: every node always reaches the clients and the services.
 final class MessageRouter {
+    static final Pattern CLIENT = Pattern.compile("c\\d{1,9}");
+
     /// Caps unread messages, because they're buffered in our memory.
     private static final long BACKLOG_BYTES_MAX = 64L << 20;
 
     private static final int BYTES_PER_MESSAGE = 100;
-    private static final Pattern CLIENT = Pattern.compile("c\\d{1,9}");
 
     private final EventLoop loop;
     private final RunSettings.Links links;
     private final List<String> names;
     private final Random random;
+    private final RunListener listener;
     private final BuiltInServices services;
     private final Map<String, Consumer<Delivery>> nodes = new HashMap<>();
     private final Map<String, AtomicLong> unread = new HashMap<>();
@@ -42,11 +45,12 @@ final class MessageRouter {
     /// @param read to be called once the node has consumed the line, from any thread
     record Delivery(String line, Runnable read) {}
 
-    MessageRouter(EventLoop loop, RunSettings.Links links, List<String> names, Random random) {
+    MessageRouter(EventLoop loop, RunSettings.Links links, List<String> names, Random random, RunListener listener) {
         this.loop = loop;
         this.links = links;
         this.names = List.copyOf(names);
         this.random = random;
+        this.listener = listener;
         this.services = new BuiltInServices(loop::now, random);
     }
 
@@ -55,7 +59,8 @@ final class MessageRouter {
     }
 
     void fromClient(MessageEnvelope message) {
-        Objects.requireNonNull(nodes.get(message.dest())).accept(delivery(message));
+        listener.sent(() -> logLine(message));
+        toNode(message, /* delayNanos= */ 0);
     }
 
     /// Routes a line that a node printed.
@@ -66,7 +71,9 @@ final class MessageRouter {
         if (!nodes.containsKey(message.src()) && !CLIENT.matcher(message.src()).matches()) {
             throw MessageEnvelope.misprint(node, line, "a message whose \"src\" isn't the node_id from init");
         }
+        listener.sent(() -> logLine(message));
         if (CLIENT.matcher(message.dest()).matches()) {
+            listener.received(() -> logLine(message));
             return Optional.of(message);
         }
         messages++;
@@ -81,7 +88,7 @@ final class MessageRouter {
         } else if (BuiltInServices.NAMES.contains(message.dest())) {
             toService(message, line);
         } else if (message.body().hasNonNull("msg_id")) {
-            toNode(message.reply(ErrorCode.NODE_NOT_FOUND.body("There is no node " + message.dest())), delay());
+            reply(message.reply(ErrorCode.NODE_NOT_FOUND.body("There is no node " + message.dest())));
         } else {
             throw MessageEnvelope.misprint(
                     node,
@@ -98,18 +105,34 @@ final class MessageRouter {
         loop.after(delay(), () -> {
             read.run();
             MessageEnvelope request = MessageEnvelope.parse(src, line);
+            listener.received(() -> logLine(request));
             messages++;
-            toNode(request.reply(services.answer(request)), delay());
+            reply(request.reply(services.answer(request)));
         });
     }
 
+    private void reply(MessageEnvelope response) {
+        listener.sent(() -> logLine(response));
+        toNode(response, delay());
+    }
+
+    private String logLine(MessageEnvelope message) {
+        return String.format(
+                Locale.ROOT, "%.3f s, %s to %s: %s", loop.now() / 1e9, message.src(), message.dest(), message.body());
+    }
+
     private void toNode(MessageEnvelope message, long delayNanos) {
-        Consumer<Delivery> input = Objects.requireNonNull(nodes.get(message.dest()));
+        String dest = message.dest();
+        Consumer<Delivery> input = Objects.requireNonNull(nodes.get(dest));
         Delivery delivery = delivery(message);
-        if (delayNanos == 0) {
+        Runnable arrive = () -> {
+            listener.received(() -> logLine(MessageEnvelope.parse(dest, delivery.line())));
             input.accept(delivery);
+        };
+        if (delayNanos == 0) {
+            arrive.run();
         } else {
-            loop.after(delayNanos, () -> input.accept(delivery));
+            loop.after(delayNanos, arrive);
         }
     }
 

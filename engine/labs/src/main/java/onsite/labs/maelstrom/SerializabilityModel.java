@@ -2,7 +2,9 @@ package onsite.labs.maelstrom;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +19,12 @@ import onsite.linearizability.SequentialModel;
 /// Models the keys of one round as a single object whose operations are transactions. Strict serializability is
 /// linearizability of that object. Serializability is the same if all transactions count as concurrent.
 final class SerializabilityModel implements SequentialModel<List<Long>> {
-    private SerializabilityModel() {}
+    /// The index of each key's value in the state.
+    private final Map<Integer, Integer> slots = new HashMap<>();
+
+    private SerializabilityModel(List<Transaction> transactions) {
+        transactions.forEach(each -> each.steps().forEach(step -> slots.putIfAbsent(step.key(), slots.size())));
+    }
 
     /// @param transactions in the order in which they started
     static LinearizabilityResult search(List<Transaction> transactions, boolean realTime, SearchBudget budget) {
@@ -46,7 +53,7 @@ final class SerializabilityModel implements SequentialModel<List<Long>> {
                         each.isOk() ? each.end() + shift : Operation.NEVER));
             }
         }
-        return Linearizability.check(new History(operations), new SerializabilityModel(), budget);
+        return Linearizability.check(new History(operations), new SerializabilityModel(transactions), budget);
     }
 
     static Transaction transaction(Operation operation) {
@@ -55,14 +62,14 @@ final class SerializabilityModel implements SequentialModel<List<Long>> {
 
     @Override
     public List<Long> start() {
-        return Collections.nCopies(TxnWorkload.KEYS, Transaction.NOTHING);
+        return Collections.nCopies(slots.size(), Transaction.NOTHING);
     }
 
     @Override
     public Optional<List<Long>> step(List<Long> state, Operation operation) {
         var values = new ArrayList<>(state);
         for (Transaction.Step step : transaction(operation).steps()) {
-            int slot = step.key() % TxnWorkload.KEYS;
+            int slot = Objects.requireNonNull(slots.get(step.key()));
             if (step.write()) {
                 values.set(slot, step.value());
             } else if (operation.finished() && values.get(slot) != step.value()) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import onsite.linearizability.SearchBudget;
 
 /// `broadcast` and `g-set`: in the end, every node has every acknowledged value. Earlier reads may
@@ -23,6 +24,7 @@ final class SetWorkload implements Workload {
     private final BitSet everRead = new BitSet();
     private final List<Sighting> sightings = new ArrayList<>();
     private final Map<Integer, Long> staleNanos = new HashMap<>();
+    private final Map<String, RequestResponsePair> finalReads = new TreeMap<>();
     private int next;
 
     /// The message and field names, which are all that differs between the two workloads.
@@ -101,13 +103,26 @@ final class SetWorkload implements Workload {
     }
 
     @Override
-    public boolean converges() {
+    public boolean mayLag() {
         return true;
     }
 
     @Override
-    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
-        for (RequestResponsePair read : finalReads) {
+    public List<ObjectNode> finalReads(String node) {
+        return finalReads.containsKey(node) ? List.of() : List.of(MessageJson.of("read"));
+    }
+
+    @Override
+    public boolean seeFinal(RequestResponsePair read) {
+        if (read.isOk()) {
+            finalReads.put(read.node(), read);
+        }
+        return read.isOk();
+    }
+
+    @Override
+    public RunVerdict check(SearchBudget budget) {
+        for (RequestResponsePair read : finalReads.values()) {
             BitSet lost = missing(read);
             if (!lost.isEmpty()) {
                 int value = lost.nextSetBit(0);

@@ -3,30 +3,54 @@ package onsite.labs.maelstrom;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// A transaction of `txn-rw-register`.
+/// A transaction of `txn-rw-register` or `txn-list-append`.
 ///
 /// @param steps only its writes, unless it succeeded
 /// @param name such as `client 2's transaction on n1`
-record Transaction(RequestResponsePair.Outcome outcome, List<Step> steps, int call, int end, String name, String line) {
+record Transaction(
+        RequestResponsePair.Outcome outcome,
+        List<Step> steps,
+        int call,
+        int end,
+        String node,
+        String name,
+        String line) {
     /// The result of reading a missing key.
     static final long NOTHING = Long.MIN_VALUE;
 
-    record Step(boolean write, int key, long value) {
-        /// Returns the write that this read observed.
+    /// @param write also true for an append
+    /// @param value for a read of a list, its last element
+    /// @param list empty unless it's a read of a list
+    record Step(boolean write, int key, long value, List<Long> list) {
+        static Step write(int key, long value) {
+            return new Step(true, key, value, List.of());
+        }
+
+        /// Returns the last write that this read observed.
         Step source() {
-            return new Step(true, key, value);
+            return write(key, value);
+        }
+
+        /// Returns all writes that it observed.
+        Stream<Step> observed() {
+            return write || value == NOTHING
+                    ? Stream.empty()
+                    : list.isEmpty() ? Stream.of(source()) : list.stream().map(element -> write(key, element));
         }
 
         @Override
         public String toString() {
-            return "key " + key + " = " + (value == NOTHING ? "null" : String.valueOf(value));
+            return "key " + key + " = "
+                    + (value == NOTHING ? "null" : MessageJson.shown(list.isEmpty() ? value : list));
         }
     }
 
     /// @throws RunAbortedException unless the response is the request with its reads filled in
-    static Transaction of(RequestResponsePair exchange) {
+    static Transaction of(RequestResponsePair exchange, boolean lists) {
         JsonNode asked = exchange.request().path("txn");
         JsonNode done = exchange.isOk() ? exchange.list(exchange.field("txn")) : asked;
         if (done.size() != asked.size()) {
@@ -35,8 +59,8 @@ record Transaction(RequestResponsePair.Outcome outcome, List<Step> steps, int ca
         }
         var steps = new ArrayList<Step>();
         for (int i = 0; i < asked.size(); i++) {
-            Step wanted = step(exchange, asked.path(i));
-            Step got = step(exchange, done.path(i));
+            Step wanted = step(exchange, asked.path(i), lists);
+            Step got = step(exchange, done.path(i), lists);
             if (wanted.write() ? !got.equals(wanted) : got.write() || got.key() != wanted.key()) {
                 throw exchange.wrong(
                         "%s turned the operation %s into %s.".formatted(exchange.node(), asked.path(i), done.path(i)));
@@ -47,19 +71,34 @@ record Transaction(RequestResponsePair.Outcome outcome, List<Step> steps, int ca
         }
         String name = "Client %d's transaction on %s".formatted(exchange.client(), exchange.node());
         return new Transaction(
-                exchange.outcome(), List.copyOf(steps), exchange.call(), exchange.end(), name, exchange.line());
+                exchange.outcome(),
+                List.copyOf(steps),
+                exchange.call(),
+                exchange.end(),
+                exchange.node(),
+                name,
+                exchange.line());
     }
 
-    private static Step step(RequestResponsePair exchange, JsonNode json) {
+    private static Step step(RequestResponsePair exchange, JsonNode json, boolean lists) {
         String function = json.path(0).asText();
+        boolean write = function.equals(lists ? "append" : "w");
         exchange.require(
-                json.size() == 3 && (function.equals("r") || function.equals("w")),
+                json.size() == 3 && (write || function.equals("r")),
                 json,
-                "an operation such as [\"r\",1,5]");
-        return new Step(
-                function.equals("w"),
-                (int) exchange.integer(json.path(1)),
-                json.path(2).isNull() ? NOTHING : exchange.integer(json.path(2)));
+                lists ? "an operation such as [\"r\",1,[5]]" : "an operation such as [\"r\",1,5]");
+        int key = (int) exchange.integer(json.path(1));
+        JsonNode value = json.path(2);
+        if (lists && !write) {
+            List<Long> list =
+                    exchange.list(value).valueStream().map(exchange::integer).toList();
+            if (Set.copyOf(list).size() < list.size()) {
+                throw exchange.wrong("%s returned key %d = %s, which has an element twice."
+                        .formatted(exchange.node(), key, MessageJson.shown(list)));
+            }
+            return new Step(false, key, list.isEmpty() ? NOTHING : list.getLast(), list);
+        }
+        return new Step(write, key, value.isNull() ? NOTHING : exchange.integer(value), List.of());
     }
 
     boolean isOk() {

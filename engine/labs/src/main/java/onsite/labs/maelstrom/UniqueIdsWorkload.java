@@ -3,7 +3,6 @@ package onsite.labs.maelstrom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import onsite.linearizability.SearchBudget;
@@ -40,7 +39,7 @@ final class UniqueIdsWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
+    public RunVerdict check(SearchBudget budget) {
         return issued.size() < 2
                 ? RunVerdict.unknown("It takes two IDs to compare them. Raise --rate or --time-limit.")
                 : RunVerdict.valid("All %d IDs were different.".formatted(issued.size()));

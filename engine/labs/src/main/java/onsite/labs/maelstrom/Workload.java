@@ -19,16 +19,33 @@ interface Workload {
     /// @throws RunAbortedException if the response is wrong, whatever happens later
     void see(RequestResponsePair exchange);
 
-    /// Whether every node gets a `read` at the end, after it had time to catch up.
-    default boolean converges() {
+    /// Whether right nodes may return stale results, so that they need time to catch up even without partitions.
+    default boolean mayLag() {
         return false;
     }
 
-    /// Checks the history, after all requests have ended.
+    /// Returns the final reads that are still needed from a node. [FinalReader] asks again after it has sent them.
+    default List<ObjectNode> finalReads(String node) {
+        return List.of();
+    }
+
+    /// Records a finished final read, as [#see] does.
     ///
-    /// @param finalReads those that succeeded
+    /// @return whether it showed anything new
+    default boolean seeFinal(RequestResponsePair read) {
+        return false;
+    }
+
+    /// Checks the history, after all requests and final reads have ended.
+    ///
     /// @throws RunAbortedException instead of returning an invalid conclusion, where that's simpler
-    RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget);
+    RunVerdict check(SearchBudget budget);
+
+    /// Reports an acknowledged write that no node's final reads returned. It overrides [#check], but only if the nodes
+    /// answered those reads.
+    default Optional<RunVerdict> lostWrite() {
+        return Optional.empty();
+    }
 
     default Optional<RunReport.Latencies> propagation() {
         return Optional.empty();

@@ -12,7 +12,8 @@ public enum WorkloadKind {
     PN_COUNTER,
     KAFKA,
     LIN_KV,
-    TXN_RW_REGISTER;
+    TXN_RW_REGISTER,
+    TXN_LIST_APPEND;
 
     Workload create(RunSettings settings, Random random) {
         return switch (this) {
@@ -22,9 +23,10 @@ public enum WorkloadKind {
             case G_SET -> SetWorkload.growOnly(random);
             case G_COUNTER -> new CounterWorkload(0, random);
             case PN_COUNTER -> new CounterWorkload(-CounterWorkload.DELTA_MAX, random);
-            case KAFKA -> new KafkaWorkload(random);
-            case LIN_KV -> new LinKvWorkload(settings.nodeCount(), settings.clients(), random);
-            case TXN_RW_REGISTER -> new TxnWorkload(settings.consistency(), random);
+            case KAFKA -> new KafkaWorkload(settings.keys(), random);
+            case LIN_KV -> new LinKvWorkload(settings.nodes().size(), settings.clients(), random);
+            case TXN_RW_REGISTER -> TxnWorkload.registers(settings.consistency(), settings.keys(), random);
+            case TXN_LIST_APPEND -> TxnWorkload.lists(settings.consistency(), settings.keys(), random);
         };
     }
 }

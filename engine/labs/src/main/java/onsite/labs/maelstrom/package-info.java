@@ -6,8 +6,8 @@
 ///
 ///     Workload ◀─▶ ClientPool ◀─▶ MessageRouter ◀─▶ NodeProcess, Services
 ///
-/// [MaelstromRun] drives all of these from one [EventLoop]. To add a workload, implement [Workload] and add it to
-/// [WorkloadKind]. `docs/maelstrom.md` says what each one checks.
+/// [MaelstromRun] drives all of these from one [EventLoop], and ends with a [FinalReader] for each node. To add a
+/// workload, implement [Workload] and add it to [WorkloadKind]. `docs/maelstrom.md` says what each one checks.
 @NullMarked
 package onsite.labs.maelstrom;
 

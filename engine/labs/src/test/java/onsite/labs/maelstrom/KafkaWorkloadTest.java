@@ -20,7 +20,7 @@ class KafkaWorkloadTest {
 
     /// Messages 1, 2 and 3 are at offsets 10, 20 and 30. Message 4 timed out, and 5 was refused.
     private static Script log() {
-        var script = new Script(new KafkaWorkload(new Random(1)));
+        var script = new Script(new KafkaWorkload(RunSettings.Keys.DEFAULT, new Random(1)));
         for (int message = 1; message <= 3; message++) {
             script.then(1, send(message), "{'offset':" + 10 * message + "}");
         }
@@ -66,6 +66,35 @@ class KafkaWorkloadTest {
         Script script = log().then(2, poll(0), "{'msgs':{'k':[[10,1]]}}")
                 .then(2, "{'type':'commit_offsets','offsets':{'k':10}}", "")
                 .then(3, LIST, "{'offsets':{'k':" + listed + "}}");
+
+        assertThat(script.result()).startsWith(result);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    [[10,1],[20,2],[30,3]] | [[10,1],[20,2],[30,3]] | VALID   | The final polls returned every acknowledged message.
+                    [[10,1],[20,2],[30,3]] | [[10,1]]               | VALID   | n1 never caught up
+                    [[10,1],[20,2]]        | [[10,1]]               | INVALID | message 3 at offset 30 of log "k", but no node's final polls returned it.
+                    []                     | null                   | INVALID | returned it or 2 more of that log.
+                    [[10,1],[20,2],[30,3]] | [[30,3]]               | INVALID | skipped message 1
+                    """)
+    void someNodeReturnsEveryAcknowledgedMessageInTheEnd(String first, String second, String result, String words) {
+        Script script = log().then(2, poll(0), "{'msgs':{'k':[[10,1],[20,2],[30,3]]}}")
+                .finalRead(1, poll(0), "{'msgs':{'k':" + first + "}}")
+                .finalRead(2, poll(0), "{'msgs':{'k':" + second + "}}");
+
+        assertThat(script.result()).startsWith(result).contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"{'k':10} | VALID", "{} | UNKNOWN: No node ever listed"})
+    void nodesThatStoreNoCommitAreNotValid(String listed, String result) {
+        Script script = log().then(2, "{'type':'commit_offsets','offsets':{'k':10}}", "{}")
+                .finalRead(1, poll(0), "{'msgs':{'k':[[10,1],[20,2],[30,3]]}}")
+                .finalRead(1, LIST, "{'offsets':" + listed + "}");
 
         assertThat(script.result()).startsWith(result);
     }

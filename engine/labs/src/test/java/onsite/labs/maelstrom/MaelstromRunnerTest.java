@@ -27,9 +27,14 @@ class MaelstromRunnerTest {
 
     private static RunSettings settings(
             WorkloadKind workload, int nodes, Duration timeout, Optional<Duration> partitions) {
+        return settings(workload, nodes, timeout, partitions, ConsistencyModel.STRICT_SERIALIZABLE);
+    }
+
+    private static RunSettings settings(
+            WorkloadKind workload, int nodes, Duration timeout, Optional<Duration> partitions, ConsistencyModel model) {
         return new RunSettings(
                 workload,
-                nodes,
+                RunSettings.numberedNodes(nodes),
                 2 * nodes,
                 partitions.isPresent() ? 1_000 : 100_000,
                 LONG,
@@ -39,7 +44,8 @@ class MaelstromRunnerTest {
                 new RunSettings.Links(Duration.ZERO, RunSettings.Distribution.CONSTANT, partitions),
                 0,
                 Topology.TOTAL,
-                ConsistencyModel.STRICT_SERIALIZABLE,
+                model,
+                RunSettings.Keys.DEFAULT,
                 false);
     }
 
@@ -71,7 +77,8 @@ class MaelstromRunnerTest {
         "PN_COUNTER, the acknowledged deltas add up to",
         "KAFKA, skipped message",
         "LIN_KV, key",
-        "TXN_RW_REGISTER, transaction"
+        "TXN_RW_REGISTER, transaction",
+        "TXN_LIST_APPEND, transaction"
     })
     void theRightNodeIsValidAndTheBrokenOneIsNot(WorkloadKind workload, String words) throws Exception {
         RunSettings settings = settings(workload, 2, LONG, Optional.empty());
@@ -82,6 +89,24 @@ class MaelstromRunnerTest {
         assertThat(result(run(settings, "./broken.py", workload.name())))
                 .startsWith("INVALID")
                 .contains(words);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    KAFKA           | 1 | broken.py keeps-three       | INVALID | no node's final polls returned it
+                    KAFKA           | 1 | broken.py refuses-late-polls | UNKNOWN | At the end, n0 answered poll with error 11
+                    KAFKA           | 2 | right.py reluctant-kafka    | VALID   | The final polls returned every acknowledged message.
+                    KAFKA           | 2 | right.py leader-only-kafka  | VALID   | The final polls returned every acknowledged message.
+                    LIN_KV          | 1 | broken.py evicts-old-keys   | INVALID | = null after
+                    TXN_RW_REGISTER | 2 | broken.py never-replicates  | UNKNOWN | No node ever returned another node's write
+                    """)
+    void finalReadsFindLostWritesAndWaitForSlowOnes(
+            WorkloadKind workload, int nodes, String node, String result, String words) throws Exception {
+        RunSettings settings =
+                settings(workload, nodes, LONG, Optional.of(Duration.ofMillis(20)), ConsistencyModel.READ_COMMITTED);
+
+        assertThat(result(run(settings, "python3 " + node))).startsWith(result).contains(words);
     }
 
     @Test

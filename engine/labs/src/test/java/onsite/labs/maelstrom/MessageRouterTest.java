@@ -20,7 +20,7 @@ class MessageRouterTest {
 
     private MessageRouter router(Duration latency) {
         var links = new RunSettings.Links(latency, RunSettings.Distribution.CONSTANT, Optional.empty());
-        var router = new MessageRouter(loop, links, List.of("n0", "n1"), new Random(1));
+        var router = new MessageRouter(loop, links, List.of("n0", "n1"), new Random(1), _ -> {});
         List.of("n0", "n1")
                 .forEach(node -> router.connect(node, delivery -> delivered.add(MessageJson.parse(delivery.line()))));
         return router;

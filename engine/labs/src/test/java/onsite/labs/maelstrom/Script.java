@@ -39,7 +39,11 @@ final class Script {
     }
 
     Script finalRead(int client, String response) {
-        finalReads.add(exchange(client, "{'type':'read'}", response, position += 10));
+        return finalRead(client, "{'type':'read'}", response);
+    }
+
+    Script finalRead(int client, String request, String response) {
+        finalReads.add(exchange(client, request, response, position += 10));
         return this;
     }
 
@@ -65,7 +69,11 @@ final class Script {
         RunVerdict conclusion;
         try {
             exchanges.forEach(workload::see);
-            conclusion = workload.check(finalReads, budget);
+            finalReads.forEach(workload::seeFinal);
+            conclusion = workload.check(budget);
+            if (!conclusion.isInvalid() && !finalReads.isEmpty()) {
+                conclusion = workload.lostWrite().orElse(conclusion);
+            }
         } catch (RunAbortedException stopped) {
             conclusion = stopped.conclusion();
         }

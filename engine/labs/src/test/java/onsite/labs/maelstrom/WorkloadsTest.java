@@ -160,6 +160,18 @@ class WorkloadsTest {
     }
 
     @Test
+    void aWrittenKeyIsReadAtTheEndUntilAnyNodeAnswers() {
+        var workload = new LinKvWorkload(2, 2, new Random(1));
+        workload.see(Script.exchange(1, "{'type':'write','key':0,'value':1}", OK, 0));
+        workload.seeFinal(Script.exchange(1, READ_KEY, Script.error(11), 10));
+        assertThat(workload.finalReads("n0")).hasSize(1);
+
+        workload.seeFinal(Script.exchange(2, READ_KEY, Script.error(20), 20));
+        assertThat(workload.finalReads("n0")).isEmpty();
+        assertThat(workload.check(SearchBudget.states(100)).isInvalid()).isTrue();
+    }
+
+    @Test
     void aCheckThatGivesUpAccusesNobody() {
         assertThat(written()
                         .then(1, "{'type':'write','key':0,'value':2}", OK)
