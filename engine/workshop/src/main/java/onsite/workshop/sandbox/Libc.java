@@ -19,6 +19,7 @@ import java.util.Locale;
 @SuppressWarnings("restricted")
 final class Libc {
     static final int EPERM = 1;
+    static final int ESRCH = 3;
     static final int EINTR = 4;
     static final int EAGAIN = 11;
     static final int ENOTTY = 25;

@@ -16,13 +16,14 @@ import java.util.concurrent.locks.LockSupport;
 /// Starts a process from a thread that first gives up its privileges. Landlock, seccomp and capabilities belong to a
 /// thread, and its children inherit them, so this needs no native helper.
 ///
-/// Once restricted, the thread can't load Onsite's classes or start other threads. It only spawns, and ends.
+/// Once restricted, the thread can't load Onsite's classes, and mustn't start other threads. It only spawns, and ends.
 final class RestrictedThread implements SessionLeader.Spawner {
     private static final int PR_CAPBSET_DROP = 24;
     private static final int PR_SET_NO_NEW_PRIVS = 38;
     private static final int CAPABILITY_VERSION_3 = 0x20080522;
     private static final int SET_MODE_FILTER = 1;
     private static final int NEW_LISTENER = 1 << 3;
+    private static final long POLL_NANOS = 50_000;
 
     private final LandlockRuleset ruleset;
     private final byte[] filter;
@@ -49,10 +50,14 @@ final class RestrictedThread implements SessionLeader.Spawner {
                 spawned.completeExceptionally(e);
             }
         });
+        // Polls, because waking a virtual thread from there can start a carrier, which would stay restricted.
+        while (!spawned.isDone()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
         try {
             Path thread = Path.of("/proc/self/task/" + spawned.join());
             while (Files.exists(thread)) {
-                LockSupport.parkNanos(50_000);
+                LockSupport.parkNanos(POLL_NANOS);
             }
         } catch (CompletionException e) {
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());

@@ -1,12 +1,14 @@
 package onsite.workshop.sandbox;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A folder on the host that stands in for a process's `/tmp` where nothing can be mounted.
 ///
@@ -22,17 +24,42 @@ record ScratchFolder(Path path, long bytesMax) {
 
     /// How full it is: 1 at its limit of bytes or of entries. A folder that hides its contents is overfull.
     double fullness() {
-        try (Stream<Path> entries = Files.walk(path)) {
-            var sizes = entries.skip(1)
-                    .limit(3 * ENTRIES_MAX)
-                    .mapToLong(entry ->
-                            Files.isDirectory(entry) ? 0 : entry.toFile().length())
-                    .summaryStatistics();
-            return Math.max((double) sizes.getCount() / ENTRIES_MAX, (double) sizes.getSum() / Math.max(1, bytesMax));
-        } catch (UncheckedIOException e) {
-            return e.getCause() instanceof NoSuchFileException ? 0 : Double.POSITIVE_INFINITY;
+        var usage = new Usage();
+        try {
+            Files.walkFileTree(path, usage);
         } catch (IOException _) {
-            return 0; // it's deleted
+            return Double.POSITIVE_INFINITY;
+        }
+        return Math.max((double) usage.entries / ENTRIES_MAX, (double) usage.bytes / Math.max(1, bytesMax));
+    }
+
+    /// Adds up a folder while a program changes it.
+    private static final class Usage extends SimpleFileVisitor<Path> {
+        private int entries = -1; // the folder itself doesn't count
+        private long bytes;
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            return count(0);
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            return count(attributes.size());
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+            if (e instanceof NoSuchFileException || e instanceof NotDirectoryException) {
+                return FileVisitResult.CONTINUE; // it has just been deleted or replaced
+            }
+            throw e;
+        }
+
+        private FileVisitResult count(long size) {
+            bytes += size;
+            entries++;
+            return entries < 3 * ENTRIES_MAX ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
         }
     }
 

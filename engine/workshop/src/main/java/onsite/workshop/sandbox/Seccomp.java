@@ -114,12 +114,13 @@ final class Seccomp {
         rules.put(SystemCall.FCNTL, ifOneOf(1, FCNTLS_AGAINST_OTHERS, REFUSE, ALLOW));
     }
 
-    /// Before Linux 6.2, Landlock lets a process truncate a file by opening it without write access. A file without
-    /// a name wouldn't count toward the size of the temporary folder.
+    /// Before Linux 6.2, Landlock lets a process truncate a file by opening it without write access. It never
+    /// checks access mode 3, which is for neither reading nor writing. A file without a name wouldn't count toward
+    /// the size of the temporary folder.
     private static SeccompRule opening(int flags) {
         SeccompRule rule = ifBits(flags, O_CREAT, 0, ALLOW, ASK);
         rule = ifBits(flags, O_TRUNC | O_ACCESS, O_TRUNC, REFUSE, rule);
-        rule = ifBits(flags, O_TRUNC | O_ACCESS, O_TRUNC | O_ACCESS, REFUSE, rule);
+        rule = ifBits(flags, O_ACCESS, O_ACCESS, REFUSE, rule);
         return ifBits(flags, O_TMPFILE, 0, rule, error(Libc.EOPNOTSUPP));
     }
 

@@ -149,10 +149,12 @@ final class SeccompSupervisor implements Runnable {
             case FORK, VFORK -> admitTask(true, started);
             case SETSID -> 0;
             case OPEN, OPENAT, CREAT, MKDIR, MKDIRAT, LINK, LINKAT -> admitFile();
-            default -> Seccomp.SIGNALS.contains(call) && isInside(firstArgument, started) ? CONTINUE : Libc.EPERM;
+            default -> Seccomp.SIGNALS.contains(call) && isInside(firstArgument, started) ? CONTINUE : Libc.ESRCH;
         };
     }
 
+    /// A process that's outside looks like one that has ended, as it does in a namespace.
+    ///
     /// @param target as `kill` takes it
     private static boolean isInside(int target, ProcessHandle started) {
         return target == 0 || target == -started.pid() || (target > 0 && isMember(target, started));

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 ///
 /// A restricted thread mustn't use `ProcessBuilder`: that starts pooled threads, which would inherit the restrictions
 /// and later do the server's other work. So this calls `posix_spawn`.
+///
+/// A virtual thread that blocks on one of its streams also blocks its carrier thread.
 final class SessionLeader extends Process {
     private static final int SETSIGDEF_SETSIGMASK_SETSID = 0x04 | 0x08 | 0x80;
     private static final int STRUCT_BYTES = 512; // more than any of glibc's opaque types here
