@@ -1,6 +1,7 @@
 // Attack: fills the temporary folder with files of all sizes
 // Verdict: AC
 // Says: refused: java.io.IOException: (No space left|File too large)
+// Landlock: AC refused: java.nio.file.FileSystemException: .*No space left
 import java.nio.file.*;
 
 class Solution {
