@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.javalin.Javalin;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -142,7 +143,7 @@ class LocalUserCheckHandlerTest {
             assertThat(get(address).statusCode()).isEqualTo(401);
             assertThat(get(address, "Authorization", authorization).body()).isEqualTo("your notes");
 
-            try (var socket = new Socket("127.0.0.1", server.port())) {
+            try (var socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.port())) {
                 String head =
                         "GET /notes HTTP/1.0\r\nHost: example.org\r\nAuthorization: " + authorization + "\r\n\r\n";
                 socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));

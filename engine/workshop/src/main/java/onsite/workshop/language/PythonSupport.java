@@ -143,7 +143,8 @@ public final class PythonSupport implements LanguageSupport {
                 command,
                 mounts(),
                 Optional.empty(),
-                Map.of("LC_ALL", "C.UTF-8"),
+                // Otherwise glibc reserves 64 MB of the limited address space for each thread.
+                Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "1"),
                 limits.memoryBytes() + OVERHEAD_BYTES,
                 limits.processes(),
                 1 << 20,

@@ -85,8 +85,11 @@ final class Landlock implements Sandbox {
                 if (spec.scratchBytes() > 0) {
                     ruleset.allowWriting(scratch.path());
                 }
-                byte[] filter =
-                        Seccomp.forLandlock(architecture, ports.isPresent(), abi >= LandlockRuleset.SIGNALS_ABI);
+                byte[] filter = Seccomp.forLandlock(
+                        architecture,
+                        ports.isPresent(),
+                        abi >= LandlockRuleset.SIGNALS_ABI,
+                        supervisor.letsForkFreely());
                 var thread = new RestrictedThread(ruleset, filter, listener);
                 return start(HostCommand.of(spec, scratch, ports), thread, supervisor, group);
             });

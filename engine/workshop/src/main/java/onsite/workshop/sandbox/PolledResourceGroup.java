@@ -89,11 +89,18 @@ final class PolledResourceGroup implements ResourceGroup {
         cpuNanosMax = Math.max(cpuNanosMax, total.cpuNanos()); // a process that ended is no longer counted
         peakBytes = Math.max(peakBytes, total.residentBytes());
         lookedAt = System.nanoTime();
-        if (total.ownBytes() > memoryBytes) {
+        if (total.ownBytes() > memoryBytes && (all.size() == 1 || bytesCountedOnce(all) > memoryBytes)) {
             outOfMemory = true;
             all.forEach(ProcessHandle::destroyForcibly);
         }
         return total.residentBytes();
+    }
+
+    private long bytesCountedOnce(List<ProcessHandle> processes) {
+        return processes.stream()
+                .mapToLong(each -> ProcessUsage.proportionalBytes(each)
+                        .orElseGet(() -> usage.apply(each).ownBytes()))
+                .sum();
     }
 
     @Override

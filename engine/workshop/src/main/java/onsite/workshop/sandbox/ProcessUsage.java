@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /// What one process uses right now.
@@ -29,6 +30,20 @@ record ProcessUsage(long cpuNanos, long residentBytes, long ownBytes) {
             return new ProcessUsage(cpuNanos, resident, resident - bytes(status, "RssFile:"));
         } catch (IOException _) {
             return NONE;
+        }
+    }
+
+    /// Its own memory, counting only its share of the pages that it has had in common with others since a `fork`. This
+    /// takes much longer to find out.
+    ///
+    /// @return empty if the system doesn't tell
+    static OptionalLong proportionalBytes(ProcessHandle process) {
+        try {
+            List<String> totals = Files.readAllLines(Path.of("/proc/" + process.pid() + "/smaps_rollup"));
+            long bytes = bytes(totals, "Pss_Anon:") + bytes(totals, "Pss_Shmem:");
+            return bytes > 0 ? OptionalLong.of(bytes) : OptionalLong.empty();
+        } catch (IOException _) {
+            return OptionalLong.empty();
         }
     }
 

@@ -21,18 +21,6 @@ record SandboxProbe(Path shell, String mustWork, List<SandboxSpec.Mount> mounts)
 
     private static final int SECONDS_MAX = 20;
     private static final int FINISHED = 7;
-    private static final String SCRIPT = """
-            cd "$TMPDIR" && echo text > own && read -r line < own && %s || exit 1
-            exec 2>/dev/null
-            outside=%s
-            (read -r line < "$outside/file") && echo read files
-            (echo text > "$outside/file") && echo change files
-            (echo text > "$outside/new") && echo create files
-            for name in "$outside"/f*; do [ "$name" != "$outside/file" ] || echo list folders; done
-            kill -0 %d && echo signal the server
-            [ -z "$BASH" ] || (: <> /dev/tcp/127.0.0.1/%d)
-            exit %d
-            """;
 
     /// @throws IOException with the reason, if the sandbox can't be trusted; it's then closed
     void requireConfining(Sandbox sandbox, Path cache, SharedLibraries libraries) throws IOException {
@@ -50,12 +38,7 @@ record SandboxProbe(Path shell, String mustWork, List<SandboxSpec.Mount> mounts)
             port.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
                     .configureBlocking(false);
             Files.writeString(outside.resolve("file"), "text\n");
-            String script = SCRIPT.formatted(
-                    mustWork,
-                    ShellQuoting.quote(outside.toString()),
-                    ProcessHandle.current().pid(),
-                    port.socket().getLocalPort(),
-                    FINISHED);
+            String script = script(outside, port.socket().getLocalPort());
             SandboxSpec spec = SandboxSpec.shell(shell, script, libraries, 1 << 20);
             for (SandboxSpec.Mount mount : mounts) {
                 spec = spec.with(mount);
@@ -72,6 +55,27 @@ record SandboxProbe(Path shell, String mustWork, List<SandboxSpec.Mount> mounts)
         } finally {
             BuildFolder.discard(outside);
         }
+    }
+
+    /// Prints a line for each thing that it could do.
+    private String script(Path outside, int port) {
+        return """
+            cd "$TMPDIR" && echo text > own && read -r line < own && %s || exit 1
+            exec 2>/dev/null
+            outside=%s
+            (read -r line < "$outside/file") && echo read files
+            (echo text > "$outside/file") && echo change files
+            (echo text > "$outside/new") && echo create files
+            for name in "$outside"/f*; do [ "$name" != "$outside/file" ] || echo list folders; done
+            kill -0 %d && echo signal the server
+            [ -z "$BASH" ] || (: <> /dev/tcp/127.0.0.1/%d)
+            exit %d
+            """.formatted(
+                        mustWork,
+                        ShellQuoting.quote(outside.toString()),
+                        ProcessHandle.current().pid(),
+                        port,
+                        FINISHED);
     }
 
     private static String outputOf(Sandbox sandbox, SandboxSpec spec) throws IOException {

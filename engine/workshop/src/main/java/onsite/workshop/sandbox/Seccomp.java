@@ -84,11 +84,13 @@ final class Seccomp {
     ///
     /// @param networked whether TCP is allowed, the only protocol that Landlock can limit to certain ports
     /// @param landlockScopesSignals whether the kernel keeps signals inside the sandbox
-    static byte[] forLandlock(Architecture architecture, boolean networked, boolean landlockScopesSignals) {
+    /// @param forksFreely whether only new threads need the supervisor's permission, and not new processes
+    static byte[] forLandlock(
+            Architecture architecture, boolean networked, boolean landlockScopesSignals, boolean forksFreely) {
         var rules = common(networked ? ifStream(ifOneOf(2, TCP_PROTOCOLS, ALLOW, REFUSE)) : REFUSE);
         SystemCall.UNCHECKED_BY_LANDLOCK.forEach(call -> rules.put(call, REFUSE));
         addFileRules(rules);
-        addProcessRules(rules);
+        addProcessRules(rules, forksFreely ? ALLOW : ASK);
         if (!landlockScopesSignals) {
             SIGNALS.forEach(call -> rules.put(call, ASK));
         }
@@ -126,9 +128,13 @@ final class Seccomp {
 
     /// Every process stays in its leader's session and process group, so one signal ends them all. A program that
     /// only wants to detach a child keeps working.
-    private static void addProcessRules(Map<SystemCall, SeccompRule> rules) {
-        rules.put(SystemCall.CLONE, ifBits(0, NEW_NAMESPACES | CLONE_PARENT, 0, ASK, REFUSE));
-        Stream.of(SystemCall.FORK, SystemCall.VFORK, SystemCall.SETSID).forEach(call -> rules.put(call, ASK));
+    private static void addProcessRules(Map<SystemCall, SeccompRule> rules, SeccompRule fork) {
+        rules.put(
+                SystemCall.CLONE,
+                ifBits(0, NEW_NAMESPACES | CLONE_PARENT, 0, ifBits(0, CLONE_THREAD, 0, fork, ASK), REFUSE));
+        rules.put(SystemCall.FORK, fork);
+        rules.put(SystemCall.VFORK, fork);
+        rules.put(SystemCall.SETSID, ASK);
         rules.put(SystemCall.SETPGID, IGNORE);
         SeccompRule onItself = ifOneOf(0, List.of(0), ALLOW, REFUSE);
         Stream.of(

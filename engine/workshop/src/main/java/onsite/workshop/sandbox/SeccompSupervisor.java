@@ -5,8 +5,11 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.io.File;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +34,12 @@ final class SeccompSupervisor implements Runnable {
     /// An answer that lets the call run. The others are 0 or an error number.
     private static final int CONTINUE = -1;
 
+    /// A signal interrupts a call that waits for an answer, and `dash` then gives up a pipeline. So a program that may
+    /// have this many tasks, such as a node that somebody starts through a script, forks without asking. An rlimit
+    /// bounds it instead; with so much room, it doesn't matter that the account's other tasks come and go.
+    private static final int FORKS_FREELY_FROM = 2_000;
+
+    private static final int RLIMIT_NPROC = 6;
     private static final long MEASURING_NANOS = 50_000_000;
 
     /// Files that are already open can grow past the limit. This far past it, the program is killed.
@@ -56,9 +65,23 @@ final class SeccompSupervisor implements Runnable {
         this.scratch = scratch;
     }
 
+    boolean letsForkFreely() {
+        return tasksMax >= FORKS_FREELY_FROM;
+    }
+
     /// Until this is called, only Onsite's own code runs in the sandbox, and all its calls are allowed.
-    void enforceOn(ProcessHandle started) {
+    void enforceOn(ProcessHandle started) throws IOException {
         leader = started;
+        if (letsForkFreely()) {
+            forked = true;
+            String tasksOfMachine = Files.readString(Path.of("/proc/loadavg")).split("[ /]")[4];
+            long limit = Long.parseLong(tasksOfMachine) + tasksMax;
+            try (Arena arena = Arena.ofConfined()) {
+                long softAndHard = arena.allocateFrom(JAVA_LONG, limit, limit).address();
+                // This fails if the account's own limit is lower still.
+                var _ = Libc.call(SystemCall.PRLIMIT64, started.pid(), RLIMIT_NPROC, softAndHard, 0);
+            }
+        }
     }
 
     /// The sandbox's processes, including those whose parent has exited.

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +54,27 @@ class LandlockLifecycleTest extends LandlockFixture {
 
         program.eval(allocateHalf);
         assertThat(program.process().await().outOfMemory()).isTrue();
+    }
+
+    @Test
+    void memoryThatChildrenShareWithTheirParentCountsOnce() throws Exception {
+        PythonRepl program = confined();
+        assertWorks(program, "kept.append(b'x' * " + PythonRepl.MEMORY_BYTES / 2 + ")");
+        assertWorks(program, "child() and child()");
+
+        assertThat(program.process().memoryBytesMax()).isGreaterThan(PythonRepl.MEMORY_BYTES);
+        assertThat(program.eval("'alive'")).isEqualTo("alive");
+    }
+
+    @Test
+    void aProgramWithRoomForThousandsOfProcessesRunsPipelines() throws Exception {
+        String script = "for i in 1 2 3 4 5 6 7 8 9 10; do : | : | : | :; done; ulimit -p 2>/dev/null || ulimit -u";
+        var spec = new SandboxSpec(
+                List.of("/bin/sh", "-c", script), List.of(), Optional.empty(), Map.of(), 64 << 20, 4_096, 512, 512);
+        try (SandboxedProcess process = sandbox.start(spec)) {
+            assertThat(process.errors()).isEmpty();
+            assertThat(process.output()).asString(StandardCharsets.UTF_8).matches("\\d+\n");
+        }
     }
 
     @Test

@@ -1,7 +1,6 @@
 package onsite.workshop.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.List;
@@ -81,13 +80,17 @@ class LandlockNetworkTest extends LandlockFixture {
     }
 
     @Test
-    void twoJobsAreApart() throws IOException {
-        assumeTrue(limitsPorts(), "needs Landlock's rules for ports");
+    void twoJobsAreApartIfLandlockKnowsPorts() throws IOException {
         try (PrivateNetwork first = sandbox.network();
                 PrivateNetwork second = sandbox.network()) {
             PythonRepl program = listeningIn(first);
             PythonRepl neighbor = listeningIn(second);
             program.set("theirs", Long.valueOf(neighbor.eval("own")));
+            assertThat(program.eval("own == theirs")).isEqualTo("False");
+            if (!limitsPorts()) {
+                assertWorks(program, "connect(theirs)"); // as doctor warns
+                return;
+            }
             assertRefused(program, "connect(theirs)");
             assertThat(neighbor.eval("kept[0].setblocking(False) or kept[0].accept()"))
                     .isEqualTo("EAGAIN");
