@@ -17,6 +17,9 @@ final class RosterParser {
     /// A title or Excel's `sep=;` may come before the header.
     private static final int ROWS_BEFORE_HEADER_MAX = 5;
 
+    /// Rows of a Canvas gradebook that aren't people. The second is the account behind its Student View.
+    private static final Set<String> CANVAS_ROWS = Set.of("Points Possible", "Student, Test");
+
     private enum Column {
         NAME("(full|display|student|participant|member)?names?|students?|vollstandigername|nom|nombre(completo)?"),
         FIRST("(student)?(first|given|fore)(names?)?|vorname|prenom"),
@@ -109,7 +112,7 @@ final class RosterParser {
             } else if (person.note().isEmpty()) {
                 form.complain(
                         "names", "Line " + row.line() + " has no name and no email. Add one, or remove the line.");
-            } else if (!person.name().equals("Points Possible")) { // Canvas puts this row below its header
+            } else if (!CANVAS_ROWS.contains(table.cell(row, Column.NAME).strip())) {
                 people.add(person);
             }
         }

@@ -24,6 +24,7 @@ class RosterParserTest {
                 "Parent email\tE-mail\tLast Name\tFirst Name\nmom@x.example\tnoa@x.example\tLee\tNoa",
                 "sep=;\nName;Vorname;E-Mail-Adresse;Note\nLee;Noa;noa@x.example;1,3",
                 "Student,ID,SIS Login ID,Section\n    Points Possible,,,\n\"Lee, Noa\",7,noa@x.example,A",
+                "Student,ID,SIS Login ID\n\"Lee, Noa\",7,noa@x.example\n\"Student, Test\",8,8f2a9c1b",
                 "CS 101, fall\nNom;Prénom;Courriel\nLee;Noa;noa@x.example",
                 "name,first_name,email,notes\nNoa Lee,Noa,noa@x.example,\"two\nlines\"\nNoa Lee,Noa,NOA@x.example",
                 "\"Noa Lee\",noa@x.example",
