@@ -24,7 +24,7 @@ export async function handIn({ slug, language, source, files, stated, inputs, sc
   return answer.id;
 }
 
-const NO_WORKER = "No worker is running that can judge this. Your code is saved, and waits for one. Tell whoever runs this server";
+const NO_WORKER = "No worker is available to judge your code, so it's saved until one starts. Tell whoever runs this server";
 
 const steps = {
   queued: ({ ahead, noWorker }) => {

@@ -90,7 +90,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
                         "Postponed",
                         "Submission " + id + " is saved, but "
                                 + (lacksWorker(submission)
-                                        ? "no worker is running that can judge it. Tell whoever runs this server."
+                                        ? "no worker is available to judge it. Tell whoever runs this server."
                                         : "Onsite can't finish judging it now.")
                                 + " It will get its verdict later."));
         JsonResponses.send(context, JudgementJson.of(id.text(), judgement));

@@ -111,7 +111,7 @@ public final class RunningShopRegistry implements AutoCloseable {
         if (running + position > shopsMax) {
             throw HttpErrors.conflict(
                     "No room for another shop",
-                    ("Others are using all the shops that this server can run. You're number %d in line."
+                    ("All of this server's shops are in use. You're number %d in line."
                                     + " Try again within %d seconds to keep your place.")
                             .formatted(position, ShopWaitingLine.PATIENCE.toSeconds()));
         }

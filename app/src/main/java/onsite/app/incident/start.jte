@@ -15,7 +15,7 @@
       @if(view.running().isPresent() && !view.own())<p>Another shop is still running. End it before you start this one.</p>@endif
       @if(view.position().isPresent())
       <p id="position" role="status" data-reloads="${ExerciseRegistry.address(exercise.id())}"><b>${view.position().get() == 1 ? "You're next in line." : "You're number " + view.position().get() + " in line."}</b></p>
-      <p>Others are using all the shops that this server can run. Keep this page open, and yours starts when it's your turn.</p>
+      <p>All of this server's shops are in use. Keep this page open, and yours will start when it's your turn.</p>
       @endif
       <form class="row" method="post">
         @if(view.position().isPresent())<noscript><button class="primary big">Check again</button></noscript><button class="big" name="line" value="leave">Leave the line</button>

@@ -211,11 +211,8 @@ public final class ClassroomPages implements Routes {
     }
 
     private static String summary(List<String> found, int invited) {
-        String enrolled =
-                found.isEmpty() ? "" : "Already in the group, and now in this class: " + HumanFormat.list(found) + ". ";
+        String enrolled = found.isEmpty() ? "" : "Added from the group: " + HumanFormat.list(found) + ". ";
         return enrolled
-                + (invited == 0
-                        ? ""
-                        : HumanFormat.count(invited, "person has", "people have") + " an invitation already.");
+                + (invited == 0 ? "" : HumanFormat.count(invited, "person was", "people were") + " already invited.");
     }
 }

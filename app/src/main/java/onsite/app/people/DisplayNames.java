@@ -54,7 +54,7 @@ final class DisplayNames {
         }
         if (isTaken(name, others)) {
             return Optional.of(
-                    "Another member has this name, or one that looks like it. Add your last name or an initial.");
+                    "Another member has this name, or one that looks like it. Add an initial or another part of your name.");
         }
         return MIXED.matcher(name).find()
                 ? Optional.of("This name mixes alphabets within a word. Write each word in one alphabet.")

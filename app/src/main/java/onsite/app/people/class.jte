@@ -49,12 +49,12 @@
     @endif
     @template.web.fold(title = "Rename the class", open = !view.form().complaint("name").isEmpty(), content = @`
     <form class="inside" method="post" action="${path}/name">
-      @template.people.input(form = view.form(), name = "name", label = "Name of the class", fill = "off")
+      @template.people.input(form = view.form(), name = "name", label = "Class name", fill = "off")
       <div class="row"><button>Save</button></div>
     </form>`)
     @template.web.fold(title = "Delete the class", content = @`
     <form class="inside" method="post" action="${path}/delete">
-      <p>This deletes its assignments and unused invitations for good. Its people keep their accounts and their work.</p>
+      <p>This deletes its assignments and unused invitations for good. Its members keep their accounts and their work.</p>
       <div class="field"><label for="confirmation">Type its name to confirm</label><input type="text" id="confirmation" name="confirmation" autocomplete="off" required></div>
       <div class="row"><button>Delete the class</button></div>
     </form>`)

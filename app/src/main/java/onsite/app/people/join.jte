@@ -5,7 +5,7 @@
 <form method="post"><button class="primary big" name="enroll" value="yes">Join the class as ${view.student().get().name()}</button></form>
 @else
 <form method="post">
-  @if(view.toClass())<p>If you have an account already, <a href="/sign-in">sign in</a> and open this link again.</p>@endif
+  @if(view.toClass())<p>If you already have an account, <a href="/sign-in">sign in</a> and open this link again.</p>@endif
   @template.people.provider(provider = view.provider())
   @template.people.input(form = view.form(), name = "name", label = "Your name", fill = "name")
   @template.people.input(form = view.form(), name = "email", label = "Email", fill = "username", hint = "You sign in with it. Onsite sends no mail.")

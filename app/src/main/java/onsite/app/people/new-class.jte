@@ -5,10 +5,10 @@
   <header>
     <p class="trail"><a href="/teaching">Teaching</a></p>
     <h1>New class</h1>
-    <p class="lead">A class gets its own assignments. You add its people next.</p>
+    <p class="lead">Each class gets its own assignments. Name it first, and then add people.</p>
   </header>
   <form method="post" action="/teaching/classes">
-    @template.people.input(form = view, name = "name", label = "Name of the class", fill = "off")
+    @template.people.input(form = view, name = "name", label = "Class name", fill = "off")
     <div class="row"><button class="primary big">Create the class</button></div>
   </form>
 </div>

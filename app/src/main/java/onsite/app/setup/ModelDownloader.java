@@ -72,7 +72,7 @@ public record ModelDownloader(String address) implements ModelStore.Source {
         return parse(address + "/" + file.repository() + "/resolve/" + file.revision() + "/" + file.path())
                 .filter(OutboundHttp::isHttp)
                 .orElseThrow(
-                        () -> new ModelException("HF_ENDPOINT must start with https:// or http://, and be a URL."));
+                        () -> new ModelException("HF_ENDPOINT must be a URL that starts with https:// or http://."));
     }
 
     private static HttpURLConnection request(URI url, URI first) throws IOException {

@@ -154,7 +154,7 @@ record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseD
 
     private static String advice(Exception failure, String message) {
         if (hasState(failure, "42501")) { // insufficient_privilege
-            return "this user needs the rights to connect to it and to create tables in it";
+            return "this user needs permission to connect to it and create tables";
         }
         if (hasState(failure, "28")) { // invalid_authorization_specification
             return "it doesn't let this user in from here, so check the user and pg_hba.conf";

@@ -17,7 +17,7 @@
     <section aria-labelledby="assignment-${card.n()}">
       <div class="list-head"><h2 id="assignment-${card.n()}">${card.title()}</h2><div class="row"><span class="muted">${card.due()}</span> @template.teaching.action(card = card)</div></div>
       <p class="about"><span class="muted">${card.about()}.</span> ${card.shared()}@if(!card.progress().isEmpty()) ${card.progress()}.@endif</p>
-      <p class="about"><span class="muted">In your teachers' list of who has finished:</span> ${card.completion().name()}: ${card.completion().words()}</p>
+      <p class="about"><span class="muted">Your teachers' list of who has finished says</span> “${card.completion().name()}: ${card.completion().words()}”.</p>
       @if(!card.rows().isEmpty())
       !{var rows = @`<ul class="tasks dense">
         @for(var row : card.rows())

@@ -5,18 +5,18 @@
   <p>${view.shares() ? "" : "If you agree, "}${view.teachers()}, and whoever becomes a teacher or administrator later, ${view.shares() ? "can" : "will"} see:</p>
   <ul>
     <li><b>Your name</b> when you're stuck on an assigned exercise, with the verdict and the test that fails.</li>
-    <li><b>Totals:</b> how many people use an assigned plan, and how many have started or finished each exercise and mock loop. What you solved earlier counts, too. In a small group or class, they may be able to tell which one is you.</li>
-    @if(view.sharesCompletion())<li><b>What you've finished,</b> with your name: each assignment, and how many of its exercises are done. They can download that list, and keep it after you stop sharing.</li>@endif
+    <li><b>Totals:</b> how many people use an assigned plan, and how many have started or finished each exercise and mock loop. What you solved earlier counts, too. Teachers choose who's in each class, and in a small class or group they may be able to tell which one is you.</li>
+    @if(view.sharesCompletion())<li><b>What you've finished,</b> with your name: each assignment, and how many of its exercises you've done. They can download that list, and keep it after you stop sharing.</li>@endif
   </ul>
   <p>They never see your code, grades, times, notes, stories or offers, or anything that wasn't assigned. You get the assignments either way. You can stop sharing at any time, and it takes effect at once.</p>
   @if(view.shares())
   <form class="row" method="post" action="/assignments/completion">
     @if(view.sharesCompletion())<button name="share" value="no">Hide what I've finished</button>
-    @else<p class="completion">You can also let them see, with your name, which assignments you've finished and how many exercises are done. They can download that list and keep it.</p><button name="share" value="yes">Show what I've finished</button>@endif
+    @else<p class="completion">You can also let them see your name next to the assignments you've finished and the number of exercises you've done. They can download that list and keep it.</p><button name="share" value="yes">Show what I've finished</button>@endif
   </form>
   @endif
   <form class="row" method="post" action="/assignments/consent">
-    @if(!view.shares())<label class="completion"><input type="checkbox" name="completion" value="yes"> Also let them see, with my name, which assignments I've finished and how many exercises are done. They can download that list and keep it.</label>@endif
+    @if(!view.shares())<label class="completion"><input type="checkbox" name="completion" value="yes"> Also let them see my name next to the assignments I've finished and the number of exercises I've done. They can download that list and keep it.</label>@endif
     <input type="hidden" name="from" value="${from}">
     @if(!view.shares())<button name="share" value="yes">Share</button>@endif
     @if(view.consent().orElse(true))<button name="share" value="no">${view.shares() ? "Stop sharing" : "Don't share"}</button>@endif

@@ -31,7 +31,7 @@
     </div>
   </section>
   @elseif(view.assignments().isEmpty())
-  @template.web.panel(eyebrow = view.group(), size = "whole", title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do", text = "People see assignments on their Today page. If they agree, you see here where they get stuck.", actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
+  @template.web.panel(eyebrow = view.chosen().isPresent() ? "No assignments" : view.group(), size = "whole", title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do", text = "People see assignments on their Today page. If they agree, you see here where they get stuck.", actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
   @elseif(view.sharing() == 0)
   <div class="whole">@template.web.empty(title = "Nobody shares with you yet", text = "Onsite asks each person on their Today page. Until somebody agrees, there's nothing to see here.")</div>
   @else

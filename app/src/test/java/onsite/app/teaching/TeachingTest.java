@@ -400,7 +400,7 @@ class TeachingTest {
                 cy@x.example;Wu;Cy
                 dee@x.example;Ray;Dee""");
         HttpResponse<String> page = teacher.form(path, roster);
-        assertThat(text(page)).contains("now in this class: Ada and Ben Díaz.");
+        assertThat(text(page)).contains("Added from the group: Ada and Ben Díaz.");
         List<String> links = Pattern.compile("/join/\\w+")
                 .matcher(page.body())
                 .results()
@@ -408,7 +408,7 @@ class TeachingTest {
                 .toList();
         assertThat(links).hasSize(2);
         assertThat(text(teacher.form(path, roster)))
-                .contains("2 people have an invitation already")
+                .contains("2 people were already invited")
                 .doesNotContain("/join/");
 
         teacher.form(links.getFirst(), Map.of("enroll", "yes"));
@@ -430,7 +430,7 @@ class TeachingTest {
         var roster = Map.of("names", "Sam Lee, one@x.example\nSam Lee, two@x.example");
         assertThat(text(teacher.form("/teaching/classes/" + classOf("Twins") + "/roster", roster)))
                 .containsPattern("one@x.example http.* two@x.example http")
-                .doesNotContain("now in this class");
+                .doesNotContain("Added from the group");
     }
 
     @Test
