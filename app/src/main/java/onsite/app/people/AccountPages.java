@@ -69,7 +69,8 @@ public record AccountPages(AppContext app, AuthService auth) implements Routes {
         Form form = AccountFormParser.form(context);
         form.require("name", "Enter your name.");
         if (!form.hasComplaints()) {
-            new MemberAdministration(app.store()).rename(member(context), form);
+            new MemberAdministration(app.store())
+                    .rename(member(context), form, new InvitationService(app.store(), app.clock()));
         }
         if (form.hasComplaints()) {
             show(context, form, "");

@@ -33,11 +33,13 @@ final class AuthService {
         String email = form.value("email");
         String hash = passwords.hash(password);
         return store.callInTransaction(() -> {
-            var _ = invitations.open(invitation);
+            AuthToken own = invitations.open(invitation);
             if (store.members().withEmail(email).isPresent()) {
                 form.complain("email", "Somebody has already joined with this email.");
             }
-            DisplayNames.objection(name, store.members().all()).ifPresent(why -> form.complain("name", why));
+            DisplayNames.objection(name, store.members().all())
+                    .or(() -> invitations.objection(name, Optional.of(own)))
+                    .ifPresent(why -> form.complain("name", why));
             if (form.hasComplaints()) {
                 return Optional.empty();
             }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
 import onsite.app.store.AuthToken;
@@ -191,8 +190,8 @@ public final class ClassroomPages implements Routes {
     private RosterResult add(Context context, List<Invitee> people) {
         Classroom classroom = classroom(context);
         var accounts = new RosterMatcher(students(), people);
-        Set<String> pending =
-                invitations.to(classroom).stream().map(AuthToken::note).collect(Collectors.toSet());
+        Map<String, List<AuthToken>> pending =
+                invitations.to(classroom).stream().collect(Collectors.groupingBy(AuthToken::note));
         List<String> found = new ArrayList<>();
         List<Invitee> unknown = new ArrayList<>();
         for (Invitee person : people) {
@@ -200,7 +199,9 @@ public final class ClassroomPages implements Routes {
             if (member.isPresent()) {
                 classrooms.enroll(classroom.n(), member.get().person());
                 found.add(member.get().name());
-            } else if (!pending.contains(person.note())) {
+                pending.getOrDefault(person.note(), List.of())
+                        .forEach(app.store().authTokens()::withdraw);
+            } else if (!pending.containsKey(person.note())) {
                 unknown.add(person);
             }
         }

@@ -3,6 +3,7 @@ package onsite.app.people;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import onsite.app.store.AuthToken;
 import onsite.app.store.Classroom;
 import onsite.app.store.ClassroomStore;
@@ -53,6 +54,20 @@ public record InvitationService(Store store, Clock clock) {
         return member.role() == Role.ADMINISTRATOR
                 ? store.authTokens().invitations(clock.instant())
                 : store.authTokens().of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
+    }
+
+    /// Why a name can't be used yet; empty unless somebody else was invited under it.
+    ///
+    /// @param own the invitation of the person who wants the name
+    Optional<String> objection(String name, Optional<AuthToken> own) {
+        String key = DisplayNames.key(name);
+        Predicate<AuthToken> named = invitation ->
+                DisplayNames.key(Invitee.of(invitation.note()).name()).equals(key);
+        boolean reserved = own.filter(named).isEmpty()
+                && store.authTokens().invitations(clock.instant()).stream().anyMatch(named);
+        return reserved
+                ? Optional.of("Somebody was invited under this name. If that's you, use that invitation's link.")
+                : Optional.empty();
     }
 
     Optional<AuthToken> find(String secret) {

@@ -3,6 +3,7 @@ package onsite.app.people;
 import java.text.Collator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import onsite.app.store.AuthToken;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
@@ -13,7 +14,7 @@ import onsite.app.web.HttpErrors;
 /// Changes names and roles, and removes members, ensuring that at least one administrator remains.
 record MemberAdministration(Store store) {
     /// Reads the field `name`; adds a form error if the member can't have it. Anyone may keep the name they have.
-    void rename(Member member, Form form) {
+    void rename(Member member, Form form, InvitationService invitations) {
         String name = form.value("name");
         if (name.equals(member.name())) {
             return;
@@ -23,6 +24,7 @@ record MemberAdministration(Store store) {
                     .filter(other -> !other.person().equals(member.person()))
                     .toList();
             DisplayNames.objection(name, others)
+                    .or(() -> invitations.objection(name, Optional.empty()))
                     .ifPresentOrElse(
                             why -> form.complain("name", why),
                             () -> store.members().setName(member.person(), name));

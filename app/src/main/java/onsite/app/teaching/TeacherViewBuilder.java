@@ -40,6 +40,7 @@ final class TeacherViewBuilder {
     private final Enrollment enrollment;
     private final Optional<Classroom> chosen;
     private final Set<PersonId> agreed;
+    private final Set<PersonId> showCompletion;
 
     /// @param chosen the class whose assignments to show; empty for all assignments
     TeacherViewBuilder(CourseAssignmentLoader course, Optional<Classroom> chosen, ExerciseRegistry exercises) {
@@ -55,10 +56,17 @@ final class TeacherViewBuilder {
         this.agreed = new HashSet<>(work.people());
         this.standings = new AssignmentProgress(work, assignments, exercises);
         agreed.retainAll(new HashSet<>(work.people()));
+        this.showCompletion =
+                new HashSet<>(course.assignments().sharedCompletion().people());
     }
 
     private List<Member> sharing(List<Member> students) {
         return students.stream().filter(each -> agreed.contains(each.person())).toList();
+    }
+
+    /// Teachers choose who's in a class, so a class's totals would tell them what any one member has finished.
+    private boolean countsInTotals(Member member, Assignment assignment) {
+        return assignment.classroom().isEmpty() || showCompletion.contains(member.person());
     }
 
     private record Stuck(String name, String verdict, Run run) {}
@@ -97,7 +105,9 @@ final class TeacherViewBuilder {
         List<Stuck> stuck = new ArrayList<>();
         for (Member member : sharing(enrollment.students(assignment))) {
             AssignmentStatus standing = standings.of(member.person(), assignment, exercise.id());
-            all.add(standing);
+            if (standing.state() == State.STUCK || countsInTotals(member, assignment)) {
+                all.add(standing);
+            }
             standing.mistake().ifPresent(run -> stuck.add(new Stuck(member.name(), standing.verdict(), run)));
         }
         return new Tally(exercise, counts(all), stuck);
@@ -149,13 +159,23 @@ final class TeacherViewBuilder {
                                 .map(it -> ", for " + it.name())
                                 .orElse(""),
                 course.due(assignment),
-                summary(assignment),
+                (summary(assignment) + " " + leftOut(assignment)).strip(),
                 rows.stream().filter(row -> !folds || !row.stuck().isEmpty()).toList(),
                 rows.stream().filter(row -> folds && row.stuck().isEmpty()).toList());
     }
 
+    private String leftOut(Assignment assignment) {
+        long count = sharing(enrollment.students(assignment)).stream()
+                .filter(member -> !countsInTotals(member, assignment))
+                .count();
+        return count == 0
+                ? ""
+                : HumanFormat.count(count, "person shares", "people share") + " only where they're stuck.";
+    }
+
     private String summary(Assignment assignment) {
         List<PersonId> people = sharing(enrollment.students(assignment)).stream()
+                .filter(member -> countsInTotals(member, assignment))
                 .map(Member::person)
                 .toList();
         if (people.isEmpty()) {

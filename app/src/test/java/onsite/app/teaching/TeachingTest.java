@@ -425,6 +425,41 @@ class TeachingTest {
     }
 
     @Test
+    void aClassOfOneDoesntRevealWhatItsMemberHides() throws Exception {
+        ApiClient ada = sharing("Ada");
+        String n = classOf("Alone", "Ada");
+        teacher.form("/teaching/list", Map.of("due", DUE, "exercise", "problem:trie", "class", n));
+        String before = text(teacher.get("/teaching?class=" + n));
+        assertThat(before).contains("1 person shares only where they're stuck.");
+
+        submit("Ada", "trie", Verdict.ACCEPTED);
+        assertThat(text(teacher.get("/teaching?class=" + n))).isEqualTo(before);
+
+        ada.form("/assignments/completion", Map.of("share", "yes"));
+        assertThat(text(teacher.get("/teaching?class=" + n))).contains("1 done").doesNotContain("shares only");
+    }
+
+    @Test
+    void anInvitationReservesItsNameUntilItsNoLongerNeeded() throws Exception {
+        String path = "/teaching/classes/" + classOf("Reserved");
+        var roster = Map.of("names", "Jonas Müller\nSam Ito\nUma Rao");
+        List<String> links = Pattern.compile("/join/\\w+")
+                .matcher(teacher.form(path + "/roster", roster).body())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        var form = Map.of("name", "jonas muller", "email", "j@x.example", "password", "correct horse battery staple");
+
+        assertThat(text(group.nobody().form(links.get(1), form))).contains("Somebody was invited under this name");
+        assertThat(text(group.signedIn("Ada").form("/account/name", form))).contains("Somebody was invited");
+        assertThat(group.nobody().form(links.getFirst(), form).statusCode()).isEqualTo(303);
+
+        person("Uma Rao");
+        teacher.form(path + "/roster", roster);
+        assertThat(group.nobody().get(links.getLast()).statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void namesakesOnARosterEachGetAnInvitation() throws Exception {
         person("Sam Lee");
         var roster = Map.of("names", "Sam Lee, one@x.example\nSam Lee, two@x.example");
