@@ -67,7 +67,9 @@ final class Server {
         telemetry.gauge("http.server.threads", threads::getMaximumPoolSize);
         telemetry.gauge("http.server.queued_requests", () -> threads.getQueue().size());
         int port = settings.number("port", 0);
-        http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 200);
+        http =
+                HttpServer.create(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 200);
         http.createContext("/", this::accept);
         http.start();
         return http.getAddress().getPort();
