@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `scripts/install.sh` on a Debian whose package manager writes down what it is told, or on a simulated Mac,
+/// `scripts/install.sh` on Debian with a package manager that logs its arguments, or on a simulated Mac,
 /// and with a server on this machine in place of Temurin's.
 @Timeout(60)
 class FreshMachineTest {

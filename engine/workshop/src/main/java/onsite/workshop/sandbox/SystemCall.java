@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /// The Linux system calls that Onsite filters or makes, with their numbers on x86-64 and ARM64; -1 where one lacks it.
+/// The order matters: the two sets below are ranges, so add a call inside its group.
 enum SystemCall {
     // Kernel attack surface that no submission needs.
     PTRACE(101, 117),
