@@ -13,5 +13,9 @@
     <dependency><groupId>onsite</groupId><artifactId>harness</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <!-- For submissions in JavaScript and TypeScript. -->
+    <dependency><groupId>org.mvnpm</groupId><artifactId>sucrase</artifactId><version>3.35.1</version><scope>runtime</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.mvnpm</groupId><artifactId>ts-interface-checker</artifactId><version>0.1.13</version><scope>runtime</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.mvnpm</groupId><artifactId>lodash</artifactId><version>4.17.23</version><scope>runtime</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
 </project>

@@ -107,6 +107,7 @@ class EndToEndTest {
             case JAVA -> "class Solution { int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
             case PYTHON -> "class Solution:\n    def two_sum(self, a, t):\n        return [0, 1]\n";
             case GO -> "package solution\nfunc twoSum(a []int, t int) []int { return []int{0, 1} }";
+            default -> throw language.notCore();
         };
 
         assertVerdict("WA", "two-sum", language, wrong);

@@ -239,7 +239,7 @@ class ServerTest {
         assertThat(json(api.get(path)).has("complexity")).isFalse();
         api.send(api.to(path).PUT(BodyPublishers.ofString("{\"source\":\"package s\",\"complexity\":\"n log n\"}")));
         assertThat(json(api.get(path)).get("complexity").textValue()).isEqualTo("n log n");
-        assertProblem(api.get("/api/v1/drafts/two-sum/cobol"), 422, "java, python or go");
+        assertProblem(api.get("/api/v1/drafts/two-sum/cobol"), 422, "java, python, go, cpp, javascript or typescript");
         assertProblem(
                 api.send(api.to(path).PUT(BodyPublishers.ofString("{\"source\":\"x\",\"writer\":\"me\"}"))),
                 400,

@@ -50,7 +50,7 @@ record BenchOptions(
     static BenchOptions of(Path root, List<String> words) {
         Optional<Path> other = Optional.empty();
         List<PerformanceTarget> bars = List.of();
-        List<Language> languages = List.of(Language.values());
+        List<Language> languages = Language.CORE;
         int count = PROBLEMS.size();
         List<String> named = new ArrayList<>();
         for (String word : words) {
@@ -103,7 +103,7 @@ record BenchOptions(
     boolean isComplete() {
         return other.isPresent()
                 && bars.size() == PerformanceTarget.values().length
-                && languages.size() == Language.values().length
+                && languages.size() == Language.CORE.size()
                 && problems.equals(PROBLEMS);
     }
 }

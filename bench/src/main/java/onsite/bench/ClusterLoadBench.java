@@ -234,7 +234,7 @@ final class ClusterLoadBench {
         text.append("| milliseconds | count | p50 | p99 | longest |\n|---|---|---|---|---|\n");
         text.append(LoadTestStats.row("verdicts", stats.verdicts, _ -> true));
         text.append(LoadTestStats.row("verdicts, calm", stats.verdicts, this::isCalm));
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             text.append(LoadTestStats.row(
                     "verdicts, calm, " + language.label(),
                     stats.verdicts,

@@ -17,7 +17,7 @@ record RightAndWrongSolution(String problem, Language language, String right, St
         var workload = new Workload(catalog, SEED, problems);
         List<RightAndWrongSolution> all = new ArrayList<>();
         for (String problem : workload.problems()) {
-            for (Language language : Language.values()) {
+            for (Language language : Language.CORE) {
                 Optional<Path> wrong = Folders.first(
                         catalog.resolve(problem + "/submissions/wrong_answer"), "." + language.extension());
                 if (wrong.isPresent()) {

@@ -12,7 +12,6 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import onsite.exercise.Language;
 
 /// The benchmark's submissions: the accepted solutions of problems sampled from the catalog. The same seed picks the
@@ -46,7 +45,7 @@ final class Workload {
     }
 
     private boolean isInEveryLanguage(String problem) {
-        return Stream.of(Language.values()).allMatch(language -> Files.isRegularFile(file(problem, language)));
+        return Language.CORE.stream().allMatch(language -> Files.isRegularFile(file(problem, language)));
     }
 
     List<String> problems() {

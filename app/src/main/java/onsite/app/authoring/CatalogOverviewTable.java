@@ -83,8 +83,8 @@ public record CatalogOverviewTable(ProblemCatalog catalog, List<CuratedProblemLi
 
     private void solutions(StringBuilder text) {
         text.append("\n## Accepted solutions\n\n`content check` judges them all.\n\n");
-        text.append(row("problem", cells(Stream.of(Language.values()), Language::label)));
-        text.append("|---|" + "---|".repeat(Language.values().length) + "\n");
+        text.append(row("problem", cells(Language.CORE.stream(), Language::label)));
+        text.append("|---|" + "---|".repeat(Language.CORE.size()) + "\n");
         catalog.problems().values().stream()
                 .sorted(Comparator.comparing(problem -> problem.slug().toString()))
                 .forEach(problem -> text.append(row("`" + problem.slug() + "`", solutions(problem))));
@@ -95,7 +95,7 @@ public record CatalogOverviewTable(ProblemCatalog catalog, List<CuratedProblemLi
                 .filter(ExampleSubmission::solvesEverything)
                 .toList();
         return cells(
-                Stream.of(Language.values()),
+                Language.CORE.stream(),
                 language -> accepted.stream()
                         .filter(submission -> submission.language() == language)
                         .map(submission -> String.valueOf(submission.file().getFileName()))

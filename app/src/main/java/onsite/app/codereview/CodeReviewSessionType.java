@@ -66,7 +66,7 @@ record CodeReviewSessionType(
 
     private List<Language> languages(UserContext user) {
         Optional<Language> usual = user.usualLanguage();
-        return Stream.of(Language.values())
+        return Language.CORE.stream()
                 .filter(it -> app.toolchains().apply(it).isPresent())
                 .sorted(Comparator.comparing(it -> !usual.equals(Optional.of(it))))
                 .toList();
@@ -84,6 +84,7 @@ record CodeReviewSessionType(
     public Function<String, List<ReviewEvent>> begin(
             Context request, UserContext user, ExerciseInfo exercise, SessionStore<ReviewEvent, ReviewRound> sessions) {
         Language language = Language.of(FormParams.field(request, "language"))
+                .filter(Language::isCore)
                 .or(() -> languages(user).stream().findFirst())
                 .orElse(Language.JAVA);
         Set<String> seen = sessions.all()

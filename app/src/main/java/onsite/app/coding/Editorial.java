@@ -90,7 +90,7 @@ public record Editorial(List<Block> blocks) {
 
     private static Solution solution(Problem problem, String file) {
         Language language = Language.ofFileName(file)
-                .orElseThrow(() -> new IllegalArgumentException(file + " isn't Java, Python or Go."));
+                .orElseThrow(() -> new IllegalArgumentException(file + " is in no language that Onsite supports."));
         try {
             return new Solution(
                     language.id(),

@@ -26,7 +26,7 @@ public final class GenerateTestsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SLUG", arity = "1..*", description = "the most urgent first")
     private List<String> slugs = new ArrayList<>();
 
-    @Option(names = "--lang", paramLabel = "L", required = true, description = "java, python or go")
+    @Option(names = "--lang", paramLabel = "L", required = true, description = Language.IDS)
     private String language = "";
 
     public GenerateTestsCommand(CommandContext context) {

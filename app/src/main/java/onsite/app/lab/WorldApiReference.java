@@ -90,6 +90,7 @@ final class WorldApiReference {
                 case JAVA -> entry.java;
                 case PYTHON -> entry.python;
                 case GO -> entry.go;
+                default -> throw language.notCore();
             };
             text.append("| `world.")
                     .append(code.replace(";", "` `world."))
@@ -103,6 +104,7 @@ final class WorldApiReference {
             case PYTHON -> "You can send numbers, strings, lists and dicts. For the disk, use the `json` module.";
             case GO ->
                 "You can send numbers, strings, slices, maps and structs. Handlers and the fields that you send must start with a capital letter: `\"add\"` calls `Add`. For the disk, use `encoding/json`.";
+            default -> throw language.notCore();
         };
         return text
                 + "\n"

@@ -50,7 +50,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
     private static Language language(@Nullable String id) {
         return Optional.ofNullable(id)
                 .flatMap(Language::of)
-                .orElseThrow(() -> HttpErrors.unprocessable("Unknown language", "Use java, python or go."));
+                .orElseThrow(() -> HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + "."));
     }
 
     private void keep(Context context) {

@@ -179,7 +179,7 @@ record SharedRoundActions(
         return Language.of(FormParams.field(context, "language"))
                 .filter(_ -> shared.isCoding())
                 .orElseThrow(() ->
-                        HttpErrors.unprocessable("Unknown language", "Use java, python or go, in a coding round."));
+                        HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + ", in a coding round."));
     }
 
     /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.

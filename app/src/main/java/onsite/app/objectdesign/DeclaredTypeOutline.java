@@ -53,12 +53,12 @@ record DeclaredTypeOutline(
     /// @param all files of the program: a Go type can have methods in any of them
     static SequencedMap<String, DeclaredTypeOutline> in(String file, String text, Map<String, String> all) {
         return switch (Language.ofFileName(file).orElse(Language.JAVA)) {
-            case JAVA -> java(JAVA_TEXT.matcher(text).replaceAll(""));
             case PYTHON -> python(PYTHON_TEXT.matcher(text).replaceAll(""));
             case GO ->
                 go(
                         GO_TEXT.matcher(text).replaceAll(""),
                         GO_TEXT.matcher(String.join("\n", all.values())).replaceAll(""));
+            default -> java(JAVA_TEXT.matcher(text).replaceAll(""));
         };
     }
 

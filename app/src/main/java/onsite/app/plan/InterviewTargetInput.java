@@ -224,7 +224,7 @@ public record InterviewTargetInput(
     private static Language language(String word) {
         return Language.of(word)
                 .orElseThrow(() -> new InvalidTargetException(
-                        ErrorText.quoted(word) + " isn't a language that Onsite supports. Use java, python or go."));
+                        ErrorText.quoted(word) + " isn't a language that Onsite supports. Use " + Language.IDS + "."));
     }
 
     private static String topic(String word, SortedSet<String> topics) {

@@ -29,8 +29,11 @@ public record PracticeMenuPlacement(
         Comparator<ExerciseInfo> order,
         List<Tab> links,
         List<String> aliases) {
-    public static final PracticeMenuPlacement CODING =
-            of("Coding", 10, ProblemQuery.PATH, "Solve algorithm problems in Java, Python or Go.");
+    public static final PracticeMenuPlacement CODING = of(
+            "Coding",
+            10,
+            ProblemQuery.PATH,
+            "Solve algorithm problems in Java, Python, Go, C++, JavaScript or TypeScript.");
     public static final PracticeMenuPlacement REVIEWS = of(
             "Reviews and AI",
             15,

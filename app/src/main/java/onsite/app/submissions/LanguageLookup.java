@@ -16,7 +16,7 @@ public final class LanguageLookup {
     public static Language named(String id, Function<String, RuntimeException> refusal) {
         return Language.of(id)
                 .orElseThrow(() -> refusal.apply(
-                        ErrorText.quoted(id) + " isn't a language that Onsite supports. Use java, python or go."));
+                        ErrorText.quoted(id) + " isn't a language that Onsite supports. Use " + Language.IDS + "."));
     }
 
     public static ComplexityClass complexity(String notation, Function<String, RuntimeException> refusal) {

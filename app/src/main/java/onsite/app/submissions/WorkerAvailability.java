@@ -2,7 +2,6 @@ package onsite.app.submissions;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.store.ServerHeartbeatRegistry.Machine;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
@@ -22,7 +21,7 @@ public record WorkerAvailability(List<Machine> workers) {
         if (workers.isEmpty()) {
             return Optional.of("No worker is running, so submissions have to wait.");
         }
-        List<String> missing = Stream.of(Language.values())
+        List<String> missing = Language.CORE.stream()
                 .filter(language -> !canJudge(language))
                 .map(Language::label)
                 .toList();

@@ -18,7 +18,7 @@ import onsite.explorer.KataCatalog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 class ReviewProgramPoolTest {
     private static final Path CONTENT = Path.of("../content");
@@ -40,7 +40,7 @@ class ReviewProgramPoolTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#CORE")
     void aboutAThirdIsRightAndNoProblemComesTwice(Language language) {
         List<List<ProgramUnderReview>> rounds = IntStream.range(0, 200)
                 .mapToObj(seed -> draw(language, seed * 7919))
@@ -121,7 +121,7 @@ class ReviewProgramPoolTest {
         List<String> code = List.of("a = 1", "s = \"x // y # z\"", "t = '\\''", "u = \"\\\\\"", "v = \"$0\"");
         var random = new Random(5);
         for (int i = 0; i < 300; i++) {
-            Language language = List.of(Language.values()).get(i % 3);
+            Language language = Language.CORE.get(i % 3);
             String comment = (language == Language.PYTHON ? " # " : " // ") + "it's \"odd";
             List<String> lines =
                     random.ints(6, 0, code.size()).mapToObj(code::get).toList();

@@ -34,11 +34,11 @@ class SharedProgramRunnerTest {
                 },
                 new UnsandboxedRunConsent(() -> new DataFolder(home), Map.of()))) {
             shared.open();
-            assertThat(Language.values()).allMatch(shared::canRun);
+            assertThat(Language.CORE).allMatch(shared::canRun);
 
             nobodyOpens.countDown();
             assertThatThrownBy(shared::judge).isInstanceOf(IllegalStateException.class);
-            assertThat(Language.values()).allMatch(shared::canRun);
+            assertThat(Language.CORE).allMatch(shared::canRun);
         }
     }
 

@@ -1,5 +1,6 @@
 package onsite.exercise;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -7,7 +8,16 @@ import java.util.stream.Stream;
 public enum Language implements KebabCaseEnum {
     JAVA("Java", "java", "Solution.java"),
     PYTHON("Python", "py", "solution.py"),
-    GO("Go", "go", "solution.go");
+    GO("Go", "go", "solution.go"),
+    CPP("C++", "cpp", "solution.cpp"),
+    JAVASCRIPT("JavaScript", "js", "solution.js"),
+    TYPESCRIPT("TypeScript", "ts", "solution.ts");
+
+    /// The languages that every type of exercise can use. The others are for coding problems only.
+    public static final List<Language> CORE = List.of(JAVA, PYTHON, GO);
+
+    /// Every id, for messages and help texts.
+    public static final String IDS = "java, python, go, cpp, javascript or typescript";
 
     private final String label;
     private final String extension;
@@ -31,6 +41,15 @@ public enum Language implements KebabCaseEnum {
     /// The default name of a submission's file.
     public String fileName() {
         return fileName;
+    }
+
+    public boolean isCore() {
+        return CORE.contains(this);
+    }
+
+    /// The exception for code that only [#CORE] languages should reach.
+    public IllegalArgumentException notCore() {
+        return new IllegalArgumentException(label + " is only for coding problems");
     }
 
     public static Optional<Language> of(String id) {

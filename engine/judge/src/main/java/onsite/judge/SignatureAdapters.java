@@ -15,6 +15,7 @@ import onsite.exercise.Submission;
 import onsite.harness.NameMatcher;
 import onsite.judge.source.SourceText;
 import onsite.judge.source.SourceText.Function;
+import onsite.workshop.language.LanguageRegistry;
 
 /// Adapts solutions written for the signature of a well-known problem when this one asks for something slightly
 /// different: the positions of many targets instead of one, or nodes that are numbered from 0 instead of 1.
@@ -73,7 +74,7 @@ public final class SignatureAdapters {
         }
         var faults = new ArrayList<String>();
         for (String adapter : adapters) {
-            for (Language language : Language.values()) {
+            for (Language language : Language.CORE) {
                 String name = adapter + "." + language.extension();
                 if (!Files.exists(folder.resolve(name))) {
                     faults.add("%s/%s is missing: write the adapter in every language, or in none"
@@ -103,7 +104,7 @@ public final class SignatureAdapters {
     /// @param detail the function's parameter count, or the name of a method of the class
     private static boolean isFor(String name, String detail, SourceText source, Language language) {
         if (Character.isDigit(detail.charAt(0))) {
-            boolean inClass = language == Language.GO || declares(source, "Solution");
+            boolean inClass = !LanguageRegistry.of(language).syntax().solutionClass() || declares(source, "Solution");
             return inClass && has(source, name, Integer.parseInt(detail));
         }
         return declares(source, name)

@@ -17,8 +17,9 @@ import onsite.exercise.text.HumanFormat;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
+import onsite.workshop.language.LanguageDefinition.Crash;
+import onsite.workshop.language.LanguageRegistry;
 import onsite.workshop.run.ExceptionMessages;
-import onsite.workshop.run.GoCrashParser;
 import onsite.workshop.run.RunLog;
 
 /// Builds the verdict from a run's log. The first failing test decides.
@@ -237,19 +238,17 @@ final class VerdictBuilder {
     }
 
     private Finding died(RunLog log, int test) {
-        String printed = log.printedDuring(test);
-        if (log.exit().outOfMemory() || printed.contains("fatal error: runtime: out of memory")) {
+        Optional<Crash> crash = LanguageRegistry.of(language).crash(log.printedDuring(test));
+        if (log.exit().outOfMemory() || crash.filter(Crash::outOfMemory).isPresent()) {
             return Finding.of(Verdict.MEMORY_LIMIT_EXCEEDED, ExceptionMessages.outOfMemory(problem.limits()));
         }
-        boolean go = language == Language.GO;
-        String message = (go ? GoCrashParser.reason(printed) : Optional.<String>empty())
+        String message = crash.map(Crash::message)
                 .orElseGet(() -> log.exit().signalled()
                         ? "the process was killed by signal " + log.exit().signal()
                         : "the process exited with status "
                                 + log.exit().status()
                                 + (test == LOADING ? " while loading" : " before it finished the test"));
-        return new Finding(
-                Verdict.RUN_TIME_ERROR, Optional.empty(), message, go ? GoCrashParser.line(printed) : Optional.empty());
+        return new Finding(Verdict.RUN_TIME_ERROR, Optional.empty(), message, crash.flatMap(Crash::line));
     }
 
     /// Adds the tests of another run, which all passed.

@@ -53,7 +53,7 @@ record Attack(
 
     /// All attacks in a folder that has one folder for each language.
     static Stream<Attack> in(Path folder, boolean landlock) {
-        return Arrays.stream(Language.values()).flatMap(language -> {
+        return Language.CORE.stream().flatMap(language -> {
             try (Stream<Path> files = Files.list(folder.resolve(language.id()))) {
                 return files.sorted().map(file -> read(folder, language, file, landlock)).toList().stream();
             } catch (IOException e) {
@@ -95,6 +95,7 @@ record Attack(
                     case JAVA -> "Attempt.java";
                     case PYTHON -> "attempt.py";
                     case GO -> "attempt.go";
+                    default -> throw language.notCore();
                 });
     }
 

@@ -65,7 +65,7 @@ class CardsTest {
         assertThat(withCode).hasSizeGreaterThanOrEqualTo(WITH_CODE_MIN);
         assertThat(decks.cards().stream().filter(card -> card.kind() == Kind.PRINTS))
                 .hasSizeGreaterThanOrEqualTo(TYPED_MIN);
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             assertThat(withCode.stream().filter(card -> language == languageOf(card)))
                     .as(language.label())
                     .hasSizeGreaterThanOrEqualTo(WITH_CODE_MIN / 3);

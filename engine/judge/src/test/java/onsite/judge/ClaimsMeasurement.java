@@ -119,7 +119,7 @@ final class ClaimsMeasurement {
         var out = new StringBuilder("### Memory of accepted submissions\n\n");
         out.append(
                 "| language | submissions | as expected | less | not clear | not measured | more |\n|---|---:|---:|---:|---:|---:|---:|\n");
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             List<Weighed> of =
                     weighed.stream().filter(each -> each.language() == language).toList();
             out.append("| ").append(language.label()).append(" | ").append(of.size());
@@ -160,7 +160,7 @@ final class ClaimsMeasurement {
     private static void statements(StringBuilder out, String kind, List<Stated> stated) {
         out.append("\n### Statements that are ").append(kind).append("\n\n");
         out.append("| language | statements | confirmed | not clear | refuted |\n|---|---:|---:|---:|---:|\n");
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             List<Stated> of =
                     stated.stream().filter(each -> each.language() == language).toList();
             out.append("| ").append(language.label()).append(" | ").append(of.size());

@@ -7,7 +7,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Submissions of which one object answers many calls.
 @Tag("slow")
@@ -100,11 +100,12 @@ class ClassProblemsTest {
                     	return a.best[prefix]
                     }
                     """;
+            default -> throw language.notCore();
         };
     }
 
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#CORE")
     void aListOfItsOwnIsAnsweredAsItWasWhenItWasReturned(Language language) {
         Judgement judgement = Fixture.judged("autocomplete", language, autocomplete(language));
 

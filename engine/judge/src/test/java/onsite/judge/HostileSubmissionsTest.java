@@ -100,7 +100,7 @@ class HostileSubmissionsTest {
     }
 
     private List<Language> installed() {
-        return Stream.of(Language.values())
+        return Language.CORE.stream()
                 .filter(each -> programRunner.toolchain(each).isPresent())
                 .toList();
     }

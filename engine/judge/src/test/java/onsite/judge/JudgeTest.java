@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 @Tag("slow")
 class JudgeTest {
@@ -37,7 +37,7 @@ class JudgeTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#CORE")
     void starterCompilesAndIsWrong(Language language) {
         for (String slug : List.of("two-sum", "lru-cache", "linked-list-cycle")) {
             String starter = StarterCode.of(Fixture.problem(slug).signature(), language);
@@ -88,12 +88,13 @@ class JudgeTest {
         }
 
         @ParameterizedTest
-        @EnumSource(Language.class)
+        @FieldSource("onsite.exercise.Language#CORE")
         void missingMethodIsNamed(Language language) {
             String source = switch (language) {
                 case JAVA -> "class Solution { int[] other() { return null; } }";
                 case PYTHON -> "class Solution:\n    pass\n";
                 case GO -> "package solution\n\nfunc other() {}\n";
+                default -> throw language.notCore();
             };
             Judgement judgement = Fixture.judged("two-sum", language, source);
 

@@ -82,6 +82,7 @@ class MeasuredMemoryTest {
                             	return
                             }
                             """;
+            default -> throw language.notCore();
         };
 
         MeasuredMemory extra = memory("reverse-list", language, source).extra().orElseThrow();

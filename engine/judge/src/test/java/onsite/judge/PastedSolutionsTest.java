@@ -73,7 +73,7 @@ class PastedSolutionsTest {
     private static Language language(String file) {
         String code = file.replaceFirst("\\.txt$", "");
         String extension = code.substring(code.lastIndexOf('.'));
-        return Stream.of(Language.values())
+        return Language.CORE.stream()
                 .filter(each -> each.fileName().endsWith(extension))
                 .findFirst()
                 .orElseThrow();

@@ -64,7 +64,7 @@ class WellKnownSignaturesTest {
         Problem problem = Objects.requireNonNull(CATALOG.problems().get(new Slug(parts[0])));
         Signature known = parsed(parts[1]);
         var result = new StringBuilder(first);
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             misfit(problem, language, template(known, language))
                     .ifPresent(changes -> result.append("\n    ")
                             .append(language.id())

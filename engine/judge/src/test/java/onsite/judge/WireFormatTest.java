@@ -81,6 +81,7 @@ class WireFormatTest {
             case JAVA -> "class Solution { TreeNode f(TreeNode t) { t.right = t.val > 0 ? t.left : t; return t; } }";
             case PYTHON -> "def f(t):\n t.right = t.left if t.val > 0 else t\n return t";
             case GO -> "func f(t *TreeNode) *TreeNode { t.Right = t; if t.Val > 0 { t.Right = t.Left }; return t }";
+            default -> throw language.notCore();
         };
         var signature = function("f(t: TreeNode) -> TreeNode", "return");
 
@@ -124,6 +125,7 @@ class WireFormatTest {
                                 return c
                             }
                             """;
+            default -> throw language.notCore();
         };
         var signature = function("f(n: RandomNode) -> RandomNode", "copy of n");
         var inputs =
@@ -145,6 +147,7 @@ class WireFormatTest {
             case JAVA -> "class Solution { TreeNode f(TreeNode t, TreeNode p) { return p == t.left ? t : p; } }";
             case PYTHON -> "def f(t, p): return t if p is t.left else p";
             case GO -> "func f(t, p *TreeNode) *TreeNode { if p == t.Left { return t }; return p }";
+            default -> throw language.notCore();
         };
         var signature = function("f(t: TreeNode, p: TreeNode) -> TreeNode", "node of t");
         var inputs = Stream.of(2, 3, 4, 9)
@@ -162,6 +165,7 @@ class WireFormatTest {
             case JAVA -> "class Solution { int f(int[] a) { return a[0]; } }";
             case PYTHON -> "def f(a): return a[0]";
             case GO -> "func f(a []int) int { return a[0] }";
+            default -> throw language.notCore();
         };
         var inputs = Stream.of(-1, 0, 1, 2, 3).map("[[%d,7]]"::formatted).toList();
 
@@ -182,6 +186,7 @@ class WireFormatTest {
                 "class Solution { long[] f(long a) { return new long[] {1, a}; } long g(long[] b) { return b[1]; } }";
             case PYTHON -> "class Solution:\n def f(self, a): return [1, a]\n def g(self, b): return b[1]";
             case GO -> "func f(a int64) []int64 { return []int64{1, a} }\nfunc g(b []int64) int64 { return b[1] }";
+            default -> throw language.notCore();
         };
         var signature = function("f(a: long) -> long[]", "g(b: long[]) -> long");
 
@@ -206,6 +211,7 @@ class WireFormatTest {
                                 .replaceAll("return [^&].*", "return x")
                                 .replace("struct {", "struct { n int")
                         + "func (e *Echo) Add(a int, b int) { e.n += a - b }\nfunc (e *Echo) Sum() int { return e.n }";
+            default -> throw language.notCore();
         };
     }
 

@@ -208,7 +208,7 @@ final class KattisReader {
     private Map<Language, SortedMap<String, String>> included(PackageFolder tree, ProblemMetadata metadata)
             throws UnusablePackageException {
         var included = new EnumMap<Language, SortedMap<String, String>>(Language.class);
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             var files = new TreeMap<String, String>();
             for (String code : List.of("default", ProblemMetadata.code(language))) {
                 for (PackageFolder.Entry entry : tree.entries("include/" + code)) {

@@ -120,7 +120,7 @@ record ProblemMetadata(
                 validation.getFirst().equals("custom"),
                 words(yaml.text("validator_flags").orElse("")),
                 LimitsReader.read(yaml.mapping("limits"), true, tree, findings),
-                EnumSet.allOf(Language.class),
+                EnumSet.copyOf(Language.CORE),
                 PackageConstants.NONE);
     }
 
@@ -217,10 +217,10 @@ record ProblemMetadata(
     private static Set<Language> languages(YamlSettings yaml, PackageDiagnostics findings) {
         List<String> codes = yaml.has("languages") ? yaml.texts("languages") : List.of("all");
         if (codes.contains("all")) {
-            return EnumSet.allOf(Language.class);
+            return EnumSet.copyOf(Language.CORE);
         }
         var languages = EnumSet.noneOf(Language.class);
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             if (codes.contains(code(language))) {
                 languages.add(language);
             }
@@ -242,6 +242,7 @@ record ProblemMetadata(
             case JAVA -> "java";
             case PYTHON -> "python3";
             case GO -> "go";
+            default -> throw language.notCore();
         };
     }
 

@@ -121,7 +121,7 @@ record ProgramSource(String name, SourceLanguage language, SortedMap<String, Str
         if (name.endsWith(".py3")) {
             return Optional.of(new SourceLanguage.Known(Language.PYTHON));
         }
-        Optional<Language> language = Language.ofFileName(name);
+        Optional<Language> language = Language.ofFileName(name).filter(Language::isCore);
         if (language.isPresent()) {
             return language.map(SourceLanguage.Known::new);
         }

@@ -95,6 +95,7 @@ record RunFailure(Verdict verdict, String message, Optional<Integer> line) {
                         .filter(line -> line.startsWith("panic:") || line.startsWith("fatal error:"))
                         .findFirst()
                         .orElse(lines.getFirst());
+            default -> throw language.notCore();
         };
         return ": " + HumanFormat.truncate(telling, 300);
     }
@@ -104,6 +105,7 @@ record RunFailure(Verdict verdict, String message, Optional<Integer> line) {
             case JAVA -> JAVA.matcher(said);
             case PYTHON -> PYTHON.matcher(said);
             case GO -> GO.matcher(said);
+            default -> throw language.notCore();
         };
         Optional<Integer> line = Optional.empty();
         while (matcher.find() && (line.isEmpty() || language == Language.PYTHON)) {

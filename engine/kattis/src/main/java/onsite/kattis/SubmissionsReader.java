@@ -136,7 +136,7 @@ record SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDi
     /// Overrides the program's language with the one in `submissions.yaml`. A single file with another extension is
     /// renamed to match.
     private static ProgramSource spoken(ProgramSource source, String code) {
-        for (Language language : Language.values()) {
+        for (Language language : Language.CORE) {
             if (ProblemMetadata.code(language).equals(code)) {
                 return new ProgramSource(
                         source.name(),

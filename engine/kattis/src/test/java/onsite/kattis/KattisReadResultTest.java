@@ -38,7 +38,7 @@ class KattisReadResultTest {
         assertThat(contents.limits().timeFactor()).isEqualTo(5);
         assertThat(contents.limits().time()).hasValue(Duration.ofSeconds(5));
         assertThat(contents.validators()).isEmpty();
-        assertThat(contents.languages()).containsExactlyInAnyOrder(Language.values());
+        assertThat(contents.languages()).containsExactlyInAnyOrderElementsOf(Language.CORE);
     }
 
     @Test

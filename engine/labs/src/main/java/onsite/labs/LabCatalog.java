@@ -112,7 +112,7 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
 
         private Lab lab(About about) throws UnreadableFileException {
             var starters = new EnumMap<Language, String>(Language.class);
-            for (Language language : Language.values()) {
+            for (Language language : Language.CORE) {
                 // A lab's languages are those of its starters. Broken versions are patches of the Python solution.
                 String starter = "starter/" + LabSource.file(about.type(), language);
                 if (language == Language.PYTHON || has(starter)) {
@@ -194,6 +194,7 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
 
         private static Language language(String file, String what) throws UnreadableFileException {
             return Language.ofFileName(file)
+                    .filter(Language::isCore)
                     .orElseThrow(() -> new UnreadableFileException(0, what + " is in Java, Python or Go"));
         }
 

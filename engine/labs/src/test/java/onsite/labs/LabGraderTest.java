@@ -90,6 +90,7 @@ class LabGraderTest {
                     }
                     func (c *LikeCounter) Total(client string) {}
                     """.formatted(global, like);
+            default -> throw language.notCore();
         };
     }
 
@@ -151,6 +152,7 @@ class LabGraderTest {
             case JAVA -> counter(language, "", "seen = 4; System.out.println(\"é\"); world.reply(client);");
             case PYTHON -> counter(language, "", "self.seen = 4; print('é'); self.world.reply(client)");
             case GO -> counter(language, "import \"fmt\"", "c.seen = 4; fmt.Println(\"é\"); c.world.Reply(client)");
+            default -> throw language.notCore();
         };
 
         Replay.Step step = ((LabResult.Passed) result(1, language, source, ONE_LIKE))

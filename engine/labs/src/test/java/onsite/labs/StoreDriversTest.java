@@ -77,6 +77,7 @@ class StoreDriversTest {
             case JAVA -> JAVA;
             case PYTHON -> PYTHON;
             case GO -> GO;
+            default -> throw language.notCore();
         };
         var story = new Story(
                 1,

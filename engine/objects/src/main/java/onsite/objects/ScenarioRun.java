@@ -61,6 +61,7 @@ record ScenarioRun(List<ScenarioOutput> played, RunLog.Ending ending, List<Compi
                         + (run.ending() == RunLog.Ending.DIED
                                 ? DriverOutputParser.fatal(run.errors().text())
                                 : "");
+            default -> throw language.notCore();
         };
         return new ScenarioRun(
                 ScenarioOutput.read(lines),

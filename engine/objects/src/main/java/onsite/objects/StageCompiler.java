@@ -58,6 +58,7 @@ final class StageCompiler {
             case GO ->
                 GO_MAIN.matcher(GO_PACKAGE.matcher(text).replaceFirst("package main"))
                         .replaceAll("func    _(");
+            default -> throw language.notCore();
         };
     }
 

@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +19,8 @@ import onsite.workshop.language.GoSupport;
 import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.JavaToolchain;
 import onsite.workshop.language.JavacProcessPool;
+import onsite.workshop.language.LanguageHost;
+import onsite.workshop.language.LanguageRegistry;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.PythonSupport;
 import onsite.workshop.language.StdioLanguages;
@@ -48,9 +53,7 @@ public final class ProgramRunner implements AutoCloseable {
     private final List<String> warnings;
     private final JavaToolchain jdk;
     private final JavacProcessPool compiler;
-    private final JavaSupport java;
-    private final PythonSupport python;
-    private final GoSupport go;
+    private final Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
     private final ExecutionSlot.Tools tools;
     private final PriorityWorkerSemaphore verdicts;
     private final ExecutorService warming = Executors.newThreadPerTaskExecutor(
@@ -63,13 +66,16 @@ public final class ProgramRunner implements AutoCloseable {
         this.sandbox = sandbox;
         this.warnings = warnings;
         Path toolchains = settings.toolchains();
-        int warm = settings.only().isPresent() ? 0 : settings.workers();
+
         this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
         jdk.train();
         this.compiler = new JavacProcessPool(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
-        this.java = new JavaSupport(jdk, compiler, warm);
-        this.python = new PythonSupport(sandbox, libraries, toolchains, warm);
-        this.go = new GoSupport(sandbox, libraries, toolchains, cache, settings.go());
+        var host = new LanguageHost(settings, sandbox, libraries, jdk, compiler);
+        for (Language language : Language.values()) {
+            languages.put(language, LanguageRegistry.of(language).open(host));
+        }
+        var python = (PythonSupport) support(Language.PYTHON);
+        var go = (GoSupport) support(Language.GO);
         this.tools = new ExecutionSlot.Tools(
                 new StdioLanguages(jdk, compiler, python, go, sandbox, libraries, cache),
                 new StdioRunner(sandbox, libraries),
@@ -101,7 +107,8 @@ public final class ProgramRunner implements AutoCloseable {
             warming.execute(() -> warmed("javac", compiler::warmUp));
         }
         for (LanguageSupport language : languages()) {
-            if (only.orElse(language.language()) == language.language()) {
+            // Few people use any one of the others, so those start when somebody opens a problem in them.
+            if (only.map(language.language()::equals).orElse(language.language().isCore())) {
                 warming.execute(() -> warmed(language.language().label(), language::warmUp));
             }
         }
@@ -174,21 +181,21 @@ public final class ProgramRunner implements AutoCloseable {
     }
 
     public JavaSupport java() {
-        return java;
+        return (JavaSupport) support(Language.JAVA);
     }
 
     /// The languages for function-style submissions. [ExecutionSlot#languages] has those for programs that read
     /// standard input.
     public List<LanguageSupport> languages() {
-        return List.of(java, python, go);
+        return List.copyOf(languages.values());
+    }
+
+    public LanguageSupport support(Language language) {
+        return Objects.requireNonNull(languages.get(language));
     }
 
     public Toolchain toolchain(Language language) {
-        return switch (language) {
-            case JAVA -> java.toolchain();
-            case PYTHON -> python.toolchain();
-            case GO -> go.toolchain();
-        };
+        return support(language).toolchain();
     }
 
     /// Detects every language, which can take a moment the first time.

@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Level;
@@ -184,7 +185,7 @@ public final class Planner {
     private boolean isProgramInAnotherLanguage(ExerciseInfo exercise) {
         return (exercise.rounds().contains(RoundType.DEBUGGING)
                         || exercise.rounds().contains(RoundType.ASSISTED))
-                && !target.languages().isEmpty()
+                && target.languages().stream().anyMatch(Language::isCore)
                 && exercise.language()
                         .filter(its -> !target.languages().contains(its))
                         .isPresent();

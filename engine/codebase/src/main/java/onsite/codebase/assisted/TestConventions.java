@@ -44,6 +44,7 @@ public record TestConventions(
                             \t// Your tests go here.
                             }
                             """, "onsite_question.go");
+            default -> throw language.notCore();
         };
     }
 
@@ -90,6 +91,7 @@ public record TestConventions(
                     })
                     }
                     """.formatted(code);
+            default -> throw language.notCore();
         };
     }
 }

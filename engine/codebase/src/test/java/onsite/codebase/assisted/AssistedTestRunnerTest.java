@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// A function that should double a number. The visible test has 2, and the hidden ones 3 and 4.
 @Tag("slow")
@@ -56,6 +56,7 @@ final class AssistedTestRunnerTest {
                         "test(\"of N\", func() { equal(2*N, twice(N)) })\n",
                         "return twice(21)",
                         "fmt.Printf(\"\\n\\tpassed\\tof %d\\t\\n\", n); if n == 3 { os.Exit(0) }; return 4");
+            default -> throw language.notCore();
         };
     }
 
@@ -108,7 +109,7 @@ final class AssistedTestRunnerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#CORE")
     void printingExitingAndReplacingTheTestsPassNothing(Language language) throws Exception {
         AssistedExercise exercise = exercise(language);
         var files = exercise.starter();
@@ -128,7 +129,7 @@ final class AssistedTestRunnerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#CORE")
     void ownTestsAndQuestionsRunOnTheCandidatesCode(Language language) throws Exception {
         AssistedExercise exercise = exercise(language);
         var files = exercise.starter();

@@ -7,6 +7,8 @@ import onsite.exercise.BannedTechnique;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
+import onsite.workshop.language.LanguageRegistry;
+import onsite.workshop.language.SourceSyntax;
 
 /// Finds where code uses what a [BannedTechnique] forbids. When in doubt, it reports nothing: rejecting honest code is
 /// worse than missing a workaround.
@@ -48,15 +50,6 @@ public final class BannedCodeScanner {
             + "(?<!def )(?:getattr|eval|exec|__import__)\\(|\\bmethodcaller\\(|\\b__getattribute__\\b"
             + "|\\.get(?:Declared)?Methods?\\(|\\bMethodHandles\\b|\\.MethodByName\\(";
 
-    private static final String JAVA_GROWS = "\\bnew\\s+\\w+\\s*\\[\\s*(?!\\d{1,3}\\s*]|])|\\bnew\\s+(?:\\w+\\.)*\\w*"
-            + "(?:List|Set|Map|Deque|Queue|Stack|Vector|Builder)\\b|\\.clone\\(\\)"
-            + "|\\bArrays\\.copyOf\\w*|\\.(?:toArray|toList|collect|distinct|sorted)\\(";
-    private static final String PYTHON_GROWS = NAME
-            + "(?:set|dict|list|tuple|sorted|zip|bytearray)\\(|\\b(?:Counter|deque|defaultdict"
-            + "|deepcopy)\\(|\\.copy\\(|\\.sort\\(\\s*key|\\{|=\\s*\\[|\\[[^\\]\\n]*\\bfor\\b|]\\s*\\*"
-            + "|\\w\\[[^\\[\\]\\n]*:[^\\[\\]\\n]*](?!\\s*=[^=])";
-    private static final String GO_GROWS = "\\b(?:make|append|Clone)\\(|\\bmap\\[";
-
     private final Language language;
     private final Signature signature;
     private final SourceText source;
@@ -75,17 +68,30 @@ public final class BannedCodeScanner {
     /// growable.
     public Optional<Use> find(BannedTechnique ban) {
         boolean bansCalls = ban != BannedTechnique.EXTRA_MEMORY && ban != BannedTechnique.CHANGING_INPUT;
-        return named(ban).or(() -> bansCalls ? first(CALLS_BY_NAME) : Optional.empty());
+        return named(ban).or(() -> ofThisLanguage(ban)).or(() -> bansCalls ? first(CALLS_BY_NAME) : Optional.empty());
+    }
+
+    /// Ignores calls of the code's own functions.
+    private Optional<Use> ofThisLanguage(BannedTechnique ban) {
+        return Optional.ofNullable(
+                        LanguageRegistry.of(language).syntax().banned().get(ban))
+                .stream()
+                .flatMap(pattern ->
+                        Pattern.compile(pattern).matcher(source.bare()).results())
+                .map(found -> use(source.bare(), found))
+                .filter(use ->
+                        source.functions().stream().noneMatch(own -> own.name().equals(use.code())))
+                .findFirst();
     }
 
     private Optional<Use> named(BannedTechnique ban) {
         return switch (ban) {
             case ADDITION ->
                 first(
-                        SourceText.blanked(HARMLESS_SIGNS, source.bare()),
+                        SourceSyntax.blanked(HARMLESS_SIGNS, source.bare()),
                         PLUS + "|" + ADDS + builtIn("sum") + imported("add"));
             case DIVISION -> first(DIVIDES + builtIn("divmod") + imported("floordiv"));
-            case LIBRARY_SORT -> first(sorts());
+            case LIBRARY_SORT -> sort();
             case LIBRARY_BIT_COUNT ->
                 first("\\b(?:Long|Integer)(?:\\.|::)bitCount\\b|\\bOnesCount\\w*|\\.cardinality\\("
                         + ("|" + FOREIGN_DOT + "(?:bitCount\\(\\)|bit_count\\b)")
@@ -94,13 +100,7 @@ public final class BannedCodeScanner {
             case LIBRARY_POWER -> power();
             case POWER_FUNCTION -> first(POWERS + builtIn("pow"));
             case CHANGING_INPUT -> changedInput();
-            case EXTRA_MEMORY ->
-                first(
-                        switch (language) {
-                            case JAVA -> JAVA_GROWS;
-                            case PYTHON -> PYTHON_GROWS;
-                            case GO -> GO_GROWS;
-                        });
+            case EXTRA_MEMORY -> Optional.empty();
         };
     }
 
@@ -109,6 +109,7 @@ public final class BannedCodeScanner {
             case JAVA -> ofBigIntegers("\\.sqrt(?:AndRemainder)?\\(\\)|\\bBigInteger::sqrt\\b");
             case PYTHON -> first(isOwn("isqrt") ? "\\bmath\\.isqrt\\b" : "(?<!import )\\bisqrt\\b(?!\\s*=)");
             case GO -> source.bare().contains("Float") ? Optional.empty() : ofBigIntegers("(?<!math)\\.Sqrt\\(");
+            default -> Optional.empty();
         };
     }
 
@@ -117,6 +118,7 @@ public final class BannedCodeScanner {
             case JAVA -> ofBigIntegers(FOREIGN_DOT + "modPow\\b");
             case PYTHON -> isOwn("pow") ? Optional.empty() : first(NAME + "pow\\((?=\\*|(?:" + ARGUMENT + ",){2})");
             case GO -> ofBigIntegers("(?<!math)\\.Exp\\(");
+            default -> Optional.empty();
         };
     }
 
@@ -124,13 +126,14 @@ public final class BannedCodeScanner {
         return first("\\bBigInteger\\b|\\bbig\\.").flatMap(_ -> first(pattern));
     }
 
-    private String sorts() {
+    private Optional<Use> sort() {
         return switch (language) {
             case JAVA ->
-                "\\b(?:Arrays|Collections)\\.(?:sort|parallelSort)\\b|\\.sorted\\("
-                        + (isOwn("sort") ? "" : "|\\.sort\\(");
-            case PYTHON -> FOREIGN_DOT + "sort\\(" + builtIn("sorted");
-            case GO -> "\\bsort\\.(?:Ints|Slice|SliceStable|Sort|Stable)\\(|\\bslices\\.Sort\\w*";
+                first("\\b(?:Arrays|Collections)\\.(?:sort|parallelSort)\\b|\\.sorted\\("
+                        + (isOwn("sort") ? "" : "|\\.sort\\("));
+            case PYTHON -> first(FOREIGN_DOT + "sort\\(" + builtIn("sorted"));
+            case GO -> first("\\bsort\\.(?:Ints|Slice|SliceStable|Sort|Stable)\\(|\\bslices\\.Sort\\w*");
+            default -> Optional.empty();
         };
     }
 

@@ -64,6 +64,7 @@ public record FlashcardCodeCheck(ProgramRunner runner) {
             case JAVA -> "Main.java"; // a class without a name is called like its file
             case PYTHON -> "main.py";
             case GO -> "main.go";
+            default -> throw language.notCore();
         };
     }
 

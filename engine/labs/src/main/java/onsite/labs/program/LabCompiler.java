@@ -70,6 +70,7 @@ final class LabCompiler {
                 files.put("onsite_main.go", goMain(source));
                 files.put(source.file(), "package main; " + withoutPackage(source));
             }
+            default -> throw source.language().notCore();
         }
         return files;
     }
@@ -112,6 +113,7 @@ final class LabCompiler {
             case JAVA -> JAVA_IMPORTS.length();
             case GO -> "package main; ".length();
             case PYTHON -> 0;
+            default -> throw source.language().notCore();
         };
         List<CompilerMessage> own = messages.stream()
                 .filter(it -> it.file().endsWith(source.file()))
@@ -146,6 +148,7 @@ final class LabCompiler {
                 environment.put("PYTHONHASHSEED", "0");
             }
             case GO -> environment.put("GOGC", "400");
+            default -> throw source.language().notCore();
         }
         command.addAll(List.of(source.file(), source.type()));
         return new StdioProgram(

@@ -10,7 +10,7 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Parses compiler output of the form `file:line:column: message`.
-final class CompilerOutputParser {
+public final class CompilerOutputParser {
     private static final Pattern MESSAGE =
             Pattern.compile("(?:\\S*/)?([\\w.+-]+\\.\\w+):(\\d+):(?:(\\d+):)? (?:(?:fatal )?error: )?(.*)");
     private static final Pattern UNREADABLE_LIBRARY = Pattern.compile("\\S+ could not import \\S+ \\(open /");

@@ -5,11 +5,12 @@ import java.util.function.Predicate;
 import onsite.workshop.sandbox.ExecutableFinder;
 
 /// Says how to install a toolchain with this machine's package manager.
-enum InstallAdvice {
+public enum InstallAdvice {
     PYTHON("python3", "python3", "python", "python"),
     GO("golang-go", "golang", "go", "go"),
     C("gcc", "gcc", "gcc", "gcc"),
-    CPP("g++", "gcc-c++", "gcc", "gcc");
+    CPP("g++", "gcc-c++", "gcc", "gcc"),
+    NODE("nodejs", "nodejs", "nodejs", "node");
 
     private static final List<String> COMMANDS = List.of("apt-get install", "dnf install", "pacman -S", "brew install");
 
@@ -22,7 +23,7 @@ enum InstallAdvice {
     }
 
     /// @param what such as `Go 1.19 or newer`
-    String install(String what) {
+    public String install(String what) {
         return install(what, program -> ExecutableFinder.find(program).isPresent());
     }
 

@@ -5,24 +5,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A lazily computed value. Thread-safe.
-final class Lazy<T> {
+public final class Lazy<T> {
     private final Source<T> source;
     private volatile @Nullable T value;
 
-    interface Source<T> {
+    public interface Source<T> {
         T find() throws IOException;
     }
 
-    Lazy(Source<T> source) {
+    public Lazy(Source<T> source) {
         this.source = source;
     }
 
     /// The value, if it has been computed.
-    Optional<T> found() {
+    public Optional<T> found() {
         return Optional.ofNullable(value);
     }
 
-    T get() throws IOException {
+    public T get() throws IOException {
         T known = value;
         if (known == null) {
             synchronized (this) {

@@ -15,19 +15,19 @@ import onsite.workshop.sandbox.SandboxedProcess;
 /// A pool of prestarted, single-use processes. A replacement starts only after the used process exits, so that they
 /// don't compete for the CPU. It waits a moment, so that the verdict reaches the screen first, and longer if another
 /// process is ready.
-final class PrestartedProcessPool implements AutoCloseable {
+public final class PrestartedProcessPool implements AutoCloseable {
     private static final int FAILED_STARTS_MAX = 5;
     private static final long START_SECONDS_MAX = 60;
     private static final long REFILL_MILLIS = 200;
     private static final long URGENT_REFILL_MILLIS = 30;
 
     /// Starts one process, which prints `ready` when it is.
-    interface Starter {
+    public interface Starter {
         SandboxedProcess start() throws IOException;
     }
 
     /// Starts one process with the given limits.
-    interface LimitedStarter {
+    public interface LimitedStarter {
         SandboxedProcess start(Limits limits) throws IOException;
     }
 
@@ -40,14 +40,14 @@ final class PrestartedProcessPool implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param size the number of idle processes with the default limits; 0 starts each one on demand
-    PrestartedProcessPool(String name, int size, LimitedStarter starter) {
+    public PrestartedProcessPool(String name, int size, LimitedStarter starter) {
         this.name = name;
         this.size = size;
         this.starter = starter;
     }
 
     /// Fills the pool, with at least one process, and waits until the first is ready.
-    void warmUp() throws IOException, InterruptedException {
+    public void warmUp() throws IOException, InterruptedException {
         fill(Math.max(1, size));
         CompletableFuture<SandboxedProcess> first = waiting.peek();
         if (first != null) { // otherwise it is already in use
@@ -113,7 +113,7 @@ final class PrestartedProcessPool implements AutoCloseable {
     }
 
     /// Returns a ready process, from the pool if the limits are the default ones.
-    SandboxedProcess take(Limits limits) throws IOException, InterruptedException {
+    public SandboxedProcess take(Limits limits) throws IOException, InterruptedException {
         boolean usual = limits.memoryBytes() == Limits.DEFAULT.memoryBytes()
                 && limits.processes() == Limits.DEFAULT.processes();
         return usual ? take() : startReady(() -> starter.start(limits), name);

@@ -23,7 +23,7 @@ import onsite.workshop.sandbox.ShellQuoting;
 /// Runs a native compiler in the sandbox, with a time limit.
 ///
 /// @param builds the folder for compiled programs
-record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path builds) {
+public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path builds) {
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path PROGRAM = Path.of("/judge/program");
     private static final Path HOME = Path.of("/judge/files");

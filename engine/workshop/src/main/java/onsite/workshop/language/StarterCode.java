@@ -8,10 +8,6 @@ public final class StarterCode {
     private StarterCode() {}
 
     public static String of(Signature signature, Language language) {
-        return switch (language) {
-            case JAVA -> JavaStarterCode.of(signature);
-            case PYTHON -> PythonStarterCode.of(signature);
-            case GO -> GoStarterCode.of(signature);
-        };
+        return LanguageRegistry.of(language).starter(signature);
     }
 }

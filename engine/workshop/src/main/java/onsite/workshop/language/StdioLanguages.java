@@ -38,6 +38,7 @@ public final class StdioLanguages {
             case JAVA -> java;
             case PYTHON -> python;
             case GO -> go;
+            default -> throw language.notCore();
         };
     }
 

@@ -8,11 +8,9 @@
 /// To add a language:
 ///
 /// - Add a constant to [onsite.exercise.Language].
-/// - Implement [LanguageSupport], and add it to the list in [onsite.workshop.ProgramRunner].
-/// - Write the starter code, and add it to [StarterCode].
-/// - Write a harness that reads the tests, calls the submission and writes its answers. [onsite.workshop.wire]
-///   describes their format.
-/// - Add an accepted solution to every problem.
+/// - Write a package like [onsite.workshop.node]: a [LanguageDefinition], a [LanguageSupport], and a harness that
+///   reads the tests, calls the submission and writes its answers. [onsite.workshop.wire] describes their format.
+/// - Add the definition to [LanguageRegistry].
 ///
 /// To test another version of Go, name its folder: `mvn -pl engine/judge -am test
 /// -Dsurefire.failIfNoSpecifiedTests=false -Dtest=JudgeTest -Donsite.go=/usr/lib/go-1.19`

@@ -14,8 +14,11 @@ final class AnswerLineReader {
     private int at;
     private int end;
     private long total;
+    private final Runnable progress;
 
-    AnswerLineReader(InputStream in, long bytesMax) {
+    /// @param progress runs after each read
+    AnswerLineReader(InputStream in, long bytesMax, Runnable progress) {
+        this.progress = progress;
         this.in = in;
         this.bytesMax = bytesMax;
     }
@@ -43,6 +46,7 @@ final class AnswerLineReader {
             at = 0;
             end = Math.max(0, in.read(buffer));
             total += end;
+            progress.run();
             if (total > bytesMax) {
                 throw new TooLong();
             }

@@ -39,7 +39,7 @@ final class AnswerReader {
         this.prefix = nonce + " ";
         this.watch = watch;
         this.listener = listener;
-        this.lines = new AnswerLineReader(output, bytesMax);
+        this.lines = new AnswerLineReader(output, bytesMax, watch::heard);
     }
 
     List<RunLog.Outcome> outcomes() {

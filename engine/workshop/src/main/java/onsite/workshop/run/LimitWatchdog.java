@@ -15,6 +15,7 @@ final class LimitWatchdog {
     private static final long NAP_NANOS_MIN = 1_000_000;
     private static final long READING_NANOS = 5_000_000;
     private static final long HELD_UP_NAP_NANOS = 50_000_000;
+    private static final long READER_LAG_NANOS = 1_000_000_000;
     private static final int WALLS_EXTRA_MAX = 3;
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
@@ -29,6 +30,7 @@ final class LimitWatchdog {
     private long cpuNanosAtTest;
     private long readAt = start;
     private long cpuNanosLast = Long.MAX_VALUE;
+    private volatile long heardAt = start - READER_LAG_NANOS;
     private boolean over;
     private RunLog.Ending ending = RunLog.Ending.DIED;
 
@@ -81,7 +83,8 @@ final class LimitWatchdog {
     /// sleeping. This still terminates: sooner or later the process gets a CPU and uses up its CPU time.
     ///
     /// A process's statistics don't show hypervisor steal time or page fault waits. So a process that is still
-    /// awake gets extra time, up to a limit, until it sleeps or its CPU time reaches the wall-clock limit.
+    /// awake gets extra time, up to a limit, until it sleeps or its CPU time reaches the wall-clock limit. So
+    /// does one whose output is still arriving: it may be blocked only because our reader is behind.
     private long wallLeft(long cpu) {
         long left = wallNanos - (System.nanoTime() - start);
         if (left <= 0) {
@@ -90,7 +93,7 @@ final class LimitWatchdog {
         boolean isHeldUp = left <= 0
                 && -left < WALLS_EXTRA_MAX * wallNanos
                 && cpu - cpuNanosAtStart < wallNanos
-                && process.isAwake();
+                && (process.isAwake() || System.nanoTime() - heardAt < READER_LAG_NANOS);
         return isHeldUp ? HELD_UP_NAP_NANOS : left;
     }
 
@@ -126,6 +129,11 @@ final class LimitWatchdog {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Notes that output has arrived.
+    void heard() {
+        heardAt = System.nanoTime();
     }
 
     /// Marks the run as failed: from now on, all remaining tests share one test's CPU limit.

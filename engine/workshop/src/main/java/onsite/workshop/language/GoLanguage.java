@@ -1,0 +1,48 @@
+package onsite.workshop.language;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import onsite.exercise.BannedTechnique;
+import onsite.exercise.Signature;
+import onsite.harness.SourceBlanker;
+import onsite.workshop.run.GoCrashParser;
+
+/// The definition of Go.
+final class GoLanguage implements LanguageDefinition {
+    private static final String GROWS = "\\b(?:make|append|Clone)\\(|\\bmap\\[";
+    private static final SourceSyntax SYNTAX = new SourceSyntax(
+            SourceBlanker::go,
+            Pattern.compile("\\bfunc\\s+(?:\\([^)]*\\)\\s*)?(\\w+)\\s*\\(([^)]*)\\)"),
+            false,
+            false,
+            Map.of(BannedTechnique.EXTRA_MEMORY, GROWS));
+
+    @Override
+    public String starter(Signature signature) {
+        return GoStarterCode.of(signature);
+    }
+
+    @Override
+    public SourceSyntax syntax() {
+        return SYNTAX;
+    }
+
+    @Override
+    public LanguageSupport open(LanguageHost host) throws IOException {
+        return new GoSupport(
+                host.sandbox(),
+                host.libraries(),
+                host.toolchains(),
+                host.cache(),
+                host.settings().go());
+    }
+
+    @Override
+    public Optional<Crash> crash(String printed) {
+        return GoCrashParser.reason(printed)
+                .map(reason -> new Crash(
+                        reason, GoCrashParser.line(printed), printed.contains("fatal error: runtime: out of memory")));
+    }
+}

@@ -1,0 +1,29 @@
+package onsite.workshop.language;
+
+import java.nio.file.Path;
+import onsite.workshop.ProgramRunnerSettings;
+import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SharedLibraries;
+
+/// The parts of the program runner that a [LanguageSupport] works with.
+public record LanguageHost(
+        ProgramRunnerSettings settings,
+        Sandbox sandbox,
+        SharedLibraries libraries,
+        JavaToolchain jdk,
+        JavacProcessPool javac) {
+
+    /// The folder for compiled files that several data folders can share.
+    public Path toolchains() {
+        return settings.toolchains();
+    }
+
+    public Path cache() {
+        return settings.cacheDir();
+    }
+
+    /// How many processes wait for submissions; 0 starts each one on demand.
+    public int warm() {
+        return settings.only().isPresent() ? 0 : settings.workers();
+    }
+}

@@ -1,0 +1,20 @@
+package onsite.workshop.language;
+
+import onsite.exercise.Language;
+import onsite.workshop.cpp.CppLanguage;
+import onsite.workshop.node.NodeLanguage;
+
+/// The one place where a language is registered.
+public final class LanguageRegistry {
+    private LanguageRegistry() {}
+
+    public static LanguageDefinition of(Language language) {
+        return switch (language) {
+            case JAVA -> new JavaLanguage();
+            case PYTHON -> new PythonLanguage();
+            case GO -> new GoLanguage();
+            case CPP -> new CppLanguage();
+            case JAVASCRIPT, TYPESCRIPT -> new NodeLanguage(language);
+        };
+    }
+}
