@@ -9,11 +9,13 @@ import java.util.TreeSet;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.FollowUp;
+import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.judge.explain.ExtraMemoryMeter;
 import onsite.judge.source.BannedCodeScanner;
 import onsite.judge.tests.BrokenPackageException;
+import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 
@@ -115,8 +117,10 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
         if (cases.stream().noneMatch(TestCase::isSized)) {
             return Optional.empty();
         }
-        try (Program reference = solutions.compiled(problem, judged.submission().language())) {
-            return memory.measure(problem, judged.program(), reference, cases);
+        Language language = judged.submission().language();
+        Language compared = CpuLimitCalibrator.referenceLanguage(problem, language);
+        try (Program reference = solutions.compiled(problem, compared)) {
+            return memory.measure(problem, judged.program(), reference, cases, compared == language);
         }
     }
 }

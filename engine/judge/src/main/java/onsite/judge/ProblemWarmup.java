@@ -18,8 +18,8 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warms up a problem while the candidate is still reading: the tests, the answer-checking process, the reference
-/// solution, and the time limit.
+/// Warms up a problem while the candidate is still reading: the language, the tests, the answer-checking process, the
+/// reference solution, and the time limit.
 ///
 /// Prepares one problem at a time, newest first. Each step yields to waiting submissions.
 final class ProblemWarmup implements AutoCloseable {
@@ -83,6 +83,11 @@ final class ProblemWarmup implements AutoCloseable {
 
     private void prepare(Problem problem, Language language)
             throws IOException, InterruptedException, BrokenPackageException {
+        if (!language.isCore()) { // the others start with the program runner
+            try (var _ = programRunner.awaitIdleSlot()) {
+                programRunner.support(language).warmUp();
+            }
+        }
         TestCase first;
         try (var _ = programRunner.awaitIdleSlot()) {
             List<TestCase> cases = tests.of(problem, language);

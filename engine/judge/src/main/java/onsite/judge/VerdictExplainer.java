@@ -234,8 +234,9 @@ record VerdictExplainer(
     private void shrink(JudgedRun judged, CounterexampleFinder.Kind kind)
             throws IOException, InterruptedException, BrokenPackageException {
         VerdictBuilder conclusion = judged.conclusion();
-        CounterexampleFinder.Finding finding =
-                counterexamples.of(judged.problem(), judged.program(), kind, conclusion.failed());
+        var suspect = new CounterexampleFinder.Suspect(
+                judged.program(), judged.submission().language(), kind);
+        CounterexampleFinder.Finding finding = counterexamples.of(judged.problem(), suspect, conclusion.failed());
         finding.smallest().ifPresent(conclusion::addSmallest);
         if (finding.passesAlone()) {
             conclusion.addHint(judged.repetition().whyNotAlone(judged.cases(), conclusion));

@@ -11,16 +11,18 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement.Counterexample;
+import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSuitePool;
 import onsite.judge.tests.TestSuiteProcess;
+import onsite.workshop.language.LanguageDefinition.Crash;
+import onsite.workshop.language.LanguageRegistry;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.ExceptionMessages;
 import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.GoCrashParser;
 import onsite.workshop.run.HarnessSession;
 import onsite.workshop.run.RunLog;
 
@@ -54,6 +56,9 @@ public record CounterexampleFinder(
         RUN_TIME_ERROR
     }
 
+    /// A submission's program, and the kind of its failure.
+    public record Suspect(Program program, Language language, Kind kind) {}
+
     /// The result of a search.
     ///
     /// @param passesAlone whether the first failing test passes in a fresh process: then the cause is leaked state
@@ -65,12 +70,12 @@ public record CounterexampleFinder(
     /// to.
     ///
     /// @param failed the tests with this kind of failure, in order; at least one
-    public Finding of(Problem problem, Program submission, Kind kind, List<TestCase> failed)
+    public Finding of(Problem problem, Suspect suspect, List<TestCase> failed)
             throws IOException, InterruptedException, BrokenPackageException {
         long began = System.nanoTime();
         BooleanSupplier late = () -> isOver(System.nanoTime() - began);
         String followUp = failed.getFirst().followUp();
-        try (var search = new Search(problem, followUp, submission, kind, late)) {
+        try (var search = new Search(problem, followUp, suspect, late)) {
             String first = failed.getFirst().input();
             Optional<ShrinkCandidateRunner.Failing> alone =
                     search.of(List.of(first)).getFirst();
@@ -103,7 +108,7 @@ public record CounterexampleFinder(
             List<InputShrinker.Found> notLarger = shrinker.from(starts.get(start)).stream()
                     .filter(each -> !InputShrinker.isSimpler(problem.signature(), first, each.input()))
                     .toList();
-            return new Finding(false, confirmed(problem, followUp, submission, kind, notLarger));
+            return new Finding(false, confirmed(problem, followUp, suspect, notLarger));
         }
     }
 
@@ -113,12 +118,12 @@ public record CounterexampleFinder(
 
     /// The simplest input that also fails in a fresh process.
     private Optional<Counterexample> confirmed(
-            Problem problem, String followUp, Program submission, Kind kind, List<InputShrinker.Found> found)
+            Problem problem, String followUp, Suspect suspect, List<InputShrinker.Found> found)
             throws IOException, InterruptedException, BrokenPackageException {
         List<InputShrinker.Found> simplestFirst = new ArrayList<>(found);
         Collections.reverse(simplestFirst);
         for (InputShrinker.Found each : simplestFirst.subList(0, Math.min(CONFIRMATIONS_MAX, simplestFirst.size()))) {
-            try (var alone = new Search(problem, followUp, submission, kind, () -> false)) {
+            try (var alone = new Search(problem, followUp, suspect, () -> false)) {
                 Optional<ShrinkCandidateRunner.Failing> failing =
                         alone.of(List.of(each.input())).getFirst();
                 if (failing.isPresent()) {
@@ -157,20 +162,22 @@ public record CounterexampleFinder(
         private final Problem problem;
         private final String followUp;
         private final Kind kind;
+        private final Language language;
         private final BooleanSupplier late;
         private final RestartingProcess reference;
         private final RestartingProcess candidate;
         private boolean answered;
 
         /// @param late whether the time is up
-        Search(Problem problem, String followUp, Program submission, Kind kind, BooleanSupplier late)
+        Search(Problem problem, String followUp, Suspect suspect, BooleanSupplier late)
                 throws IOException, InterruptedException, BrokenPackageException {
             this.problem = problem;
             this.followUp = followUp;
-            this.kind = kind;
+            this.kind = suspect.kind();
+            this.language = suspect.language();
             this.late = late;
             this.reference = new RestartingProcess(references.reference(problem));
-            this.candidate = new RestartingProcess(submission);
+            this.candidate = new RestartingProcess(suspect.program());
         }
 
         /// Whether the submission answered every input of the last batch.
@@ -317,13 +324,13 @@ public record CounterexampleFinder(
             }
 
             private Optional<RunLog.Outcome> died(HarnessSession open) throws InterruptedException {
-                return open.ending() == RunLog.Ending.DIED
-                        ? Optional.of(new RunLog.Threw(
-                                GoCrashParser.reason(open.printed()).orElse("the process ended before it answered"),
-                                "",
-                                0,
-                                0))
-                        : Optional.empty();
+                if (open.ending() != RunLog.Ending.DIED) {
+                    return Optional.empty();
+                }
+                Optional<Crash> crash = LanguageRegistry.of(language).crash(open.printed());
+                String message = crash.map(Crash::message).orElse("the process ended before it answered");
+                return Optional.of(
+                        new RunLog.Threw(message, "", crash.flatMap(Crash::line).orElse(0), 0));
             }
 
             private HarnessSession open() throws IOException, InterruptedException {

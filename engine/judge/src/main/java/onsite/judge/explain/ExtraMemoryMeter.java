@@ -26,8 +26,10 @@ public record ExtraMemoryMeter(FunctionSubmissionRunner runner) {
     /// @param size n
     public record Excess(int size, long bytes) {}
 
+    /// @param isSameLanguage if not, the inputs differ in size, and are left out of both counts
     /// @return empty if the submission needs no more than a constant, or if that can't be measured
-    public Optional<Excess> measure(Problem problem, Program submission, Program reference, List<TestCase> cases)
+    public Optional<Excess> measure(
+            Problem problem, Program submission, Program reference, List<TestCase> cases, boolean isSameLanguage)
             throws IOException, InterruptedException {
         List<TestCase> largest = cases.stream()
                 .filter(test -> test.kind() == TestCase.Kind.SCALE)
@@ -41,7 +43,9 @@ public record ExtraMemoryMeter(FunctionSubmissionRunner runner) {
         return own.stream()
                 .flatMap(each -> least.stream()
                         .filter(other -> other.test().equals(each.test()))
-                        .map(other -> new Excess(each.test().size(), each.allocated() - other.allocated())))
+                        .map(other -> new Excess(
+                                each.test().size(),
+                                isSameLanguage ? each.allocated() - other.allocated() : each.extra() - other.extra())))
                 .filter(excess -> excess.bytes() >= Math.max(BYTES_MIN, excess.size() / ELEMENTS_PER_BYTE))
                 .max(Comparator.comparingLong(Excess::bytes));
     }

@@ -21,7 +21,7 @@ import onsite.workshop.sandbox.CacheFile;
 
 /// Calibrates the CPU limit per test on the judging machine: a multiple of the reference solution's slowest test in
 /// that language, so that slow and fast machines reach the same verdict. Cached per package version, toolchain and
-/// processor. Thread-safe.
+/// processor. Some languages [borrow Java's][#referenceLanguage]. Thread-safe.
 ///
 /// Other programs can only lengthen a measurement, so the shortest of several counts. A limit above the minimum is
 /// measured several times before it's used.
@@ -65,9 +65,21 @@ public final class CpuLimitCalibrator {
         }
     }
 
+    /// The language whose reference solution a submission is compared with. That's Java for a language that isn't
+    /// core, so that adding a solution to a package doesn't change the limit, and for one that the package lacks.
+    public static Language referenceLanguage(Problem problem, Language language) {
+        String[] accepted =
+                problem.directory().resolve("submissions/accepted").toFile().list();
+        boolean hasOwn = language.isCore()
+                && accepted != null
+                && Stream.of(accepted).anyMatch(language.fileName()::equalsIgnoreCase);
+        return hasOwn ? language : Language.JAVA;
+    }
+
     /// Whether the limit has been measured.
     public boolean isKnown(Problem problem, Language language) {
-        return known.containsKey(key(problem, language)) || Files.exists(folder.resolve(key(problem, language)));
+        String key = key(problem, language);
+        return known.containsKey(key) || Files.exists(folder.resolve(key));
     }
 
     /// Records a measurement taken elsewhere.
@@ -82,7 +94,8 @@ public final class CpuLimitCalibrator {
         known.remove(key);
     }
 
-    private String key(Problem problem, Language language) {
+    private String key(Problem problem, Language submitted) {
+        Language language = referenceLanguage(problem, submitted);
         return String.join(
                 "-", problem.slug().toString(), language.id(), problem.version(), versions.apply(language), processor);
     }
@@ -97,7 +110,7 @@ public final class CpuLimitCalibrator {
 
     /// The reference solution's time on its slowest test, measured on first use.
     ///
-    /// @return microseconds; empty if the package has no reference in this language
+    /// @return microseconds; empty if the reference doesn't answer every test
     public OptionalLong referenceMicros(Problem problem, Language language)
             throws IOException, InterruptedException, BrokenPackageException {
         String key = key(problem, language);
@@ -146,7 +159,7 @@ public final class CpuLimitCalibrator {
 
     private void measure(Problem problem, Language language)
             throws IOException, InterruptedException, BrokenPackageException {
-        OptionalLong measured = measurement.slowestMicros(problem, language);
+        OptionalLong measured = measurement.slowestMicros(problem, referenceLanguage(problem, language));
         if (measured.isPresent()) {
             remember(problem, language, measured.getAsLong());
         }

@@ -376,6 +376,7 @@ public final class PackageCheck {
         for (ExampleSubmission submission : submissions) {
             Language language = submission.language();
             if (ReferenceSolutionRunner.isReference(submission)
+                    && language.isCore()
                     && judge.toolchain(language).isPresent()
                     && !limits.isKnown(problem, language)) {
                 Judgement found = judge.verdict(

@@ -59,6 +59,16 @@ class CpuLimitCalibratorTest {
         assertThat(later.of(TWO_SUM, Language.PYTHON)).isEqualTo(Duration.ofSeconds(2));
     }
 
+    @Test
+    void languagesThatAreNotCoreBorrowJavasLimit() throws Exception {
+        var limits = new CpuLimitCalibrator(
+                cache, Language::id, (_, language) -> OptionalLong.of(language == Language.JAVA ? 500_000 : 1));
+
+        assertThat(limits.of(TWO_SUM, Language.CPP)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(limits.isKnown(TWO_SUM, Language.JAVA)).isTrue();
+        assertThat(limits.isKnown(TWO_SUM, Language.TYPESCRIPT)).isTrue();
+    }
+
     private CpuLimitCalibrator measuring(long... micros) throws IOException {
         Iterator<Long> next = Arrays.stream(micros).boxed().iterator();
         return new CpuLimitCalibrator(cache, _ -> "harness", (problem, language) -> OptionalLong.of(next.next()));
