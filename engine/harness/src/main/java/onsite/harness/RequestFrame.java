@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 
 /// One request to a harness, in any language. `onsite.workshop.wire` describes the format.
 ///
-/// @param kind [#TEST], [#PROGRAM], or [#WEIGH] plus the number of live heap samples to take
+/// @param kind [#TEST], [#PROGRAM], [#RECORD], or [#WEIGH] plus the number of live heap samples to take
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record RequestFrame(int kind, byte[] body) {
     /// Run a test, and return its answer.
@@ -18,6 +18,9 @@ public record RequestFrame(int kind, byte[] body) {
 
     /// Replace the Java program by the classes in the lines that follow.
     public static final int PROGRAM = -1;
+
+    /// Run a test, and report each of its steps before the answer. See `onsite.workshop.recording`.
+    public static final int RECORD = -2;
 
     static final int HEAD_BYTES = 8;
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// | `ok`    | the answer; see `onsite.workshop.wire` |
 /// | `wrong` | a message: the answer doesn't fit its type |
 /// | `error` | JSON with the exception's `type`, `message` and `line`; `onsite.Deadlock` is the type of a deadlock |
+/// | `step`  | a snapshot, while a test is being recorded |
 /// | `end`   | nothing: every test was run |
 ///
 /// [RequestFrame#PROGRAM] switches to another program with the same signature. It gets its own class loader, so it
@@ -42,6 +43,7 @@ final class RunSession {
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private volatile String nonce = "";
     private volatile boolean testing;
+    private int steps;
 
     /// @param prints the submission's standard output
     RunSession(ProtocolReader in, OutputStream answers, MarkedPrintStream prints) {
@@ -68,7 +70,10 @@ final class RunSession {
                 EntryPoint entry = loaded.get();
                 mark(index++);
                 testing = true;
-                if (frame.kind() == RequestFrame.TEST) {
+                if (frame.kind() == RequestFrame.RECORD) {
+                    StepRecorder.start(this::step);
+                    test(signature, entry, frame.body());
+                } else if (frame.kind() == RequestFrame.TEST) {
                     test(signature, entry, frame.body());
                 } else {
                     weigh(new HeapMeter(signature, entry), frame);
@@ -130,6 +135,15 @@ final class RunSession {
             prints.flush();
         } else {
             prints.beginWith(mark);
+        }
+    }
+
+    private void step(String snapshot) {
+        try {
+            send("step", 0, snapshot);
+            mark(++steps);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

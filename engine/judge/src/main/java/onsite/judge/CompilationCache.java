@@ -47,9 +47,12 @@ final class CompilationCache implements AutoCloseable {
 
     /// Like [#of], but bypasses the cache.
     static Shared unshared(LanguageSupport language, Problem problem, Submission submission) throws IOException {
-        Submission adapted =
-                GridCharLiteralRewriter.replaced(SignatureAdapters.adapted(problem, submission), problem.signature());
-        return new Shared(language, adapted, problem.signature());
+        return new Shared(language, adapted(problem, submission), problem.signature());
+    }
+
+    /// The code that's compiled for a submission, which may have been written for another site.
+    static Submission adapted(Problem problem, Submission submission) throws IOException {
+        return GridCharLiteralRewriter.replaced(SignatureAdapters.adapted(problem, submission), problem.signature());
     }
 
     @Override

@@ -30,6 +30,11 @@ final class JavaLanguage implements LanguageDefinition {
     }
 
     @Override
+    public boolean hasRecorder() {
+        return true;
+    }
+
+    @Override
     public LanguageSupport open(LanguageHost host) throws IOException {
         return new JavaSupport(host.jdk(), host.javac(), host.warm());
     }

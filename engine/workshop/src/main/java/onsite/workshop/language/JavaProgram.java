@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
+import onsite.workshop.recording.JavaInstrumenter;
 import onsite.workshop.sandbox.SandboxedProcess;
 
 /// A compiled Java submission. A process that runs one can switch to another without restarting.
@@ -30,6 +32,11 @@ public final class JavaProgram implements Program {
     /// CPU time there, but a hot loop can take several times as long.
     public JavaProgram withoutOptimizer() {
         return new JavaProgram(classes, signature, plain, plain);
+    }
+
+    /// The same program, with calls of the step recorder in the classes of these files.
+    JavaProgram instrumented(Set<String> files) {
+        return new JavaProgram(JavaInstrumenter.instrument(classes, files), signature, plain, plain);
     }
 
     @Override

@@ -63,6 +63,20 @@ public final class JavaSupport implements LanguageSupport {
         };
     }
 
+    @Override
+    public Compilation<Program> compileForRecording(Submission submission, Signature signature)
+            throws IOException, InterruptedException {
+        Compilation<Program> compilation = compile(submission, signature);
+        try {
+            return compilation instanceof Compilation.Done(JavaProgram program)
+                    ? new Compilation.Done<>(
+                            program.instrumented(submission.files().keySet()))
+                    : compilation;
+        } catch (IllegalArgumentException _) {
+            return Compilation.Rejected.because(submission.files().firstKey(), "a method is too long to be recorded");
+        }
+    }
+
     private static boolean mentions(List<String> bare, String name) {
         Pattern word = Pattern.compile("\\b" + name + "\\b");
         return bare.stream().anyMatch(code -> word.matcher(code).find());

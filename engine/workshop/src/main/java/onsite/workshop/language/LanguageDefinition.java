@@ -13,6 +13,11 @@ public interface LanguageDefinition {
     /// Looks for the toolchain only when it's first needed.
     LanguageSupport open(LanguageHost host) throws IOException;
 
+    /// Whether its harness can record a run for the debugger. See [onsite.workshop.recording].
+    default boolean hasRecorder() {
+        return false;
+    }
+
     /// Reads why a process died from what its runtime printed.
     default Optional<Crash> crash(String printed) {
         return Optional.empty();

@@ -16,6 +16,12 @@ public interface LanguageSupport extends AutoCloseable {
     /// @throws IOException if Onsite itself failed
     Compilation<Program> compile(Submission submission, Signature signature) throws IOException, InterruptedException;
 
+    /// Compiles a submission so that its harness can record it. See [LanguageDefinition#hasRecorder].
+    default Compilation<Program> compileForRecording(Submission submission, Signature signature)
+            throws IOException, InterruptedException {
+        return compile(submission, signature);
+    }
+
     /// Warms up, so that the first submission is as fast as later ones. May take a long time.
     void warmUp() throws IOException, InterruptedException;
 

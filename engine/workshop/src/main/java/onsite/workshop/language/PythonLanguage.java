@@ -33,6 +33,11 @@ final class PythonLanguage implements LanguageDefinition {
     }
 
     @Override
+    public boolean hasRecorder() {
+        return true;
+    }
+
+    @Override
     public LanguageSupport open(LanguageHost host) throws IOException {
         return new PythonSupport(host.sandbox(), host.libraries(), host.toolchains(), host.warm());
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class PythonSupport implements LanguageSupport {
     /// do.
     private static final long OVERHEAD_BYTES = 320L << 20;
 
+    private static final String RECORDER = "recorder.py";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Lazy<Installation> installation;
@@ -53,15 +55,11 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     private static Path installHarness(Path cache) throws IOException {
-        try (InputStream in = PythonSupport.class.getResourceAsStream("harness.py")) {
-            if (in == null) {
-                throw new IOException("harness.py is missing from the judge's jar");
-            }
-            byte[] source = in.readAllBytes();
-            Path file = cache.resolve("python-" + Integer.toHexString(java.util.Arrays.hashCode(source)))
-                    .resolve("harness.py");
-            return CacheFile.write(file, source);
-        }
+        String harness = GoGlueCodeGenerator.resource("harness.py");
+        String recorder = GoGlueCodeGenerator.resource(RECORDER);
+        Path folder = cache.resolve("python-" + Integer.toHexString((harness + recorder).hashCode()));
+        CacheFile.write(folder.resolve(RECORDER), recorder.getBytes(StandardCharsets.UTF_8));
+        return CacheFile.write(folder.resolve("harness.py"), harness.getBytes(StandardCharsets.UTF_8));
     }
 
     private Installation find(SharedLibraries libraries) throws IOException {
@@ -90,6 +88,7 @@ public final class PythonSupport implements LanguageSupport {
         mounts.addAll(libraries.mounts(binaries));
         Path compiled = compiledHarness(interpreter, python.version(), python.magic());
         mounts.add(Mount.same(compiled));
+        mounts.add(Mount.same(harness.resolveSibling(RECORDER)));
         return new Installation(
                 Toolchain.found(Language.PYTHON, python.version(), interpreter), List.copyOf(mounts), compiled);
     }

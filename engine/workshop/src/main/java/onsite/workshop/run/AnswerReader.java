@@ -119,6 +119,13 @@ final class AnswerReader {
             case "error" -> {
                 return isEnoughWith(threw(payload, cpuMicros));
             }
+            case "step" -> {
+                boolean isEnough = !listener.stepped(payload);
+                if (isEnough) {
+                    watch.end(RunLog.Ending.FAILED);
+                }
+                return isEnough;
+            }
             case "doubt" -> {
                 if (outcomes.isEmpty()) {
                     doubt = Optional.of(misfit(payload));

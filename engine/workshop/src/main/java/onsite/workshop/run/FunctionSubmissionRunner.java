@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.harness.RequestFrame;
@@ -28,6 +29,9 @@ public final class FunctionSubmissionRunner {
     /// The limit on attempts after an outside kill. A program can fake one, but then it does so every time.
     private static final int RUNS_MAX = 3;
 
+    /// More than the steps that a recorder can send before it's stopped.
+    private static final int MARKS_OF_RECORDING_MAX = 100_000;
+
     private static final long DEAF_MILLIS_MAX = 2_000;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -45,17 +49,24 @@ public final class FunctionSubmissionRunner {
         /// @param test its index, from 0
         /// @return false to stop the run, which then ends as `FAILED` if there were more tests
         boolean goesOn(int test, RunLog.Outcome outcome);
+
+        /// Receives a snapshot of a recorded test.
+        ///
+        /// @return false to stop the run
+        default boolean stepped(String snapshot) {
+            return true;
+        }
     }
 
     /// Encodes inputs in advance, so that a run doesn't have to.
     public void prepare(Signature signature, List<String> inputs) throws IOException {
-        var _ = frames(signature, inputs);
+        var _ = frames(RequestFrame.TEST, signature, inputs);
     }
 
-    private List<RequestFrame> frames(Signature signature, List<String> inputs) throws IOException {
+    private List<RequestFrame> frames(int kind, Signature signature, List<String> inputs) throws IOException {
         var frames = new ArrayList<RequestFrame>();
         for (String input : inputs) {
-            frames.add(new RequestFrame(RequestFrame.TEST, encoder.encode(signature, input)));
+            frames.add(new RequestFrame(kind, encoder.encode(signature, input)));
         }
         return frames;
     }
@@ -67,25 +78,46 @@ public final class FunctionSubmissionRunner {
     /// @throws IOException if no process could be started
     public RunLog run(Program program, Limits limits, Duration cpuPerTest, List<String> inputs, Listener listener)
             throws IOException, InterruptedException {
-        RunLog log = once(program, limits, cpuPerTest, inputs, listener);
+        RunLog log = once(RequestFrame.TEST, program, limits, cpuPerTest, inputs, listener);
         for (int run = 1; run < RUNS_MAX && log.endedFromOutside(); run++) {
-            log = once(program, limits, cpuPerTest, inputs, listener);
+            log = once(RequestFrame.TEST, program, limits, cpuPerTest, inputs, listener);
         }
         return log;
     }
 
-    private RunLog once(Program program, Limits limits, Duration cpuPerTest, List<String> inputs, Listener listener)
+    /// Runs a program on one input, and hands over a snapshot for each of its steps.
+    ///
+    /// @param steps returns false to stop the run
+    /// @return a log whose output is split by step, not by test
+    public RunLog record(Program program, Limits limits, Duration cpu, String input, Predicate<String> steps)
+            throws IOException, InterruptedException {
+        return once(RequestFrame.RECORD, program, limits, cpu, List.of(input), new Listener() {
+            @Override
+            public boolean goesOn(int test, RunLog.Outcome outcome) {
+                return true;
+            }
+
+            @Override
+            public boolean stepped(String snapshot) {
+                return steps.test(snapshot);
+            }
+        });
+    }
+
+    private RunLog once(
+            int kind, Program program, Limits limits, Duration cpuPerTest, List<String> inputs, Listener listener)
             throws IOException, InterruptedException {
         String nonce = nonce();
-        List<RequestFrame> frames = frames(program.signature(), inputs);
+        List<RequestFrame> frames = frames(kind, program.signature(), inputs);
+        int marksMax = kind == RequestFrame.RECORD ? MARKS_OF_RECORDING_MAX : inputs.size();
         SandboxedProcess process = program.start(limits);
         long began = System.nanoTime();
         try (process) {
             process.beginMemoryMeasurement();
             var watch = new LimitWatchdog(
                     process, cpuPerTest, limits.wall(), kernelBoundsMemory ? 0 : limits.memoryBytes());
-            var printed = new OutputSplitter(
-                    nonce, inputs.size(), limits.outputBytes(), () -> watch.end(RunLog.Ending.OUTPUT));
+            var printed =
+                    new OutputSplitter(nonce, marksMax, limits.outputBytes(), () -> watch.end(RunLog.Ending.OUTPUT));
             Thread watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
             Thread printing = Thread.ofPlatform().daemon().name("prints").start(() -> printed.read(process.errors()));
             Thread feeding = Thread.ofPlatform()

@@ -29,6 +29,7 @@ RECURSION_PER_INPUT_BYTE = 4
 # Only the part in use takes memory.
 THREAD_STACK_BYTES_MAX = 64 << 20
 STACK_BYTES = 512 << 20
+RECORD = -2  # the kind of a request
 
 
 LISTS = (list, tuple, collections.deque, range, type({}.keys()), type({}.values()))
@@ -912,7 +913,7 @@ class Session:
     def frames(self):
         while len(head := self.lines.read(8)) == 8:
             kind, size = struct.unpack("<ii", head)
-            yield kind != 0, self.lines.read(size)
+            yield kind, self.lines.read(size)
 
     def send(self, kind, nanos, payload):
         if kind in ("ok", "error", "wrong"):
@@ -953,12 +954,14 @@ class Session:
             return
         if isinstance(place, Method):  # loaded once more, so that both methods share no global variables
             place.owner = self.load(files, class_name, constructor, methods)
-        for index, (weighs, body) in enumerate(self.frames()):
+        for index, (kind, body) in enumerate(self.frames()):
             mark(self.nonce, index)
             set_recursion_limit(min(RECURSION_MAX, RECURSION_MIN + RECURSION_PER_INPUT_BYTE * len(body)))
             self.testing = True
             try:
-                if weighs:
+                if kind == RECORD:
+                    self.record(test, found, body)
+                elif kind:
                     self.weigh(weighed, found, body)
                 else:
                     test(found, body)
@@ -1069,6 +1072,21 @@ class Session:
             elif results[i] is None or kind == "double":
                 results[i] = encode_result(kind, results[i])
         self.send("ok", nanos, dumped(results))
+
+    def record(self, test, found, body):
+        """Runs a test, and sends a snapshot of each step. The recorder is loaded only now: few runs need it."""
+        recorder = {}
+        with open(os.path.join(os.path.dirname(__file__), "recorder.py"), encoding="utf-8") as source:
+            exec(source.read(), recorder)
+        steps = itertools.count(1)
+
+        def send(snapshot):
+            self.send("step", 0, snapshot)
+            mark(self.nonce, next(steps))
+
+        sys.settrace(recorder["Recorder"](self.file_names, send))
+        test(found, body)
+        sys.settrace(None)
 
     def weigh(self, weighed, found, body):
         """What a test needs of the heap, its input included: the most that is held at a time, to the byte.

@@ -1,0 +1,77 @@
+package onsite.judge;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Limits;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.LanguageRegistry;
+import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.Program;
+import onsite.workshop.recording.RecordingBuilder;
+import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.workshop.run.RunLog;
+
+/// Records a submission's run on one input, for the debugger. [onsite.workshop.recording] describes the result.
+public record SubmissionRecorder(ProgramRunner programRunner) {
+    private static final Duration CPU = Duration.ofSeconds(3);
+    private static final Duration WALL = Duration.ofSeconds(5);
+
+    /// Waits for a free slot.
+    ///
+    /// @param input valid, as canonical JSON
+    /// @return the recording; or `error`, with its `line` if it has one, if the code doesn't compile or load
+    /// @throws IllegalArgumentException if the language has no recorder
+    public ObjectNode record(Problem problem, Submission submission, String input, JudgingListener owner)
+            throws IOException, InterruptedException {
+        if (!LanguageRegistry.of(submission.language()).hasRecorder()) {
+            throw new IllegalArgumentException(submission.language().label() + " has no recorder");
+        }
+        LanguageSupport language = programRunner.support(submission.language());
+        try (var _ = programRunner.acquire(owner)) {
+            return switch (language.compileForRecording(
+                    CompilationCache.adapted(problem, submission), problem.signature())) {
+                case Compilation.Rejected(List<CompilerMessage> messages) -> {
+                    CompilerMessage first = messages.stream()
+                            .filter(CompilerMessage::error)
+                            .findFirst()
+                            .orElse(messages.getFirst());
+                    yield error(first.message(), first.line());
+                }
+                case Compilation.Done(Program program) -> {
+                    try (program) {
+                        yield record(program, problem.limits().withWall(WALL), submission, input);
+                    }
+                }
+            };
+        }
+    }
+
+    private ObjectNode record(Program program, Limits limits, Submission submission, String input)
+            throws IOException, InterruptedException {
+        var recording = new RecordingBuilder(submission
+                .files()
+                .firstEntry()
+                .getValue()
+                .stripTrailing()
+                .lines()
+                .count());
+        var runner = new FunctionSubmissionRunner(programRunner.sandbox().contains("cgroup"));
+        RunLog log = runner.record(program, limits, CPU, input, recording::add);
+        return log.unloadable()
+                .filter(_ -> log.outcomes().isEmpty())
+                .map(why -> error(why.message(), why.line()))
+                .orElseGet(() -> recording.build(log, limits));
+    }
+
+    private static ObjectNode error(String message, int line) {
+        return JsonNodeFactory.instance.objectNode().put("error", message).put("line", line > 0 ? line : null);
+    }
+}

@@ -1,0 +1,186 @@
+package onsite.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import onsite.exercise.AnswerCheckerType;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.workshop.language.LanguageRegistry;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SubmissionRecorderTest {
+    private static final String INPUT = "[[4,7,1],8]";
+
+    static Stream<Language> recorded() {
+        return Stream.of(Language.values())
+                .filter(language -> LanguageRegistry.of(language).hasRecorder());
+    }
+
+    private static ObjectNode record(String slug, Language language, String source, String input) throws Exception {
+        Fixture.assumeInstalled(language);
+        Problem problem = Fixture.problem(slug);
+        return new SubmissionRecorder(Fixture.workshop())
+                .record(problem, Submission.of(problem.slug(), language, source), input, JudgingListener.NONE);
+    }
+
+    /// A solution of two-sum whose body starts in line 3.
+    private static ObjectNode twoSum(Language language, String java, String python) throws Exception {
+        String source = switch (language) {
+            case JAVA -> "class Solution {\n int[] twoSum(int[] nums, int target) {\n" + java + "\n}}";
+            case PYTHON -> "class Solution:\n def two_sum(self, nums, target):\n" + python.indent(2);
+            default -> throw language.notCore();
+        };
+        return record("two-sum", language, source, INPUT);
+    }
+
+    /// The innermost frame's variables at each step, with objects in place of references.
+    private static List<JsonNode> variables(JsonNode recording) {
+        ObjectNode frames = JsonNodeFactory.instance.objectNode();
+        ObjectNode heap = JsonNodeFactory.instance.objectNode();
+        var states = new ArrayList<JsonNode>();
+        for (JsonNode step : recording.get("steps")) {
+            step.get("frames").forEachEntry(frames::set);
+            step.get("heap").forEachEntry(heap::set);
+            ObjectNode state = JsonNodeFactory.instance.objectNode();
+            frames.get(String.valueOf(step.get("depth").asInt() - 1))
+                    .get("vars")
+                    .forEachEntry((name, value) -> state.set(
+                            name, value.has("ref") ? heap.get(value.get("ref").asText()) : value));
+            states.add(state);
+        }
+        return states;
+    }
+
+    private static JsonNode last(JsonNode recording) {
+        return recording.get("steps").get(recording.get("steps").size() - 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void eachLineHasItsVariablesAndWhatWasPrinted(Language language) throws Exception {
+        JsonNode recording = twoSum(
+                language,
+                "int kept = nums[0];\nnums[0] = 9;\nSystem.out.println(kept);\nreturn new int[] {1, 2};",
+                "kept = nums[0]\nnums[0] = 9\nprint(kept)\nreturn [1, 2]");
+
+        assertThat(recording.get("steps"))
+                .map(step -> step.get("event").asText() + step.get("line"))
+                .containsExactly("line3", "line4", "line5", "line6", "return6");
+        List<JsonNode> states = variables(recording);
+        assertThat(states).map(state -> state.at("/nums/items/0").asInt()).containsExactly(4, 4, 9, 9, 9);
+        assertThat(states).map(state -> state.path("kept").asInt(-1)).containsExactly(-1, 4, 4, 4, 4);
+        assertThat(recording.get("steps"))
+                .map(step -> step.path("printed").asText())
+                .containsExactly("", "", "", "4\n", "");
+        assertThat(recording.at("/steps/1/heap")).as("unchanged objects").isEmpty();
+        assertThat(recording.get("answer").asText()).isEqualTo("[1,2]");
+        assertThat(recording.get("cut").isNull()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void anEndlessLoopEndsAtTheBoundEvenIfItCatchesEverything(Language language) throws Exception {
+        JsonNode recording = twoSum(
+                language,
+                "while (true) try { while (target > 0) {} } catch (Throwable e) {}",
+                "while True:\n try:\n  while target > 0: pass\n except BaseException: pass");
+
+        assertThat(recording.get("cut").asText()).isEqualTo("steps");
+        assertThat(recording.get("steps")).hasSize(2_000);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void endlessRecursionEndsAtTheBound(Language language) throws Exception {
+        JsonNode recording = twoSum(language, "return twoSum(nums, target);", "return self.two_sum(nums, target)");
+
+        assertThat(recording.get("cut").asText()).isEqualTo("depth");
+        assertThat(last(recording).get("depth").asInt()).isEqualTo(100);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void anExceptionIsTheLastStep(Language language) throws Exception {
+        JsonNode recording = twoSum(language, "int i = 3;\nreturn new int[nums[i]];", "i = 3\nreturn nums[i]");
+
+        assertThat(last(recording).get("event").asText()).isEqualTo("throw");
+        assertThat(last(recording).get("line").asInt()).isEqualTo(4);
+        assertThat(last(recording).at("/value/text").asText()).containsIgnoringCase("index");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void aLargeTableEndsAtTheBound(Language language) throws Exception {
+        JsonNode recording = twoSum(
+                language,
+                "int[][] table = new int[150][150];\nwhile (true)\ntable[1][1]++;",
+                "table = [[0] * 150] * 1 + list(map(list, [[0] * 150] * 149))\nwhile True:\n table[1][1] += 1");
+
+        assertThat(recording.get("cut").asText()).isEqualTo("size");
+        assertThat(variables(recording).getLast().at("/table/size").asInt()).isEqualTo(150);
+        assertThat(variables(recording).getLast().at("/table/items")).hasSize(100);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void aCycleIsRecordedWithoutCallingTheSubmission(Language language) throws Exception {
+        JsonNode recording = twoSum(
+                language,
+                "class Ring { Ring next; public String toString() { throw new Error(); } public int hashCode() { throw new Error(); } }\n"
+                        + "Ring ring = new Ring();\nring.next = ring;\nreturn new int[] {1, 2};",
+                "class Ring:\n def __repr__(self): raise Exception()\nring = Ring()\nring.next = ring\nreturn [1, 2]");
+
+        assertThat(recording.get("answer").asText()).isEqualTo("[1,2]");
+        assertThat(variables(recording).getLast().at("/ring/fields/next").has("ref"))
+                .isTrue();
+    }
+
+    @Test
+    void codeThatDoesNotCompileSaysWhere() throws Exception {
+        JsonNode recording = twoSum(Language.PYTHON, "", "return [1, 2");
+
+        assertThat(recording.get("line").asInt()).isEqualTo(3);
+        assertThat(recording.get("error").asText()).contains("[");
+    }
+
+    /// The instrumented code passes the JVM's verifier, and recording changes no answer.
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void everyReferenceGivesItsUsualAnswer(Language language) throws Exception {
+        var faults = new ArrayList<String>();
+        for (Problem problem : Fixture.problems()) {
+            Path file = problem.directory().resolve("submissions/accepted").resolve(language.fileName());
+            if (Files.exists(file)) {
+                var example = problem.examples().getFirst();
+                JsonNode recording = record(problem.slug().text(), language, Files.readString(file), example.input());
+                boolean answered = recording.has("answer")
+                        && (recording.get("answer").asText().equals(example.answer())
+                                || !(problem.checker() instanceof AnswerCheckerType.Exact));
+                if (recording.path("steps").isEmpty()
+                        || !(answered || recording.path("cut").asText().matches("steps|size"))) {
+                    faults.add(problem.slug() + ": "
+                            + recording.<ObjectNode>deepCopy().without("steps"));
+                }
+            }
+        }
+        assertThat(faults).isEmpty();
+    }
+}
