@@ -3,20 +3,13 @@ import { EditorView, basicSetup } from "codemirror";
 import { Compartment, EditorState, Prec, Transaction } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
 import { isolateHistory } from "@codemirror/commands";
-import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
+import { HighlightStyle, language as languageFacet, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, setDiagnostics, lintKeymap } from "@codemirror/lint";
-import { java } from "@codemirror/lang-java";
-import { python } from "@codemirror/lang-python";
-import { go } from "@codemirror/lang-go";
 import { tags } from "@lezer/highlight";
+import { modeOf, withMode } from "./modes.js";
 import { typing } from "./typing.js";
 
-const languages = {
-  java: { support: java, unit: "    " },
-  python: { support: python, unit: "    " },
-  go: { support: go, unit: "\t" },
-  text: { support: () => [], unit: "  " },
-};
+const UNITS = { go: "\t", text: "  " };
 
 const colors = HighlightStyle.define([
   { tag: [tags.keyword, tags.modifier, tags.operatorKeyword, tags.controlKeyword], color: "var(--code-keyword)" },
@@ -65,8 +58,8 @@ const look = EditorView.theme({
 export function makeEditor({ host, nonce, language, text, keys, onChange, key = language, locked = () => false }) {
   const speaks = new Compartment();
   const languageOf = (id) => [
-    languages[id].support(),
-    typing(languages[id].unit),
+    modeOf(id) ?? [],
+    typing(UNITS[id] ?? "    "),
     EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ tabindex: "0", "aria-label": `${id === "text" ? "Text" : `Code in ${id}`}. Escape, then Tab leaves the editor.` }),
   ];
@@ -95,6 +88,15 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
   for (const type of ["pointerdown", "focusout"]) view.dom.addEventListener(type, () => view.setTabFocusMode(-1));
   const kept = new Map();
   let now = key;
+  let spoken = language;
+
+  /** Code is plain text until its mode has loaded. */
+  function loadMode(id) {
+    withMode(id, (mode) => {
+      if (spoken === id && view.state.facet(languageFacet) !== mode.language) view.dispatch({ effects: speaks.reconfigure(languageOf(id)) });
+    });
+  }
+  loadMode(language);
 
   /** Shows what was typed elsewhere. It changes only the part that differs, so that the cursor stays in place. */
   function follow(content) {
@@ -133,6 +135,7 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
       view.setState(kept.get(next) ?? stateOf(content, id, next));
       quiet = false;
       now = next;
+      loadMode((spoken = id));
       follow(content);
     },
     follow,

@@ -1,10 +1,6 @@
 // Colors code that is only read, with the editor's own grammars.
 import { highlightTree, tagHighlighter, tags } from "@lezer/highlight";
-import { javaLanguage } from "@codemirror/lang-java";
-import { pythonLanguage } from "@codemirror/lang-python";
-import { goLanguage } from "@codemirror/lang-go";
-
-const parsers = { java: javaLanguage.parser, python: pythonLanguage.parser, go: goLanguage.parser };
+import { withMode } from "./modes.js";
 
 const classes = tagHighlighter([
   { tag: [tags.keyword, tags.modifier, tags.operatorKeyword, tags.controlKeyword], class: "tok-keyword" },
@@ -16,9 +12,8 @@ const classes = tagHighlighter([
   { tag: [tags.annotation, tags.meta], class: "tok-meta" },
 ]);
 
-function color(code) {
-  const parser = parsers[/language-(\w+)/.exec(code.className)?.[1]];
-  if (!parser || code.dataset.colored) return;
+function color(code, parser) {
+  if (code.dataset.colored) return;
   code.dataset.colored = "true";
   const text = code.textContent;
   const parts = document.createDocumentFragment();
@@ -36,7 +31,9 @@ function color(code) {
 }
 
 export function colorAll(where = document) {
-  where.querySelectorAll("code[class*=language-]").forEach(color);
+  for (const code of where.querySelectorAll("code[class*=language-]")) {
+    withMode(/language-(\w*)/.exec(code.className)[1], (mode) => color(code, mode.language.parser));
+  }
 }
 
 document.addEventListener("onsite:parts", () => colorAll());

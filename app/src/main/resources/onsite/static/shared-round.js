@@ -264,4 +264,5 @@ const send = openLine(`${address}/live`, {
 showText();
 if (byId("own-notes")) mount("notes", byId("own-notes"));
 // What a reload left unsent goes out, even if its text isn't shown, or the round has ended meanwhile.
-for (const name of ["java", "python", "go", "drawing", "notes"]) if (!texts.has(name) && unsent(`${address}/${name}`)) open(name);
+const languages = ["java", "python", "go", "cpp", "javascript", "typescript"];
+for (const name of [...languages, "drawing", "notes"]) if (!texts.has(name) && unsent(`${address}/${name}`)) open(name);

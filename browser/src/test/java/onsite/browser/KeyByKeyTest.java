@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Every editor holds exactly what was typed into it.
 @ExtendWith(Stage.class)
 final class KeyByKeyTest {
-    private static final Map<String, String> SOLUTIONS = Map.of("java", """
+    private static final Map<String, String> SOLUTIONS =
+            Map.of("java", """
                     class Solution {
                         /* Counts { and ( in [0, n) */
                         int count(String s) {
@@ -51,6 +52,25 @@ final class KeyByKeyTest {
                     \tbest := nums[0]
                     \tcur := best
                     \treturn cur
+                    }\
+                    """, "cpp", """
+                    int top(vector<int>& nums) {
+                        if (nums.empty()) {
+                            return '}';
+                        }
+                        return nums.back();
+                    }\
+                    """, "javascript", """
+                    var top = function(nums) {
+                        nums.forEach((n) => {
+                            console.log(`${n} (`);
+                        });
+                        return nums.length;
+                    };\
+                    """, "typescript", """
+                    function top(nums: number[]): number {
+                        const seen = new Map<number, string>();
+                        return seen.size;
                     }\
                     """);
 

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class Assets {
             "incident.js",
             "shop-line.js",
             "editor.js",
+            "modes.js",
             "typing.js",
             "drafts.js",
             "versions.js",
@@ -94,6 +96,13 @@ public final class Assets {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
+    /// The jars that submissions in Node use. They declare import names, too, but no page may load them.
+    private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker", "lodash");
+
+    /// The modules that `modes.js` imports when a page first shows their language.
+    private static final Set<String> ON_DEMAND =
+            Set.of("@codemirror/lang-cpp", "@lezer/cpp", "@codemirror/lang-javascript", "@lezer/javascript");
+
     private final SortedMap<String, String> modules;
     private final String hash;
 
@@ -125,6 +134,7 @@ public final class Assets {
                                     modules.put(entry.getKey(), entry.getValue().asText()));
                 }
             }
+            modules.keySet().removeIf(name -> NODE_ONLY.contains(name.replace("/", "")));
             return new Assets(modules);
         } catch (IOException e) {
             throw new UncheckedIOException("the import maps can't be read", e);
@@ -168,10 +178,10 @@ public final class Assets {
         return STYLES.stream().map(this::url).toList();
     }
 
-    /// The URLs of the editor's modules, for preloading.
+    /// The URLs of the modules that every editor needs, for preloading.
     public List<String> moduleUrls() {
         return modules.entrySet().stream()
-                .filter(entry -> !entry.getKey().endsWith("/"))
+                .filter(entry -> !entry.getKey().endsWith("/") && !ON_DEMAND.contains(entry.getKey()))
                 .map(entry -> url(entry.getValue().substring(1)))
                 .toList();
     }
