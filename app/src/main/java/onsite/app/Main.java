@@ -14,7 +14,8 @@ import onsite.app.command.ServerClient;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 
-/// The entry point. Delegates `onsite judge` to the running server if it can, and otherwise runs the command itself.
+/// The entry point. Delegates `onsite judge` and `onsite submit` to the running server if it can, and otherwise runs
+/// the command itself.
 ///
 /// The launcher passes these system properties:
 ///
@@ -53,7 +54,7 @@ public final class Main {
                 .toAbsolutePath()
                 .normalize();
         Path userHome = Path.of(System.getProperty("user.home"));
-        if (words.length > 0 && words[0].equals("judge")) {
+        if (words.length > 0 && (words[0].equals("judge") || words[0].equals("submit"))) {
             ServerClient.Reply reply = new ServerClient(terminal, environment, userHome, content).run(List.of(words));
             if (reply.exit().isPresent()) {
                 // System.exit would first search every jar for a logger.

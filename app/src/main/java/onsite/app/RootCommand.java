@@ -147,6 +147,7 @@ public final class RootCommand implements Callable<Integer> {
         var design = ParentCommand.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
                 .addSubcommand(new SimulateCommand(context.terminal()));
         line.addSubcommand(new JudgeCommand(context))
+                .addSubcommand(new JudgeCommand.Submit(context))
                 .addSubcommand(new ProblemsCommand(context))
                 .addSubcommand(new StartCommand(context))
                 .addSubcommand(new WatchCommand(context))

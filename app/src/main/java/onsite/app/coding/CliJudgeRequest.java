@@ -21,24 +21,44 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 
-/// A submission from `judge` or `watch`, and how to print its result. The server and [InProcessJudge] both use it, so
-/// their output is identical.
+/// A submission from `judge`, `submit` or `watch`, and how to print its result. The server and [InProcessJudge] both
+/// use it, so their output is identical.
 ///
 /// @param problem empty for another exercise type
 /// @param text that type's terminal adapter, if it has one
 /// @param json whether to print one JSON object
 /// @param explain false to stop at the verdict
 record CliJudgeRequest(
-        Optional<Problem> problem, Optional<CliAdapter> text, Submission submission, boolean json, boolean explain) {
+        Optional<Problem> problem,
+        Optional<CliAdapter> text,
+        Submission submission,
+        boolean json,
+        boolean explain,
+        Saving saving) {
+
+    /// Whether the submission is stored, and counts as practice.
+    enum Saving {
+        NEVER,
+        ALWAYS,
+        /// For each save of a file, which is often unfinished: only what somebody would have submitted.
+        PAST_EXAMPLES
+    }
 
     /// Prints the verdict as soon as it is known, and the evidence once it is complete.
     ///
     /// @param reports describes a judgement; not called for a coding problem
+    /// @param saver empty if it isn't stored
     /// @return the exit code
-    int run(Grader grader, Function<GradedSubmission, Report> reports, Terminal terminal) throws InterruptedException {
+    int run(
+            Grader grader,
+            Function<GradedSubmission, Report> reports,
+            Terminal terminal,
+            Optional<CliSubmissionSaver> saver)
+            throws InterruptedException {
         var printed = new AtomicInteger();
         Judgement judgement;
         try (var progress = new ProgressLine(terminal, verdict -> {
+            saver.ifPresent(it -> it.announce(verdict));
             if (!json && printed.getAndSet(1) == 0) {
                 String headline = problem.isPresent()
                         ? JudgementFormatter.headline(verdict, terminal.paint())
@@ -49,6 +69,7 @@ record CliJudgeRequest(
         })) {
             judgement = grader.grade(submission, new TestScope.All(), progress);
         }
+        Optional<String> saved = saver.map(it -> it.finish(judgement));
         if (json) {
             terminal.out().println(JudgementJson.write(judgement));
         } else {
@@ -56,6 +77,8 @@ record CliJudgeRequest(
                     .skip(printed.get())
                     .forEach(terminal.out()::println);
         }
+        terminal.out().flush();
+        saved.ifPresent(terminal.err()::println);
         return ExitCode.of(judgement.verdict());
     }
 

@@ -2,6 +2,7 @@ package onsite.app.coding;
 
 import java.util.Optional;
 import onsite.app.command.CommandContext;
+import onsite.app.store.Store;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.submissions.PauseRetryingGrader;
 import onsite.app.submissions.SharedProgramRunner;
@@ -32,10 +33,13 @@ record InProcessJudge(CommandContext context, SharedProgramRunner own) implement
         Language language = task.submission().language();
         LanguageLookup.require(own.runner().toolchain(language), language, BadInputException::new);
         Grader wanted = task.explain() ? grader : new VerdictOnlyGrader(grader);
-        return task.run(
-                new PauseRetryingGrader(wanted, context.clock()),
-                graded -> context.report(graded, content.orElseThrow()),
-                terminal);
+        try (Store store = task.saving() == CliJudgeRequest.Saving.NEVER ? null : context.openStore()) {
+            return task.run(
+                    new PauseRetryingGrader(wanted, context.clock()),
+                    graded -> context.report(graded, content.orElseThrow()),
+                    terminal,
+                    Optional.ofNullable(store).map(open -> new CliSubmissionSaver(open, task, context.clock())));
+        }
     }
 
     /// Generates tests in the background. Never asks whether code may run without a sandbox.

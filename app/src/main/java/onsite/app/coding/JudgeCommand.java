@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Judges a solution and shows its verdict.",
             "Exit code: 0 Accepted, 1 another verdict, 2 usage or bad input, 3 judge error."
         })
-public final class JudgeCommand implements Callable<Integer> {
+public sealed class JudgeCommand implements Callable<Integer> {
     /// Matches an argument that isn't an option or an `@file`, and is a valid path on every OS.
     private static final Pattern PLAIN = Pattern.compile("[\\w./][ -~]*");
 
@@ -50,7 +50,7 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(names = "--stage", paramLabel = "N", description = ExerciseIdArgument.STAGE_HELP)
     private @Nullable Integer stage;
 
-    @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
+    @Option(names = "--lang", paramLabel = "L", description = Language.IDS)
     private String language = "";
 
     @Option(
@@ -65,6 +65,19 @@ public final class JudgeCommand implements Callable<Integer> {
 
     @Option(names = "--no-explain", description = "stop at the verdict: don't shrink inputs or measure growth")
     private boolean verdictOnly;
+
+    /// The same as `judge`, but the submission is stored.
+    @Command(
+            name = "submit",
+            description = {
+                "Judges a solution, and counts it toward your plan.",
+                "Exit code: 0 Accepted, 1 another verdict, 2 usage or bad input, 3 judge error."
+            })
+    public static final class Submit extends JudgeCommand {
+        public Submit(CommandContext context) {
+            super(context);
+        }
+    }
 
     /// The valid values of `--complexity`.
     static final class Notations implements Iterable<String> {
@@ -156,14 +169,18 @@ public final class JudgeCommand implements Callable<Integer> {
 
     /// Empty for a Kattis package.
     private Optional<CliJudgeRequest> task() {
+        var saving = this instanceof Submit ? CliJudgeRequest.Saving.ALWAYS : CliJudgeRequest.Saving.NEVER;
         Optional<ExerciseIdArgument> other = other();
         if (other.isPresent()) {
             Submission submission = new SubmittedFiles(files, language).to(other.get());
             return Optional.of(
-                    new CliJudgeRequest(Optional.empty(), other.get().text(), submission, json, !verdictOnly));
+                    new CliJudgeRequest(Optional.empty(), other.get().text(), submission, json, !verdictOnly, saving));
         }
         Optional<ComplexityClass> stated = stated();
         if (kattis().isPresent()) {
+            if (this instanceof Submit) {
+                throw ProblemFinder.notInCatalog("a Kattis package");
+            }
             if (stated.isPresent()) {
                 throw new BadInputException(
                         "--complexity is for problems with tests of growing size, not for Kattis packages.");
@@ -176,9 +193,10 @@ public final class JudgeCommand implements Callable<Integer> {
         Path file = SubmittedFiles.onlySource(files.getFirst());
         SourceFile source = SourceFile.read(file);
         Language spoken = source.language(language);
-        Problem problem = problem(file);
+        Problem problem = this instanceof Submit ? new ProblemFinder(context).inCatalog(problem(file)) : problem(file);
         Submission submission = source.submission(problem.id(), spoken).withStatedTime(stated);
-        return Optional.of(new CliJudgeRequest(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
+        return Optional.of(
+                new CliJudgeRequest(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly, saving));
     }
 
     private Optional<ExerciseIdArgument> other() {

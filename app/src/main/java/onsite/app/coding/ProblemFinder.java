@@ -85,6 +85,18 @@ public record ProblemFinder(CommandContext context) {
         });
     }
 
+    /// @throws BadInputException if it was read from somewhere else, and differs from the catalog's
+    Problem inCatalog(Problem problem) {
+        return named(problem.slug().text())
+                .filter(ours -> ours.version().equals(problem.version()))
+                .orElseThrow(() -> notInCatalog(problem.directory().toString()));
+    }
+
+    static BadInputException notInCatalog(String what) {
+        return new BadInputException(
+                "Only Onsite's own exercises count toward your plan. For " + what + ", use ./onsite judge.");
+    }
+
     /// The package that contains a file.
     static Optional<Path> packageOf(Path file) {
         return Stream.iterate(file.toAbsolutePath().normalize().getParent(), folder -> folder != null, Path::getParent)

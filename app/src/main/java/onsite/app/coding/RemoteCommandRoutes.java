@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
-/// Runs commands on behalf of a [onsite.app.command.ServerClient]: reads its files, judges them without storing
-/// anything, and formats the output.
+/// Runs commands on behalf of a [onsite.app.command.ServerClient]: reads its files, judges them, and
+/// formats the output.
 ///
 /// It never reports an error. It declines the command instead, and the client runs it itself.
 public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, DataFolder home) implements Routes {
@@ -102,7 +102,10 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
         return task.run(
                 (_, _, progress) -> judge(task, progress, output),
                 graded -> client.report(graded, app.content()),
-                client.terminal());
+                client.terminal(),
+                Optional.of(task)
+                        .filter(it -> it.saving() != CliJudgeRequest.Saving.NEVER)
+                        .map(it -> new CliSubmissionSaver(app.store(), it, app.clock())));
     }
 
     private static CliJudgeRequest task(CommandContext client, RemoteCommandRequest request) {
@@ -114,6 +117,8 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
                         .orElseGet(() -> parsed(new JudgeCommand(client), words))
                         .task(locate)
                         .orElseThrow(() -> new BadInputException("The server doesn't judge Kattis packages."));
+            case "submit" ->
+                parsed(new JudgeCommand.Submit(client), words).task(locate).orElseThrow();
             case "watch" -> parsed(new WatchCommand(client), words).task(locate);
             default -> throw new BadInputException("The server doesn't run this command.");
         };

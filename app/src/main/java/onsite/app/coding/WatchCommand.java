@@ -49,13 +49,22 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(names = "--stage", paramLabel = "N", description = ExerciseIdArgument.STAGE_HELP)
     private @Nullable Integer stage;
 
-    @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
+    @Option(names = "--lang", paramLabel = "L", description = Language.IDS)
     private String language = "";
+
+    @Option(names = "--submit", description = "count each save that compiles and passes the examples toward your plan")
+    private boolean submits;
 
     /// @param read throws a `BadInputException` if the files can't be judged as they are
     private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<CliAdapter> text) {
-        CliJudgeRequest task(Submission submission) {
-            return new CliJudgeRequest(problem, text, submission, false, true);
+        CliJudgeRequest task(Submission submission, boolean submits) {
+            return new CliJudgeRequest(
+                    problem,
+                    text,
+                    submission,
+                    false,
+                    true,
+                    submits ? CliJudgeRequest.Saving.PAST_EXAMPLES : CliJudgeRequest.Saving.NEVER);
         }
     }
 
@@ -78,7 +87,7 @@ public final class WatchCommand implements Callable<Integer> {
                     StandardWatchEventKinds.ENTRY_DELETE,
                     StandardWatchEventKinds.ENTRY_MODIFY);
             Saved last = saved(watched);
-            show(judge, watched, last);
+            show(judge, watched, last, false); // only what you write from now on counts
             context.err().println("Watching " + file + ". Press Ctrl+C to stop.");
             watched.problem().ifPresent(problem -> prepare(judge, problem));
             while (true) {
@@ -90,7 +99,7 @@ public final class WatchCommand implements Callable<Integer> {
                 if (!now.equals(last)) {
                     last = now;
                     context.out().println();
-                    show(judge, watched, now);
+                    show(judge, watched, now, submits);
                 }
             }
         } catch (InterruptedException e) {
@@ -111,12 +120,15 @@ public final class WatchCommand implements Callable<Integer> {
     CliJudgeRequest task(UnaryOperator<Path> locate) {
         file = locate.apply(file);
         Watched watched = watched();
-        return watched.task(watched.read().get());
+        return watched.task(watched.read().get(), submits);
     }
 
     /// The arguments to send to the server on each save.
-    private List<String> words() {
+    private List<String> words(boolean counts) {
         var words = new ArrayList<>(List.of("watch", file.toAbsolutePath().toString()));
+        if (counts) {
+            words.add("--submit");
+        }
         if (!slug.isEmpty()) {
             words.add("--problem=" + slug);
         }
@@ -144,7 +156,8 @@ public final class WatchCommand implements Callable<Integer> {
                     other.get().text());
         }
         var finder = new ProblemFinder(context);
-        Problem problem = slug.isEmpty() ? finder.around(file) : finder.bySlug(slug);
+        Problem found = slug.isEmpty() ? finder.around(file) : finder.bySlug(slug);
+        Problem problem = submits ? finder.inCatalog(found) : found;
         return new Watched(
                 () -> SourceFile.read(file).submission(problem.id(), spoken), Optional.of(problem), Optional.empty());
     }
@@ -168,13 +181,13 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /// Judges the saved files, or prints why they can't be judged (an empty file, for example).
-    private void show(InProcessJudge judge, Watched watched, Saved saved) throws InterruptedException {
+    private void show(InProcessJudge judge, Watched watched, Saved saved, boolean counts) throws InterruptedException {
         var out = context.out();
         if (saved.submission().isPresent()) {
-            ServerClient.Reply reply = context.server().run(words());
+            ServerClient.Reply reply = context.server().run(words(counts));
             if (reply.exit().isEmpty()) {
                 judge.run(
-                        watched.task(saved.submission().get()),
+                        watched.task(saved.submission().get(), counts),
                         context.terminal().skipping(reply.lines()));
             }
         } else {

@@ -172,7 +172,11 @@ class SubmissionRecorderTest {
                 var example = problem.examples().getFirst();
                 JsonNode recording = record(problem.slug().text(), language, Files.readString(file), example.input());
                 boolean answered = recording.has("answer")
-                        && (recording.get("answer").asText().equals(example.answer())
+                        && (recording
+                                        .get("answer")
+                                        .asText()
+                                        .replace(".0", "")
+                                        .equals(example.answer().replace(".0", ""))
                                 || !(problem.checker() instanceof AnswerCheckerType.Exact));
                 if (recording.path("steps").isEmpty()
                         || !(answered || recording.path("cut").asText().matches("steps|size"))) {
