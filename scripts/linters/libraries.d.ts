@@ -2,3 +2,4 @@
 declare module '@*';
 declare module 'codemirror';
 declare module 'globals';
+declare module 'node:*';

@@ -26,7 +26,8 @@ import onsite.workshop.language.LanguageRegistry;
 /// problem's own signature.
 ///
 /// Java finds the adapter by its class name, [NameMatcher#ADAPTER]. Go needs that type only if both functions have the
-/// same name.
+/// same name. A `.js` adapter also serves TypeScript. It defines `forOnsite`, which gets a function that calls the
+/// solution by name, and returns what the problem asks for.
 public final class SignatureAdapters {
     private static final String FOLDER = "known";
 
@@ -41,7 +42,8 @@ public final class SignatureAdapters {
         if (isOwn(problem.signature(), source)) {
             return submission;
         }
-        String ending = "." + submission.language().extension();
+        Language language = submission.language();
+        String ending = "." + (language == Language.TYPESCRIPT ? Language.JAVASCRIPT : language).extension();
         List<Path> adapters;
         try (Stream<Path> files = Files.list(folder)) {
             adapters = files.filter(file -> file.toString().endsWith(ending))
@@ -50,7 +52,7 @@ public final class SignatureAdapters {
         }
         for (Path adapter : adapters) {
             String[] parts = adapter.getFileName().toString().split("\\.");
-            if (isFor(parts[0], parts[1], source, submission.language())) {
+            if (isFor(parts[0], parts[1], source, language)) {
                 var files = new TreeMap<>(submission.files());
                 String text = Files.readString(adapter);
                 files.replaceAll((_, code) -> code.stripTrailing() + "\n\n\n" + text);
@@ -69,7 +71,7 @@ public final class SignatureAdapters {
         var adapters = new TreeSet<String>();
         try (Stream<Path> files = Files.list(folder)) {
             files.map(file -> file.getFileName().toString())
-                    .filter(name -> !name.startsWith("."))
+                    .filter(name -> !name.startsWith(".") && !name.endsWith(".js")) // which has signatures of its own
                     .forEach(name -> adapters.add(name.replaceFirst("\\.\\w+$", "")));
         }
         var faults = new ArrayList<String>();
@@ -112,7 +114,7 @@ public final class SignatureAdapters {
     }
 
     private static boolean declares(SourceText source, String type) {
-        return source.bare().matches("(?s).*\\b(?:class|type)\\s+" + type + "\\b.*");
+        return source.bare().matches("(?s).*\\b(?:class|type|function|var|let|const)\\s+" + type + "\\b.*");
     }
 
     private static boolean has(SourceText source, String name, int parameters) {

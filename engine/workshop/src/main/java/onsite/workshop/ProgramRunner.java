@@ -70,7 +70,8 @@ public final class ProgramRunner implements AutoCloseable {
         this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
         jdk.train();
         this.compiler = new JavacProcessPool(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
-        var host = new LanguageHost(settings, sandbox, libraries, jdk, compiler);
+        var host =
+                new LanguageHost(settings, sandbox, libraries, jdk, compiler, Collections.unmodifiableMap(languages));
         for (Language language : Language.values()) {
             languages.put(language, LanguageRegistry.of(language).open(host));
         }

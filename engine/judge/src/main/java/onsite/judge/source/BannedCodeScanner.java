@@ -32,7 +32,7 @@ public final class BannedCodeScanner {
     private static final Pattern HARMLESS_SIGNS =
             Pattern.compile("(?:[=(,<>\\[&|^*:?]|\\b(?:return|else|if|and|or))\\s*-(?=\\s*\\(?\\d)"
                     + "|\\b\\d\\w*\\s*\\)*\\s*[-+](?=\\s*\\d)"
-                    + "|\\bfor\\s*\\(?\\s*(?:int\\s+)?(\\w+)\\s*:?=\\s*\\d+\\s*;"
+                    + "|\\bfor\\s*\\(?\\s*(?:(?:int|let|var)\\s+)?(\\w+)\\s*:?=\\s*\\d+\\s*;"
                     + "\\s*\\1\\s*[<>]=?\\s*(?:\\d+|[\\w.]*[A-Z]\\w*)\\s*;"
                     + "\\s*(?:\\1\\s*(?:\\+\\+|--|[-+]=)|(?:\\+\\+|--)\\s*\\1)");
 
@@ -152,6 +152,7 @@ public final class BannedCodeScanner {
         String element = input + "\\[(?:[^\\[\\]\\n]|\\[[^\\[\\]\\n]*])*]";
         return first(element
                 + "(?=\\s*(?:[-+*^|]?=(?!=)|\\+\\+|--))|"
+                + ("(?<=(?<![\\w\\])])\\[)" + element + "(?=\\s*,[^;\\n]*]\\s*=(?!=))|") // [a[i], a[j]] = …
                 + input
                 + "\\.sort\\(|\\b(?:Arrays\\.sort|sort\\.Ints)\\((?="
                 + input

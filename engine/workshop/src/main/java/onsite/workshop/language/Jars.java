@@ -52,7 +52,13 @@ public final class Jars {
     ///
     /// @param wanted tests a path such as `onsite/harness/RunWorker.class`
     public static SortedMap<String, byte[]> entriesBeside(Class<?> type, Predicate<String> wanted) throws IOException {
-        Path origin = origin(type);
+        return entriesBeside(fileOf(type), wanted);
+    }
+
+    /// Reads files from the folder or jar that a resource comes from.
+    public static SortedMap<String, byte[]> entriesBeside(String resource, Predicate<String> wanted)
+            throws IOException {
+        Path origin = origin(resource);
         if (Files.isDirectory(origin)) {
             return entries(origin, wanted);
         }
@@ -77,8 +83,15 @@ public final class Jars {
     /// The folder or jar that a class comes from. Doesn't use its code source, which a class from an AOT cache
     /// loses once the installation is moved.
     static Path origin(Class<?> type) throws IOException {
-        String file = type.getName().replace('.', '/') + ".class";
-        URL url = Objects.requireNonNull(type.getResource("/" + file), file);
+        return origin(fileOf(type));
+    }
+
+    private static String fileOf(Class<?> type) {
+        return type.getName().replace('.', '/') + ".class";
+    }
+
+    private static Path origin(String file) throws IOException {
+        URL url = Objects.requireNonNull(Jars.class.getResource("/" + file), file);
         if (url.openConnection() instanceof JarURLConnection jar) {
             return Path.of(URI.create(jar.getJarFileURL().toString()));
         }

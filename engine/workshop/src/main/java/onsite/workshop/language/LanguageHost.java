@@ -1,17 +1,22 @@
 package onsite.workshop.language;
 
 import java.nio.file.Path;
+import java.util.Map;
+import onsite.exercise.Language;
 import onsite.workshop.ProgramRunnerSettings;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SharedLibraries;
 
 /// The parts of the program runner that a [LanguageSupport] works with.
+///
+/// @param opened the languages that are open so far, for those that share a runtime
 public record LanguageHost(
         ProgramRunnerSettings settings,
         Sandbox sandbox,
         SharedLibraries libraries,
         JavaToolchain jdk,
-        JavacProcessPool javac) {
+        JavacProcessPool javac,
+        Map<Language, LanguageSupport> opened) {
 
     /// The folder for compiled files that several data folders can share.
     public Path toolchains() {

@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    ranges: (sorted, targets) => targets.map((target) => known("searchRange", sorted, target)),
+});

@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    squareRoots: (values) => values.map((value) => known("mySqrt", value)),
+});

@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    maxWindowSum: (values, k) => Math.round(known("findMaxAverage", values, k) * k),
+});

@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    merge: (first, count, second) => known("merge", first, count, second, second.length),
+});

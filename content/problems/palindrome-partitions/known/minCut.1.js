@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    palindromePartitions: (text) => known("minCut", text) + 1,
+});

@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    positions: (ring, targets) => targets.map((target) => known("search", ring, target)),
+});

@@ -1,0 +1,3 @@
+const forOnsite = (known) => ({
+    minutesToSpread: (grid) => known("orangesRotting", grid.map((row) => Array.from(row, (cell) => ".HX".indexOf(cell)))),
+});

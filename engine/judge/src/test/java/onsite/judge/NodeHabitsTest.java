@@ -1,0 +1,180 @@
+package onsite.judge;
+
+import static onsite.exercise.Language.JAVASCRIPT;
+import static onsite.exercise.Language.TYPESCRIPT;
+import static onsite.judge.NodeTest.said;
+import static onsite.judge.NodeTest.samples;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.Program;
+import onsite.workshop.language.StarterCode;
+import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.workshop.run.RunLog;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What people write in JavaScript and TypeScript, and what Onsite says about their mistakes.
+@Tag("long")
+class NodeHabitsTest {
+    private static final String PAIR = "(a, t) { for (const i of a.keys()) for (let j = 0; j < i; j++)"
+            + " if (a[i] + a[j] === t) return [j, i]; }";
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " ~ ", quoteCharacter = '§', textBlock = """
+            two-sum ~ class Solution { twoSum PAIR }
+            two-sum ~ class Solution { twoSum = function PAIR }
+            two-sum ~ function Solution() {} Solution.prototype.two_sum = function PAIR
+            two-sum ~ var twoSum = () => []; var twoSum = function PAIR
+            two-sum ~ export default function PAIR
+            two-sum ~ module.exports = { twoSum PAIR };
+            two-sum ~ import { range } from "lodash"; range(2); _.range(2); export const twoSum = function PAIR
+            tree-depth ~ class TreeNode { deep() { return 1 + Math.max(this.left?.deep() ?? 0, this.right?.deep() ?? 0); } } const maxDepth = (root) => root?.deep() ?? 0;
+            clone-graph ~ function cloneGraph(n, m = new Map()) { if (n && !m.has(n)) m.set(n, new _Node(n.val)).get(n).neighbors = n.neighbors.map((x) => cloneGraph(x, m)); return m.get(n) ?? null; }
+            grid-islands ~ function numIslands(g) { const sink = (r, c) => g[r]?.[c] === "1" && (g[r][c] = "0", sink(r + 1, c), sink(r - 1, c), sink(r, c + 1), sink(r, c - 1), true); return g.flatMap((row, r) => row.filter((x, c) => sink(r, c))).length; }
+            first-bad-version ~ var solution = (isBad) => (n) => { let low = 1; while (low < n) { const m = Math.floor((low + n) / 2); if (isBad(m)) n = m; else low = m + 1; } return low; };
+            queue-by-two-stacks ~ function MyQueue() { this.q = new Queue(); } Object.assign(MyQueue.prototype, { push(x) { this.q.enqueue(x); }, pop() { return this.q.dequeue(); }, peek() { return this.q.front(); }, empty() { return this.q.isEmpty(); } });
+            remove-duplicates-sorted ~ function removeDuplicates(a) { const kept = [...new Set(a)]; a.fill(NaN); kept.forEach((x, i) => a[i] = x); return kept.length; }
+            product-except-self ~ const productExceptSelf = (a) => a.map((x, i) => a.reduce((p, y, j) => i === j ? p : p * y, 1) || -0);
+            """)
+    void habitsFromOtherSitesAreAccepted(String slug, String source) {
+        assertThat(said(samples(slug, JAVASCRIPT, source.replace("PAIR", PAIR))))
+                .isEqualTo("ACCEPTED");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " ~ ", quoteCharacter = '§', textBlock = """
+            q = new MinPriorityQueue(); q.enqueue("b", 2); q.enqueue("a", 1); print(q.dequeue().element) ~ a
+            q = new MaxPriorityQueue({ priority: (x) => x[0] }); q.push([1]); q.push([3]); print(q.front().priority) ~ 3
+            q = new MinPriorityQueue(); [3, 1, 2].forEach((x) => q.enqueue(x)); print(q.pop(), q.back(), q.size()) ~ 1 3 2
+            q = MaxPriorityQueue.fromArray([[1], [3], [2]], (x) => x[0]); print(q.toArray().join()) ~ 3,2,1
+            q = new PriorityQueue({ compare: (a, b) => b - a }); q.push(1).push(2); print(q.pop(), q.pop(), q.pop()) ~ 2 1 null
+            q = new Deque([1, 2, 3]); q.pushFront(0); print(q.popBack(), q.popFront(), q.popFront(), q.back()) ~ 3 0 1 2
+            const depth = (n) => n && 1 + depth(n - 1); print(depth(1e6)) ~ 1000000
+            """)
+    void librariesAndDeepRecursionWork(String code, String printed) {
+        String source = "const print = console.log; function twoSum(a, t) { " + code + "; return [0, 1]; }";
+
+        assertThat(samples("two-sum", JAVASCRIPT, source).cases().getFirst().printed())
+                .isEqualTo(printed + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " ~ ", quoteCharacter = '§', textBlock = """
+            two-sum ~ function twoSum(a, t) {} ~ WRONG_ANSWER: the answer has undefined where an array is expected: look for a missing return
+            two-sum ~ const twoSum = (a, t) => [0, a[-1] + 1]; ~ WRONG_ANSWER: the answer has NaN where an integer is expected
+            two-sum ~ const twoSum = (a, t) => [0, 3 / 2]; ~ WRONG_ANSWER: the answer has 1.5 where an integer is expected: / doesn't round
+            two-sum ~ const twoSum = (a, t) => ["0", "1"]; ~ WRONG_ANSWER: the answer has the string "0" where an integer
+            two-sum ~ async function twoSum PAIR ~ WRONG_ANSWER: the answer has a Promise where an array
+            two-sum ~ const twoSum = (a, t) => twoSum(a, t); ~ RUN_TIME_ERROR: the recursion is too deep: stack overflow @1
+            two-sum ~ const twoSum = (a, t) => { throw "up"; }; ~ RUN_TIME_ERROR: Error: your code threw up
+            two-sum ~ function findPair PAIR ~ COMPILE_ERROR: Your code compiles, but it doesn't fit this problem: rename findPair to twoSum
+            two-sum ~ const twoSum = (n, a, t) => a.map(Number); ~ COMPILE_ERROR: Your code compiles, but it doesn't fit this problem: change the parameters of twoSum to (nums, target)
+            two-sum ~ require("left-pad"); ~ COMPILE_ERROR: the library left-pad is missing
+            range-sums ~ class NumArray {} ~ COMPILE_ERROR: Your code compiles, but it doesn't fit this problem: add sum(first, last) to class NumArray
+            clone-graph ~ const cloneGraph = (node) => node; ~ WRONG_ANSWER: the answer is no copy
+            encode-and-decode-strings ~ const encode = (s) => s, decode = (s) => s; ~ WRONG_ANSWER: the answer has an array where a string
+            encode-and-decode-strings ~ let kept = []; const encode = (s) => (kept = s, ""), decode = (s) => kept; ~ WRONG_ANSWER
+            encode-and-decode-strings ~ kept = []; const encode = (s) => (kept = s, ""), decode = (s) => kept; ~ WRONG_ANSWER
+            """)
+    void mistakesAreNamed(String slug, String source, String message) {
+        assertThat(said(samples(slug, JAVASCRIPT, source.replace("PAIR", PAIR))))
+                .startsWith(message);
+    }
+
+    @Test
+    void aSyntaxErrorHasItsLineAndColumn() {
+        for (Language language : List.of(JAVASCRIPT, TYPESCRIPT)) {
+            var message = samples("two-sum", language, "function twoSum(a, t) {\n  return a +* t;\n}")
+                    .diagnostics()
+                    .getFirst();
+
+            assertThat(List.of(message.line(), message.column())).containsExactly(2, 13);
+        }
+    }
+
+    @Test
+    void numbersPassTheKnownTaskAndBigintsTheFollowUp() {
+        Judgement numbers = Fixture.judged(
+                "power-of-two", JAVASCRIPT, "var isPowerOfTwo = (n) => n > 0 && /^10*$/.test(n.toString(2));");
+        Judgement bigints = Fixture.judged(
+                "power-of-two", TYPESCRIPT, "function isPowerOfTwo(n: bigint) { return n > 0n && !(n & (n - 1n)); }");
+
+        assertThat(List.of(said(numbers), said(bigints))).containsOnly("ACCEPTED");
+        assertThat(numbers.followUp().orElseThrow().toString()).contains("declare the parameter as bigint");
+        assertThat(bigints.followUp().flatMap(Judgement.FollowUp::failure)).isEmpty();
+    }
+
+    @Test
+    void garbageIsNoExtraMemoryButACopyIs() {
+        String swaps = """
+                function moveZeroes(a) {
+                    const unused = [];
+                    let kept = 0;
+                    for (const i of a.keys()) if (a[i] !== 0) [a[i], a[kept++]] = [a[kept], a[i]];
+                }
+                """;
+        String copy =
+                "function moveZeroes(a) { const b = a.filter(Boolean); a.fill(0); b.forEach((x, i) => a[i] = x); }";
+
+        assertThat(said(Fixture.judged("compact-slots", JAVASCRIPT, swaps))).isEqualTo("ACCEPTED");
+        assertThat(Fixture.judged("compact-slots", JAVASCRIPT, copy).verdict())
+                .isEqualTo(Verdict.MEMORY_LIMIT_EXCEEDED);
+    }
+
+    @Test
+    void aWrongAnswerIsShrunkAndQuadraticTimeIsRefused() {
+        Judgement wrong = Fixture.judged("two-sum", JAVASCRIPT, NodeTest.TWO_SUM.replace("seen.set", "n && seen.set"));
+
+        assertThat(wrong.failure()
+                        .flatMap(Judgement.Failure::smallest)
+                        .orElseThrow()
+                        .input())
+                .matches("\\[\\[0,-?\\d],-?\\d]");
+        assertThat(Fixture.judged("two-sum", JAVASCRIPT, "function twoSum" + PAIR)
+                        .verdict())
+                .isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
+    }
+
+    /// An empty starter has no right answers, so this only loads it, and runs no test.
+    @Test
+    void everyStarterLoads() throws Exception {
+        var runner = new FunctionSubmissionRunner(true);
+        for (Language language : List.of(JAVASCRIPT, TYPESCRIPT)) {
+            Fixture.assumeInstalled(language);
+            for (Problem problem : Fixture.problems()) {
+                var starter = Submission.of(problem.slug(), language, StarterCode.of(problem.signature(), language));
+                var done = (Compilation.Done<Program>) Fixture.support(language).compile(starter, problem.signature());
+                var limits = problem.limits();
+                var log = runner.run(done.program(), limits, limits.cpuMax(), List.of(), (_, _) -> true);
+
+                assertThat(log.unloadable()).as("%s", problem.slug()).isEmpty();
+                assertThat(log.ending()).as("%s", problem.slug()).isEqualTo(RunLog.Ending.COMPLETE);
+            }
+        }
+    }
+
+    @Test
+    void onlyProblemsAbout64BitValuesUseBigint() {
+        assertThat(Fixture.problems().stream()
+                        .filter(problem ->
+                                StarterCode.of(problem.signature(), TYPESCRIPT).contains("bigint"))
+                        .map(problem -> problem.slug().toString()))
+                .containsExactlyInAnyOrder(
+                        "bit-count",
+                        "digit-sum-count",
+                        "fast-power",
+                        "hamming-distance",
+                        "integer-square-root",
+                        "permission-bits",
+                        "power-of-two");
+    }
+}

@@ -1,0 +1,100 @@
+// Measures the memory that a test needs.
+//
+// V8 counts allocations, but unoptimized code allocates for almost everything: each `for (const x of xs)` step, and
+// each swap with `[a, b] = [b, a]`. To tell this garbage from data, the test runs again with a young generation that's
+// almost full, so that a collection happens at a chosen point and shows what's alive there.
+const v8 = require("node:v8");
+
+/** @typedef {import("./call.cjs").Test} Test */
+
+/** The points to look at, as fractions of the test's small allocations. */
+const LOOKS = [0.5, 0.95];
+
+/** What measuring allocates, and what it's off by. */
+const NOISE_BYTES = 2048;
+
+/** Small objects count in full if at least one in this many is alive. */
+const GARBAGE_RATIO = 8;
+
+const BALLAST_ELEMENTS_MAX = 4096;
+
+v8.setFlagsFromString("--no-allocation-site-pretenuring"); // or some objects would start in the old generation
+const collectYoung = () => Reflect.get(globalThis, "gc")({ type: "minor" });
+
+/** Keeps the optimizer from removing the ballast. @type {any[]} */
+const ballast = [];
+
+/** @param {any[]} spaces @param {string} name @returns {number} */
+function used(spaces, name) {
+  const space = spaces.find((each) => (each.space_name ?? each.spaceName) === name);
+  return space.space_used_size ?? space.spaceUsedSize;
+}
+
+/** @param {any[]} spaces @param {number} external the bytes of typed arrays */
+function sizes(spaces, external) {
+  return { small: used(spaces, "new_space"), large: used(spaces, "new_large_object_space") + external };
+}
+
+const current = () => sizes(v8.getHeapSpaceStatistics(), v8.getHeapStatistics().external_memory ?? 0);
+const reported = (/** @type {any} */ heap) => sizes(heap.heapSpaceStatistics, heap.heapStatistics.externalMemory);
+
+function room() {
+  return v8.getHeapSpaceStatistics().find((/** @type {any} */ each) => each.space_name === "new_space").space_available_size;
+}
+
+/**
+ * Counts the bytes that some work allocates, and the small objects that survive a collection during it.
+ * @param {() => void} work @param {number} collectAfter the bytes of small objects until the first collection
+ */
+function observe(work, collectAfter = Infinity) {
+  collectYoung();
+  collectYoung(); // everything that's left is old now
+  for (let excess; (excess = room() - collectAfter) > NOISE_BYTES; ) {
+    const elements = Math.min(BALLAST_ELEMENTS_MAX, excess >> 4);
+    for (let i = Math.max(1, excess / elements / 16); i >= 1; i--) ballast[0] = new Array(elements);
+  }
+  ballast[0] = null;
+  const free = room();
+  const profiler = v8.GCProfiler && new v8.GCProfiler(); // since Node 18.15
+  profiler?.start();
+  let last = current();
+  work();
+  const end = current();
+  const total = { small: 0, large: 0, alive: 0 };
+  /** @param {{small: number, large: number}} now */
+  function add(now) {
+    total.small += Math.max(0, now.small - last.small);
+    total.large += Math.max(0, now.large - last.large);
+  }
+  for (const { beforeGC, afterGC } of profiler?.stop().statistics ?? []) {
+    add(reported(beforeGC));
+    last = reported(afterGC);
+    // The object that didn't fit is alive, too.
+    const pending = free <= collectAfter + NOISE_BYTES ? Math.max(0, free - total.small) : 0;
+    total.alive = Math.max(total.alive, last.small + pending);
+  }
+  add(end);
+  return total;
+}
+
+/**
+ * @param {() => Test} prepare @param {boolean} withLive
+ * @returns {string} `[allocated,live,input]`, in bytes
+ */
+function weigh(prepare, withLive) {
+  const run = (/** @type {Test} */ test) => () => test.run(() => {});
+  /** @type {Test[]} */
+  const built = [];
+  const building = observe(() => built.push(prepare()));
+  const idle = observe(() => {});
+  const { small, large, alive } = observe(run(built[0]));
+  const own = small - idle.small;
+  const looks = own > NOISE_BYTES ? LOOKS.map((share) => observe(run(prepare()), share * own).alive) : [];
+  const most = Math.max(alive, ...looks) - idle.small;
+  const kept = most <= NOISE_BYTES ? 0 : most * GARBAGE_RATIO >= own ? own : most;
+  const input = Math.max(0, building.small + building.large - idle.small);
+  const allocated = input + large + kept;
+  return JSON.stringify([allocated, withLive ? input + Math.min(kept, Math.max(0, most)) + large : 0, input]);
+}
+
+module.exports = { weigh };
