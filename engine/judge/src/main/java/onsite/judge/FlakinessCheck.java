@@ -26,13 +26,17 @@ record FlakinessCheck(
         List<TestCase> upToFailed = cases.subList(0, cases.indexOf(failed) + 1);
         for (int run = 0; run < RUNS; run++) {
             if (upToFailed.size() == 1 || !onlyLastFails(upToFailed, conclusion)) {
-                return UNSTEADY;
+                return UNSTEADY + orUninitialized();
             }
         }
         String what = language == Language.PYTHON
                 ? "something static or global, or a default argument such as memo={},"
                 : "something static or global";
-        return "alone, this test passes: " + what + " remembers earlier calls";
+        return "alone, this test passes: " + what + " remembers earlier calls" + orUninitialized();
+    }
+
+    private String orUninitialized() {
+        return language == Language.CPP ? ", or a variable isn't initialized" : "";
     }
 
     /// Runs tests in a fresh process.

@@ -205,6 +205,9 @@ final class JudgingPipeline {
         if (conclusion.verdict() == Verdict.WRONG_ANSWER && !conclusion.failed().isEmpty() && cases.size() > 1) {
             aloneToo(task.problem(), cases, conclusion, judged.repetition());
         }
+        if (conclusion.verdict() == Verdict.RUN_TIME_ERROR) {
+            CheckedBuildDiagnosis.add(judged);
+        }
         return judgement(judged, complexity, Optional.empty(), timings);
     }
 

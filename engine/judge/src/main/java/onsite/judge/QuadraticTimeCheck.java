@@ -34,9 +34,10 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
     /// The minimum slowdown per element from the previous size. In quadratic code, it's 2.
     private static final double SLOWDOWN_MIN = 1.4;
 
-    private static final Pattern SHIFTS =
-            Pattern.compile("\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)"
-                    + "|\\bcopyOfRange\\(|\\.(?:shift|unshift|splice|slice)\\(");
+    private static final Pattern SHIFTS = Pattern.compile(
+            "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)"
+                    + "|\\bcopyOfRange\\(|\\.(?:shift|unshift|splice|slice)\\("
+                    + "|\\.(?:erase|insert)\\(\\s*\\w+\\.begin\\(\\)\\s*[,)]|\\bvector<\\w+>\\s*\\w*\\s*\\(\\s*\\w+\\.begin\\(\\)\\s*\\+");
 
     /// @param allowed the worst accepted complexity on these tests
     /// @return the measured complexity, if the submission was rejected for it

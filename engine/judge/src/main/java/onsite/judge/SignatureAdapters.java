@@ -25,9 +25,9 @@ import onsite.workshop.language.LanguageRegistry;
 /// `MyQueue.empty.py` does that for a class `MyQueue` with a method `empty`. Nothing is appended to code that has the
 /// problem's own signature.
 ///
-/// Java finds the adapter by its class name, [NameMatcher#ADAPTER]. Go needs that type only if both functions have the
-/// same name. A `.js` adapter also serves TypeScript. It defines `forOnsite`, which gets a function that calls the
-/// solution by name, and returns what the problem asks for.
+/// Java and C++ find the adapter by its class name, [NameMatcher#ADAPTER]. Go needs that type only if both functions
+/// have the same name. A `.js` adapter also serves TypeScript. It defines `forOnsite`, which gets a function that calls
+/// the solution by name, and returns what the problem asks for.
 public final class SignatureAdapters {
     private static final String FOLDER = "known";
 
@@ -114,7 +114,7 @@ public final class SignatureAdapters {
     }
 
     private static boolean declares(SourceText source, String type) {
-        return source.bare().matches("(?s).*\\b(?:class|type|function|var|let|const)\\s+" + type + "\\b.*");
+        return source.bare().matches("(?s).*\\b(?:class|struct|type|function|var|let|const)\\s+" + type + "\\b.*");
     }
 
     private static boolean has(SourceText source, String name, int parameters) {

@@ -27,7 +27,8 @@ public final class LogFactorDetector {
 
     /// Sorting, and structures that keep their elements in order.
     private static final Pattern ORDER =
-            Pattern.compile("(?i)sort|heap|PriorityQueue|Tree(?:Map|Set)|SkipList|bisect|binarySearch");
+            Pattern.compile("(?i)sort|heap|PriorityQueue|Tree(?:Map|Set)|SkipList|bisect|binary_?Search"
+                    + "|priority_queue|_bound\\b|equal_range|(?-i:\\b(?:multi)?(?:map|set)\\s*<)");
 
     /// Matches code that halves, doubles, or iterates over digits.
     private static final Pattern HALVING =
@@ -38,6 +39,8 @@ public final class LogFactorDetector {
             Pattern.compile("(?:Arrays|Collections)\\.sort\\(\\s*(\\w+)\\s*(?:\\)|,\\s*(?:\\(|\\w+\\s*->|[A-Z]))"
                     + "|\\bsort\\.(?:Ints|Strings|Slice|SliceStable)\\(\\s*(\\w+)\\s*[,)]"
                     + "|\\bslices\\.Sort\\w*\\(\\s*(\\w+)\\s*[,)]"
+                    + "|\\b(?:stable_)?sort\\(\\s*(\\w+)\\.r?begin\\(\\)\\s*,\\s*\\w+\\.r?end\\(\\)\\s*[,)]"
+                    + "|\\branges::(?:stable_)?sort\\(\\s*(\\w+)\\s*[,)]"
                     + "|\\bsorted\\(\\s*(\\w+)\\s*[,)]"
                     + "|\\b(\\w+)\\.sort\\(");
 

@@ -67,7 +67,9 @@ public final class BannedCodeScanner {
     /// Finds the first violation. For [BannedTechnique#EXTRA_MEMORY], that's only the first allocation of something
     /// growable.
     public Optional<Use> find(BannedTechnique ban) {
-        boolean bansCalls = ban != BannedTechnique.EXTRA_MEMORY && ban != BannedTechnique.CHANGING_INPUT;
+        boolean bansCalls = ban != BannedTechnique.EXTRA_MEMORY
+                && ban != BannedTechnique.CHANGING_INPUT
+                && language != Language.CPP;
         return named(ban).or(() -> ofThisLanguage(ban)).or(() -> bansCalls ? first(CALLS_BY_NAME) : Optional.empty());
     }
 
@@ -98,7 +100,8 @@ public final class BannedCodeScanner {
                         + (language == Language.PYTHON ? "|" + FOREIGN_DOT + "count\\(" : ""));
             case LIBRARY_SQUARE_ROOT -> squareRoot();
             case LIBRARY_POWER -> power();
-            case POWER_FUNCTION -> first(POWERS + builtIn("pow"));
+            // In C++, ** is a pointer to a pointer.
+            case POWER_FUNCTION -> language == Language.CPP ? Optional.empty() : first(POWERS + builtIn("pow"));
             case CHANGING_INPUT -> changedInput();
             case EXTRA_MEMORY -> Optional.empty();
         };
@@ -153,6 +156,9 @@ public final class BannedCodeScanner {
         return first(element
                 + "(?=\\s*(?:[-+*^|]?=(?!=)|\\+\\+|--))|"
                 + ("(?<=(?<![\\w\\])])\\[)" + element + "(?=\\s*,[^;\\n]*]\\s*=(?!=))|") // [a[i], a[j]] = …
+                + (language == Language.CPP
+                        ? "\\b(?:swap|\\w*sort|nth_element)\\((?=(?:[^;]*, *)?" + input + "(?:\\[|\\.begin|\\)))|"
+                        : "")
                 + input
                 + "\\.sort\\(|\\b(?:Arrays\\.sort|sort\\.Ints)\\((?="
                 + input

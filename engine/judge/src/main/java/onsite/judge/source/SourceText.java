@@ -47,7 +47,8 @@ public record SourceText(String bare, List<Function> functions) {
 
     private static List<String> parameters(String text, SourceSyntax syntax) {
         var names = new ArrayList<String>();
-        for (String part : text.replaceAll("<[^()]*>|\\[[^\\]]*]", " ").split(",")) {
+        for (String part :
+                text.replaceAll("<(?:[^<>]|<[^<>]*>)*>|\\[[^\\]]*]", " ").split(",")) {
             String[] words = part.replaceAll("(?s)(?<!:):(?!:).*|=.*", "")
                     .replaceAll("[*&]", " ")
                     .strip()

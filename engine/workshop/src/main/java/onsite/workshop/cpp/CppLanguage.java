@@ -3,53 +3,57 @@ package onsite.workshop.cpp;
 import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
-import onsite.exercise.Language;
+import onsite.exercise.BannedTechnique;
 import onsite.exercise.Signature;
-import onsite.exercise.Submission;
-import onsite.workshop.language.Compilation;
 import onsite.workshop.language.LanguageDefinition;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Program;
 import onsite.workshop.language.SourceSyntax;
-import onsite.workshop.language.Toolchain;
 
-/// Reports the language as missing.
+/// The definition of C++.
 public record CppLanguage() implements LanguageDefinition {
+    /// Comments, literals, includes and pragmas. A quote after a digit is a separator, as in `1'000`.
+    private static final Pattern ASIDES = Pattern.compile("(?s)//[^\\n]*|/\\*.*?(?:\\*/|\\z)"
+            + "|\\bR\"(\\w*)\\(.*?(?:\\)\\1\"|\\z)|\"(?:\\\\.|[^\"\\\\\\n])*+\"|(?<!\\w)'(?:\\\\.|[^'\\\\\\n])*+'"
+            + "|#\\s*(?:include|pragma)\\b[^\\n]*");
+
+    /// A function's head, or a lambda with a name.
+    private static final Pattern FUNCTION = Pattern.compile(
+            "[\\w>*&][\\s*&:]*+\\b(?!(?:if|for|while|switch|catch)\\b)(\\w++)\\s*+(?:=\\s*\\[[^\\]]*]\\s*)?"
+                    + "\\(([^()]*+)\\)[\\w\\s<>*&:,-]*+\\{");
+
+    private static final String GROWS = "\\b(?:vector|string|deque|list|stack|(?:priority_)?queue|bitset|array"
+            + "|(?:unordered_)?(?:multi)?(?:map|set))\\b(?:<[^;(){}&]*>)?\\s*\\w*\\s*(?:[;={,]|\\((?![^;{]*\\{))"
+            + "|\\b(?:new|[mc]alloc|alloca|make_unique|stable_\\w+)\\b|\\bauto\\s+\\w+\\s*[=({]\\s*\\w+\\s*[;)}]"
+            + "|\\b(?:int|bool|char|long|short)\\s+\\w+\\s*\\[(?!\\d{1,3}]\\s*[;=])|\\.(?:push|emplace|insert|resize)\\w*\\(";
+
+    static final SourceSyntax SYNTAX = new SourceSyntax(
+            source -> SourceSyntax.blanked(ASIDES, source),
+            FUNCTION,
+            true,
+            true,
+            Map.of(
+                    BannedTechnique.ADDITION,
+                            "\\b(?:plus|minus|negate)(?=\\s*<)|\\b(?:accumulate|reduce|fetch_add)(?=\\()|\\b__builtin_\\w?(?:add|sub)\\w*",
+                    BannedTechnique.DIVISION, "\\bl{0,2}div(?=\\()|\\bdivides(?=\\s*<)",
+                    BannedTechnique.LIBRARY_SORT, "\\b(?:(?:std|ranges)::)?(?:stable_|partial_|q)?sort(?=\\s*\\()",
+                    BannedTechnique.LIBRARY_BIT_COUNT,
+                            "\\b(?:__builtin_|__|std::)?popcountl{0,2}(?=\\s*\\()|\\.count\\(\\)",
+                    BannedTechnique.POWER_FUNCTION, "\\b(?:__builtin_|std::)?pow[fil]?(?=\\s*\\()",
+                    BannedTechnique.EXTRA_MEMORY, GROWS));
+
     @Override
     public String starter(Signature signature) {
-        return "";
+        return CppSignatures.starter(signature);
     }
 
     @Override
     public SourceSyntax syntax() {
-        return new SourceSyntax(source -> source, Pattern.compile("(\\w+)\\(([^)]*)\\)"), false, false, Map.of());
+        return SYNTAX;
     }
 
     @Override
-    public LanguageSupport open(LanguageHost host) {
-        Language missing = Language.CPP;
-        return new LanguageSupport() {
-            @Override
-            public Language language() {
-                return missing;
-            }
-
-            @Override
-            public Toolchain toolchain() {
-                return Toolchain.missing(missing, "this version can't run it");
-            }
-
-            @Override
-            public Compilation<Program> compile(Submission submission, Signature signature) throws IOException {
-                throw new IOException(toolchain().advice());
-            }
-
-            @Override
-            public void warmUp() {}
-
-            @Override
-            public void close() {}
-        };
+    public LanguageSupport open(LanguageHost host) throws IOException {
+        return new CppSupport(host);
     }
 }

@@ -1,4 +1,13 @@
-/// C++ for coding problems.
+/// C++ for coding problems, with the machine's g++ or clang++. [CppLanguage] is the way in.
+///
+/// [CppOutline] finds a submission's classes and functions, and [CppCall] generates the code that calls them with the
+/// types that they declare. [CppSupport] compiles both in the sandbox, after `prelude.hpp` and with `harness.cpp`.
+/// [CppCompilerMessages] words the errors.
+///
+/// There are two builds. The verdict's lets integers wrap, as in Java, and stops at mistakes that are cheap to check.
+/// The [checked one][onsite.workshop.language.Program#checked] has sanitizers and names the line.
+///
+/// To test with another compiler, name it: `-Donsite.cxx=clang++`.
 @NullMarked
 package onsite.workshop.cpp;
 

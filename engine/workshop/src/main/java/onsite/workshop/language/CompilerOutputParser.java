@@ -19,7 +19,7 @@ public final class CompilerOutputParser {
     private CompilerOutputParser() {}
 
     /// @return at least one
-    static List<CompilerMessage> of(SandboxedCompiler.Outcome outcome) {
+    public static List<CompilerMessage> of(SandboxedCompiler.Outcome outcome) {
         var messages = new ArrayList<CompilerMessage>();
         for (String line : outcome.said().lines().toList()) {
             Matcher matcher = MESSAGE.matcher(line);

@@ -1,6 +1,7 @@
 package onsite.workshop.language;
 
 import java.io.IOException;
+import java.util.Optional;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.workshop.sandbox.SandboxedProcess;
@@ -16,6 +17,12 @@ public interface Program extends AutoCloseable {
 
     /// The lines that come before the tests, each ended by a newline.
     String header(String nonce);
+
+    /// Builds the submission again with slow checks that name the line of a mistake, if the language has such a build.
+    /// The caller closes it.
+    default Optional<Program> checked() throws IOException, InterruptedException {
+        return Optional.empty();
+    }
 
     /// Deletes the build output, if there is any on disk.
     @Override

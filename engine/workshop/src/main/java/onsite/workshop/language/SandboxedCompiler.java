@@ -34,7 +34,7 @@ public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path
     /// @param sources by name, written to `src/`
     /// @param script a shell script that builds `out/program` from `src/`
     /// @param mounts the host files that it needs besides the shell
-    record Call(
+    public record Call(
             Map<String, String> sources,
             String script,
             List<Mount> mounts,
@@ -44,10 +44,10 @@ public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path
 
     /// @param folder contains `src/` and `out/program`, and the receiver deletes it; empty if the compiler failed
     /// @param said the compiler's output, truncated
-    record Outcome(Optional<Path> folder, String said, ExitStatus exit) {}
+    public record Outcome(Optional<Path> folder, String said, ExitStatus exit) {}
 
     /// @throws IOException also if the compiler keeps failing because of the machine
-    Outcome compile(Call call) throws IOException, InterruptedException {
+    public Outcome compile(Call call) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(builds, "native");
         boolean done = false;
         try {

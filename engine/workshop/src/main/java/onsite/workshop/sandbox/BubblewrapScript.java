@@ -1,8 +1,10 @@
 package onsite.workshop.sandbox;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -148,9 +150,20 @@ final class BubblewrapScript {
         folders.forEach(folder -> command.addAll(List.of("--perms", "0755", "--dir", folder.toString())));
     }
 
+    /// Skips a symbolic link that is already there because its folder is mounted. Bubblewrap refuses to mount over one.
     private static void addMount(List<String> command, SandboxSpec.Mount mount) {
-        command.addAll(
-                List.of("--ro-bind", mount.source().toString(), mount.target().toString()));
+        for (Path above = mount.target().getParent(); above != null; above = above.getParent()) {
+            if (mount.source().equals(mount.target())
+                    && Collections.indexOfSubList(command, binding(SandboxSpec.Mount.same(above))) >= 0
+                    && Files.isSymbolicLink(mount.source())) {
+                return;
+            }
+        }
+        command.addAll(binding(mount));
+    }
+
+    private static List<String> binding(SandboxSpec.Mount mount) {
+        return List.of("--ro-bind", mount.source().toString(), mount.target().toString());
     }
 
     private void addSetpriv(List<String> command, Path program) {

@@ -1,0 +1,5 @@
+struct ForOnsite {
+    long long maxWindowSum(vector<int>& values, int k) {
+        return llround(Solution().findMaxAverage(values, k) * k);
+    }
+};

@@ -1,0 +1,5 @@
+struct ForOnsite {
+    int palindromePartitions(string text) {
+        return Solution().minCut(text) + 1;
+    }
+};

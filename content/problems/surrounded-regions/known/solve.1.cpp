@@ -1,0 +1,6 @@
+struct ForOnsite {
+    vector<vector<char>> captureRegions(vector<vector<char>>& board) {
+        Solution().solve(board);
+        return board;
+    }
+};

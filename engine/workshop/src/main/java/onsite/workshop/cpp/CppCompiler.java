@@ -1,0 +1,137 @@
+package onsite.workshop.cpp;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.workshop.sandbox.CacheFile;
+import onsite.workshop.sandbox.ExecutableFinder;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
+import onsite.workshop.sandbox.ShellQuoting;
+
+/// The machine's g++ or clang++, with its flags and what it compiles in advance.
+record CppCompiler(Path program, String version, boolean isClang) {
+    private static final Pattern VERSION = Pattern.compile("#define __VERSION__ \"\\D*([\\d.]+)");
+    private static final String STANDARD = "-std=gnu++2b";
+    private static final String CHECKS = " -w -pthread -fno-finite-loops -D_GLIBCXX_ASSERTIONS"
+            + " -D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST -fsanitize=bounds,null,return,integer-divide-by-zero";
+    private static final String VERDICT = " -O1 -fwrapv -fsanitize-undefined-trap-on-error";
+    private static final String CHECKED =
+            " -O0 -gdwarf-4 -g1 -DONSITE_CHECKED -fsanitize=signed-integer-overflow,address";
+    private static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");
+
+    /// The first compiler that knows the standard.
+    static Optional<CppCompiler> find() {
+        return Stream.of(System.getProperty("onsite.cxx", "g++"), "clang++")
+                .flatMap(name -> ExecutableFinder.all(name).stream())
+                .flatMap(path ->
+                        ExecutableFinder.outputOf(List.of(path.toString(), STANDARD, "-xc++", "-dM", "-E", "/dev/null"))
+                                .stream()
+                                .flatMap(macros -> VERSION.matcher(macros)
+                                        .results()
+                                        .map(version ->
+                                                new CppCompiler(path, version.group(1), macros.contains("__clang__")))))
+                .findFirst();
+    }
+
+    /// The folders of the toolchain. Nothing else can be included: neither `/usr/share` nor `/usr/local`.
+    List<Mount> mounts() {
+        return Stream.concat(
+                        Stream.of(Path.of("/usr"), program.resolveSibling("..").normalize())
+                                .flatMap(root -> Stream.of("bin", "include", "lib", "lib64", "libexec")
+                                        .map(root::resolve)),
+                        Stream.of("/lib", "/Library/Developer", "/Applications/Xcode.app")
+                                .map(Path::of))
+                .distinct()
+                .filter(Files::isDirectory)
+                .map(Mount::same)
+                .toList();
+    }
+
+    private String command(boolean isChecked) {
+        return ShellQuoting.quote(program.toString()) + " " + STANDARD + CHECKS + (isChecked ? CHECKED : VERDICT)
+                + (IS_LINUX ? " -fno-pie" : "") // so that an address names its line
+                + (isClang
+                        ? " -fpch-instantiate-templates -ferror-limit=10 -fno-caret-diagnostics"
+                        : " -fmax-errors=10 -fno-diagnostics-show-caret");
+    }
+
+    /// A shell command that compiles and links a file.
+    ///
+    /// @param prepared the result of [#prepare]
+    String build(boolean isChecked, Path prepared, String file, String output) {
+        String linker = ExecutableFinder.find("ld.gold").isPresent() ? "gold" : "bfd"; // gold takes half the time
+        return "%1$s -idirafter %2$s -include %2$s/prelude.hpp %3$s %2$s/harness.o %4$s -o %5$s"
+                .formatted(
+                        command(isChecked),
+                        ShellQuoting.quote(prepared.toString()),
+                        file,
+                        IS_LINUX ? "-no-pie -fuse-ld=" + linker : "",
+                        output);
+    }
+
+    /// Precompiles the prelude and the harness unless that's done, which takes some seconds and 100 MB. It also
+    /// links the program `empty`, to show which libraries a submission needs.
+    ///
+    /// @return their folder
+    Path prepare(boolean isChecked, Path toolchains) throws IOException, InterruptedException {
+        String prelude = resource("prelude.hpp");
+        String harness = resource("harness.cpp");
+        // A precompiled header fits only the compiler's very binary, and clang's only its own path.
+        int key = Objects.hash(
+                command(isChecked),
+                Files.getLastModifiedTime(program).toMillis(),
+                toolchains.toString(),
+                prelude,
+                harness);
+        Path folder = toolchains.resolve("cpp-" + version + "-" + Integer.toHexString(key));
+        String script =
+                "%1$s -xc++-header prelude.hpp -o prelude.hpp.gch && %1$s -include prelude.hpp -c onsite_harness.cpp -o harness.o && %2$s"
+                        .formatted(command(isChecked), build(isChecked, folder, "empty.cpp", "empty"));
+        CacheFile.makeOnce(
+                folder.resolve("empty"),
+                () -> {
+                    CacheFile.write(folder.resolve("prelude.hpp"), prelude.getBytes(StandardCharsets.UTF_8));
+                    CacheFile.write(folder.resolve("bits/stdc++.h"), new byte[0]); // for libc++
+                    Files.writeString(folder.resolve("onsite_harness.cpp"), harness);
+                    Files.writeString(folder.resolve("empty.cpp"), "void onsite_test() {}");
+                    run(script, folder);
+                },
+                Stream.of("prelude.hpp", "prelude.hpp.gch", "harness.o", "bits")
+                        .map(folder::resolve)
+                        .toArray(Path[]::new));
+        return folder;
+    }
+
+    private static void run(String script, Path folder) throws IOException, InterruptedException {
+        Path log = folder.resolve("log");
+        Process process = new ProcessBuilder("/bin/sh", "-c", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            if (process.waitFor() != 0) {
+                throw new IOException("C++ could not be prepared: "
+                        + String.join(
+                                "; ", Files.readAllLines(log).stream().limit(5).toList()));
+            }
+        } finally { // after an interrupt, nothing may go on writing without the lock
+            Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                    .toList()
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(CppCompiler.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

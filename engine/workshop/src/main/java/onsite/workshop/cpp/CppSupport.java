@@ -1,0 +1,139 @@
+package onsite.workshop.cpp;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Signature;
+import onsite.exercise.Submission;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.InstallAdvice;
+import onsite.workshop.language.LanguageHost;
+import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.Lazy;
+import onsite.workshop.language.Program;
+import onsite.workshop.language.SandboxedCompiler;
+import onsite.workshop.language.Toolchain;
+import onsite.workshop.sandbox.BuildFolder;
+import onsite.workshop.sandbox.SandboxSpec;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
+import onsite.workshop.sandbox.SandboxedProcess;
+
+/// Compiles and starts C++ submissions in the sandbox.
+record CppSupport(LanguageHost host, SandboxedCompiler confined, Lazy<Optional<CppCompiler>> found)
+        implements LanguageSupport {
+    private static final long RUNTIME_BYTES = 32L << 20;
+    private static final Path SHELL = Path.of("/bin/sh");
+
+    CppSupport(LanguageHost host) throws IOException {
+        this(
+                host,
+                new SandboxedCompiler(host.sandbox(), host.libraries(), BuildFolder.open(host.cache())),
+                new Lazy<>(CppCompiler::find));
+    }
+
+    @Override
+    public Language language() {
+        return Language.CPP;
+    }
+
+    @Override
+    public Toolchain toolchain() {
+        try {
+            return found.get()
+                    .map(each -> Toolchain.found(
+                            Language.CPP, (each.isClang() ? "clang " : "g++ ") + each.version(), each.program()))
+                    .orElseGet(() ->
+                            Toolchain.missing(Language.CPP, InstallAdvice.CPP.install("g++ 11, clang 13 or newer")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void warmUp() throws IOException, InterruptedException {
+        if (found.get().isPresent()) {
+            var _ = found.get().orElseThrow().prepare(false, host.toolchains().toAbsolutePath());
+        }
+    }
+
+    @Override
+    public Compilation<Program> compile(Submission submission, Signature signature)
+            throws IOException, InterruptedException {
+        return compile(submission, signature, false);
+    }
+
+    private Compilation<Program> compile(Submission submission, Signature signature, boolean isChecked)
+            throws IOException, InterruptedException {
+        CppCompiler compiler =
+                found.get().orElseThrow(() -> new IOException(toolchain().advice()));
+        Path prepared = compiler.prepare(isChecked, host.toolchains().toAbsolutePath());
+        var source = new CppOutline(String.join("\n", submission.files().values()));
+        var call = new CppCall(signature, submission.files().keySet(), source);
+        var files = new TreeMap<>(submission.files());
+        files.put(CppCall.FILE, call.code.toString());
+        var tools = new ArrayList<>(compiler.mounts());
+        tools.addAll(List.of(Mount.same(prepared), Mount.same(SHELL)));
+        String script = compiler.build(isChecked, prepared, "src/" + CppCall.FILE, "out/program") + " 1>&2";
+        var environment = Map.of("PATH", "/usr/bin:/bin", "TMPDIR", "/tmp", "LC_ALL", "C");
+        SandboxedCompiler.Outcome outcome =
+                confined.compile(new SandboxedCompiler.Call(files, script, tools, environment, 1L << 30, 30));
+        if (outcome.folder().isEmpty()) {
+            return new Compilation.Rejected<>(
+                    CppCompilerMessages.of(outcome, compiler.isClang(), source, call.changes));
+        }
+        // The checked build calls addr2line.
+        var mounts = new ArrayList<>(isChecked ? tools : List.of());
+        mounts.addAll(host.libraries().mounts(List.of(prepared.resolve("empty"))));
+        mounts.add(new Mount(outcome.folder().get().resolve("out/program"), Path.of("/program")));
+        return new Compilation.Done<>(
+                new Binary(this, submission, signature, outcome.folder().get(), mounts));
+    }
+
+    @Override
+    public void close() {} // every program deletes its own files
+
+    private record Binary(
+            CppSupport support, Submission submission, Signature signature, Path folder, List<Mount> mounts)
+            implements Program {
+        @Override
+        public SandboxedProcess start(Limits limits) throws IOException {
+            var environment = Map.of("ONSITE_PROGRAM", "/program", "PATH", "/usr/bin");
+            long memoryBytes = limits.memoryBytes() + RUNTIME_BYTES;
+            return support.host()
+                    .sandbox()
+                    .start(new SandboxSpec(
+                            List.of("/program"),
+                            mounts,
+                            Optional.empty(),
+                            environment,
+                            memoryBytes,
+                            limits.processes(),
+                            1 << 20,
+                            1 << 20));
+        }
+
+        @Override
+        public String header(String nonce) {
+            return nonce + "\n"; // the signature is compiled in
+        }
+
+        @Override
+        public Optional<Program> checked() throws IOException, InterruptedException {
+            return support.compile(submission, signature, true) instanceof Compilation.Done(Program checked)
+                    ? Optional.of(checked)
+                    : Optional.empty();
+        }
+
+        @Override
+        public void close() {
+            BuildFolder.discard(folder);
+        }
+    }
+}
