@@ -46,6 +46,7 @@ class DevelopmentTest {
         Files.writeString(file, text.replace(old, edited));
     }
 
+    @Tag("long")
     @Test
     void editsShowInTheNextResponse() throws Exception {
         Path source = folder.resolve("source");

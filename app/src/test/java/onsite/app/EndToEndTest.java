@@ -117,8 +117,8 @@ class EndToEndTest {
     }
 
     /// The first one builds a toolchain.
+    @Tag("long")
     @Test
-    @Tag("slow")
     void aThreadingKataIsJudgedInGo() throws Exception {
         aThreadingKataIsJudged(Language.GO);
     }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +42,7 @@ final class ApplyingTest {
                 .click();
     }
 
+    @Tag("long")
     @Test
     void aTableIsPreviewedAndCorrectedBeforeItIsAdded(Stage stage) {
         try (Visit visit = stage.visit()) {

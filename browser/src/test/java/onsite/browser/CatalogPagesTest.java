@@ -62,6 +62,7 @@ final class CatalogPagesTest {
         }
     }
 
+    @Tag("long")
     @Test
     void categoriesStandBesideTheGuidesNumbers(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -88,6 +89,7 @@ final class CatalogPagesTest {
         }
     }
 
+    @Tag("long")
     @Test
     void nameComesBeforeStatement(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -124,6 +126,7 @@ final class CatalogPagesTest {
         }
     }
 
+    @Tag("long")
     @Test
     void keyForARandomProblemIsOnlyALetterWhileTyping(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -139,6 +142,7 @@ final class CatalogPagesTest {
         return page.url().replaceFirst("^http://[^/]+", "");
     }
 
+    @Tag("long")
     @Test
     void companyFilterShowsItsTopics(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -161,6 +165,7 @@ final class CatalogPagesTest {
         }
     }
 
+    @Tag("long")
     @Test
     void approachesOfUnsolvedProblemsAreFolded(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
 import onsite.testing.TestPostgreSql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class GroupTest {
         }
     }
 
+    @Tag("long")
     @Test
     void theEditorAndCopyingWorkOnPlainHttp(Stage stage, @TempDir Path home) throws IOException {
         String database = TestPostgreSql.newDatabase();

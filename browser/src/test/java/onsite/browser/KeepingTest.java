@@ -32,6 +32,7 @@ final class KeepingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void anotherBrowserFindsTheDraft(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -105,6 +106,7 @@ final class KeepingTest {
         page.keyboard().type(text);
     }
 
+    @Tag("long")
     @Test
     void resetCanBeUndone(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -131,6 +133,7 @@ final class KeepingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void reloadDuringJudgingFindsTheRunAgain(Stage stage) {
         try (Visit visit = stage.visit()) {

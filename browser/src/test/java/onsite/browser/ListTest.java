@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.SelectOption;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -48,6 +49,7 @@ final class ListTest {
         }
     }
 
+    @Tag("long")
     @Test
     void practiceRemembersTheMinutes(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -61,6 +63,7 @@ final class ListTest {
         }
     }
 
+    @Tag("long")
     @Test
     void nothingFoundIsSaid(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -71,6 +74,7 @@ final class ListTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aWrongAddressLeadsBack(Stage stage) {
         try (Visit visit = stage.visit().expectRefusals()) {

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -33,6 +34,7 @@ final class PracticingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void whatIsTypedIsCompared(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -51,6 +53,7 @@ final class PracticingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aSolvedProblemAndAWinShowOnTheirPages(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -100,6 +103,7 @@ final class PracticingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void cardsAreUnderPractice(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -30,6 +30,7 @@ final class TypingTest {
         return page.locator(".cm-content");
     }
 
+    @Tag("long")
     @Test
     void twoTabsGoOnWithTheSameText(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -49,6 +50,7 @@ final class TypingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aClockThatWasAheadDoesNotBringOldTextBack(Stage stage) {
         try (Visit ahead = stage.visit();
@@ -132,6 +134,7 @@ final class TypingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aTapOnATabCountsBeforeTheScriptHasLoaded(Stage stage) {
         try (Visit visit = stage.visit(Look.PHONE)) {
@@ -148,6 +151,7 @@ final class TypingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void earlierVersionsFitOnAPhone(Stage stage) {
         try (Visit visit = stage.visit(Look.PHONE)) {
@@ -208,6 +212,7 @@ final class TypingTest {
         return page;
     }
 
+    @Tag("long")
     @Test
     void theCodeOfARoundIsThereAfterAReloadThatWasFasterThanItsSave(Stage stage) {
         try (Visit visit = stage.visit().expectRefusals()) {

@@ -257,8 +257,8 @@ class FailureDescriptionTest {
                 .contains("Earlier, T2's limit.tryCall() returned true.", "\"Limit: ");
     }
 
+    @Tag("long")
     @Test
-    @Tag("slow")
     void aJobThatAnotherConsumerTookIsNoRightResult() throws Exception {
         assertThat(judged("job-queue", Language.PYTHON, "python/broken/if-instead-of-while.py"))
                 .startsWith("Early return. C1's queue.take() returns None, but it should wait.")
@@ -279,8 +279,8 @@ class FailureDescriptionTest {
                 Files.readString(Fixture.katas().resolve(slug).resolve(file)));
     }
 
+    @Tag("long")
     @Test
-    @Tag("slow")
     void anOverflowShowsTheExpectedValue() throws Exception {
         Kata kata = kata("running-average", Language.JAVA);
         String source = kata.reference().replace("long sum", "int sum");

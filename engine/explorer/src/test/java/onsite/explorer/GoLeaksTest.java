@@ -54,6 +54,7 @@ class GoLeaksTest {
             }
             """;
 
+    @Tag("long")
     @Test
     void acceptsGoroutineThatWaitsOnAField() throws Exception {
         acceptsGoroutineThatWaitsForMoreWork("chan func()", "work", "c.work <- next");
@@ -73,6 +74,7 @@ class GoLeaksTest {
         assertThat(judge("hit-counter", source)).isInstanceOf(Passed.class);
     }
 
+    @Tag("long")
     @Test
     void reportsGoroutineThatNobodyReceivesFrom() throws Exception {
         String source =

@@ -36,6 +36,7 @@ class KataJudgeTest {
     }
 
     /// All of this would leave our scheduler if it ran as it is.
+    @Tag("long")
     @Test
     void controlsPoolsTimeAndChance() throws Exception {
         String source = """
@@ -79,6 +80,7 @@ class KataJudgeTest {
         assertThat(judge(source)).isInstanceOf(KataResult.Passed.class);
     }
 
+    @Tag("long")
     @Test
     void aTimeoutMayEndWhileOthersStillRun() throws Exception {
         String source = """

@@ -160,8 +160,8 @@ final class FollowUpQuestionFinderTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
     }
 
+    @Tag("long")
     @Test
-    @Tag("slow")
     void proofFindsProgramsInTheWrongFolder() throws InterruptedException {
         List<String> faults = Fixture.judge().check(problem(), false, _ -> {}).faults();
 

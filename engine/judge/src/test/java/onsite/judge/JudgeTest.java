@@ -140,6 +140,7 @@ class JudgeTest {
                 .isEmpty();
     }
 
+    @Tag("long")
     @Test
     void solutionMayRunAnEventLoop() {
         String source = """

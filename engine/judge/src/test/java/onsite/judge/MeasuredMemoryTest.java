@@ -112,6 +112,7 @@ class MeasuredMemoryTest {
         assertThat(last.bytes()).isBetween(4 * last.size(), 12 * last.size() + 100_000);
     }
 
+    @Tag("long")
     @Test
     void goAllocatesNoMoreThanIsExpected() {
         MeasuredMemory memory = memory("counting-bits", Language.GO, """
@@ -130,6 +131,7 @@ class MeasuredMemoryTest {
         assertThat(memory.kind()).isEqualTo(Kind.ALLOCATED);
     }
 
+    @Tag("long")
     @Test
     void aWholeTableIsToldFromItsLastRowInPython() {
         MeasuredMemory table = memory("longest-common-subsequence", Language.PYTHON, """
@@ -180,6 +182,7 @@ class MeasuredMemoryTest {
         """.formatted(row);
     }
 
+    @Tag("long")
     @Test
     void rowsThatAreGivenBackAreNotHeldAgainstAJavaSubmission() {
         MeasuredMemory table = memory("longest-common-subsequence", Language.JAVA, javaTable(""));

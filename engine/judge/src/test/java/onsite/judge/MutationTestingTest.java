@@ -70,6 +70,7 @@ class MutationTestingTest {
                 .isGreaterThan(10);
     }
 
+    @Tag("long")
     @Test
     void strongerTestsKill() throws IOException, InterruptedException {
         Path tests = pack.resolve("Tests.java");
@@ -129,6 +130,7 @@ class MutationTestingTest {
                 .startsWith("mutants.yaml:1: no mutant makes 'if (false) {' of 'if (nums.length < 1) {'");
     }
 
+    @Tag("long")
     @Test
     void withoutMutantsNoneAreMade() throws InterruptedException {
         PackageReport report =

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Tag("slow")
 class PrintsTest {
 
+    @Tag("long")
     @ParameterizedTest
     @FieldSource("onsite.exercise.Language#CORE")
     void beforeALoopWithoutEnd(Language language) throws InterruptedException {
@@ -50,6 +51,7 @@ class PrintsTest {
         printsBefore(language, imports, body, Verdict.TIME_LIMIT_EXCEEDED);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @FieldSource("onsite.exercise.Language#CORE")
     void beforeMemoryRunsOut(Language language) throws InterruptedException {

@@ -46,6 +46,7 @@ class ProblemWarmupTest {
         assertThat(cached()).extracting(ProblemWarmupTest::folder).containsExactlyInAnyOrder("tests", "limits");
     }
 
+    @Tag("long")
     @Test
     void anUnpreparedVerdictDoesNotWaitForTheLimit() throws Exception {
         Judgement judgement = judged(problem(Limits.DEFAULT));

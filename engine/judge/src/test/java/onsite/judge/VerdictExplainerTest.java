@@ -56,6 +56,7 @@ class VerdictExplainerTest {
     }
 
     /// Nothing below 65,537 elements makes it fail, so every guess is long.
+    @Tag("long")
     @Test
     void whatOnlyHugeInputsShowGetsItsVerdictWithinLittleMemory() throws Exception {
         String source = Files.readString(
@@ -112,6 +113,7 @@ class VerdictExplainerTest {
                 .doesNotContain("remembers");
     }
 
+    @Tag("long")
     @Test
     void whatADefaultArgumentRemembersIsNamedInPython() {
         Judgement judgement = Fixture.judged("counting-bits", Language.PYTHON, """
@@ -184,6 +186,7 @@ class VerdictExplainerTest {
         assertThat(judgement.failure().orElseThrow().smallest()).isPresent();
     }
 
+    @Tag("long")
     @Test
     void whoeverWaitsHearsThatASlowSubmissionIsMeasuredAgain() throws Exception {
         var heard = new ArrayList<String>();

@@ -70,6 +70,7 @@ class StoreDriversTest {
             func (s *Store) Remove(client, key string) { s.d.Append("a", "123") }
             """;
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void filesChangeInPlaceFillTheDiskAndCountWhatIsRead(Language language) throws Exception {

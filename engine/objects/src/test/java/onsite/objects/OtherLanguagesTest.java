@@ -137,6 +137,7 @@ class OtherLanguagesTest {
         assertThat(failure.actual()).contains("\"KeyError in prices.py, line 17: 'A'\"");
     }
 
+    @Tag("long")
     @Test
     void aFeeThatIsNoIntIsNamed() throws Exception {
         assertThat(failure(
@@ -147,6 +148,7 @@ class OtherLanguagesTest {
                 .matches("After .* parks, your leave\\(\\) returns \\d+\\.0 instead of an int\\.");
     }
 
+    @Tag("long")
     @Test
     void stateThatOutlivesAScenarioIsPointedOut() throws Exception {
         var files = changed(
@@ -158,6 +160,7 @@ class OtherLanguagesTest {
                 .contains("passed when it ran alone", "class attribute");
     }
 
+    @Tag("long")
     @Test
     void aPanicNamesItsLine() throws Exception {
         var failure = failure(
@@ -170,6 +173,7 @@ class OtherLanguagesTest {
                 .matches("\"panic in spots.go, line \\d+: assignment to entry in nil map\"");
     }
 
+    @Tag("long")
     @Test
     void aDeadlockInGoNamesItsLine() throws Exception {
         var failure = failure(

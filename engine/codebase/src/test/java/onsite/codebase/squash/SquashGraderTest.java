@@ -140,6 +140,7 @@ final class SquashGraderTest {
         assertThat(judged.diagnostics().getFirst().message()).startsWith("ZeroDivisionError");
     }
 
+    @Tag("long")
     @Test
     void aCrashInJavaNamesTheProgramsLineAndNotTheLibrarys() throws Exception {
         var files = Map.of("Main.java", "void main() {\n  Integer.parseInt(\"x\");\n}\n");
@@ -161,6 +162,7 @@ final class SquashGraderTest {
         assertThat(mistakes()).isEmpty();
     }
 
+    @Tag("long")
     @Test
     void theCheckFindsRepairsThatAreJudgedAgainstTheirLabel() throws Exception {
         write("repairs.txt", repair("right", "n") + WRONG + repair("wrong", "n + n"));
@@ -171,6 +173,7 @@ final class SquashGraderTest {
                         "The repair 'n + n' passes every test. Add one that it fails.");
     }
 
+    @Tag("long")
     @Test
     void theCheckWantsAProgramThatPassesItsExampleAndFailsTheReport() throws Exception {
         write("repairs.txt", RIGHT);

@@ -56,8 +56,8 @@ class GoPortabilityTest {
         return calling;
     }
 
+    @Tag("long")
     @Test
-    @Tag("slow")
     void everyHarnessCompilesForMacsWithAppleSilicon() throws Exception {
         assertEveryHarnessCompilesFor("darwin", "arm64");
     }
