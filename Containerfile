@@ -1,4 +1,4 @@
-# Onsite with Java, Python and Go. docs/install.md says how to run it.
+# Onsite with Java, Python, Go, C++, JavaScript and TypeScript. docs/install.md says how to run it.
 
 # Any Debian or derivative that has JDK 25.
 ARG BASE=debian:13
@@ -11,7 +11,7 @@ RUN --mount=type=cache,target=/root/.m2 /source/onsite package --unpacked --outp
 
 FROM ${BASE}
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-        python3 golang-go tini \
+        python3 golang-go g++ nodejs tini \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --uid 1000 --home-dir /data --no-create-home onsite \
     && install -d -o onsite -g onsite -m 700 /data \

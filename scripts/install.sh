@@ -20,7 +20,7 @@ install_command() {
     if [ "$1" = brew ] || [ "$(id -u)" = 0 ]; then echo "$install"; else echo "sudo $install"; fi
 }
 
-# The package that contains a program: jdk, maven, bubblewrap, python3, go, ffmpeg or chromium.
+# The package that contains a program: jdk, maven, bubblewrap, python3, go, node, ffmpeg or chromium.
 package_of() {
     case $1:$2 in
         apt-get:jdk) echo "openjdk-$jdk_needed-jdk-headless" ;;
@@ -32,6 +32,8 @@ package_of() {
         apt-get:chromium) echo chromium-headless-shell ;;
         apt-get:go) echo golang-go ;;
         dnf:go) echo golang ;;
+        brew:node) echo node ;;
+        *:node) echo nodejs ;;
         dnf:ffmpeg) echo ffmpeg-free ;;
         pacman:python3) echo python ;;
         *) echo "$2" ;;

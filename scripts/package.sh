@@ -124,7 +124,7 @@ Maintainer: The Onsite project
 Installed-Size: $(find "$folder" -type f -printf '%s\n' | awk '{ sum += int(($1 + 1023) / 1024) } END { print sum }')
 Depends: libc6, libstdc++6, zlib1g
 Recommends: bubblewrap (>= 0.5), python3 (>= 3.10)
-Suggests: golang-go, ffmpeg
+Suggests: golang-go, g++, nodejs, ffmpeg
 Section: education
 Priority: optional
 Description: workbench for backend interview preparation

@@ -92,6 +92,13 @@ public final class Tests implements TestSuite {
                 "at most 1,000 elements are other than -1, 0, and 1");
     }
 
+    /// JavaScript multiplies doubles, and 32 factors of 31 bits stay finite.
+    static void known(int[] nums) {
+        require(
+                Arrays.stream(nums).filter(value -> Math.abs(value) > 1).count() <= 32,
+                "What if an intermediate product exceeds the range of a double?");
+    }
+
     /// The absolute value of the largest one: without the number closest to 0. Stops early when it
     /// is too large.
     private static BigInteger largestAnswer(int[] nums) {

@@ -189,6 +189,7 @@ final class JudgingPipeline {
             ComplexityClass allowed = task.problem().complexity().acceptedTime();
             complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged, allowed);
         }
+        QuadraticTimeCheck.hintAtShift(judged);
         banEnforcer.enforce(judged);
         VerdictBuilder conclusion = judged.conclusion();
         FollowUpQuestionFinder.Asked asked = FollowUpQuestionFinder.Asked.nothing(judged);

@@ -74,6 +74,16 @@ record QuadraticTimeCheck(VerdictExplainer explainer) {
         return growth;
     }
 
+    /// Points out JavaScript's usual queue if the code timed out on a large input. On small arrays, `shift` is fast.
+    static void hintAtShift(VerdictExplainer.JudgedRun judged) {
+        VerdictBuilder conclusion = judged.conclusion();
+        if (conclusion.verdict() == Verdict.TIME_LIMIT_EXCEEDED
+                && conclusion.failed().stream().anyMatch(test -> test.input().length() >= SIZE_MIN)
+                && SourceText.of(judged.submission()).bare().contains(".shift()")) {
+            conclusion.addHint("on a large array, shift() moves every element, so keep an index or use a Queue");
+        }
+    }
+
     /// Whether a full measurement is worthwhile: not if the previous size took about as long per element.
     private static boolean outgrows(VerdictExplainer.JudgedRun judged, int index) {
         if (index == 0) {

@@ -53,13 +53,15 @@ record Attack(
 
     /// All attacks in a folder that has one folder for each language.
     static Stream<Attack> in(Path folder, boolean landlock) {
-        return Language.CORE.stream().flatMap(language -> {
-            try (Stream<Path> files = Files.list(folder.resolve(language.id()))) {
-                return files.sorted().map(file -> read(folder, language, file, landlock)).toList().stream();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        return Language.CORE.stream().flatMap(language -> in(folder, language, landlock));
+    }
+
+    static Stream<Attack> in(Path folder, Language language, boolean landlock) {
+        try (Stream<Path> files = Files.list(folder.resolve(language.id()))) {
+            return files.sorted().map(file -> read(folder, language, file, landlock)).toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Attack read(Path folder, Language language, Path file, boolean landlock) {

@@ -169,6 +169,18 @@ class HostileSubmissionsTest {
                 .onClose(executor::close);
     }
 
+    @TestFactory
+    @Order(3)
+    @Tag("long")
+    Stream<DynamicTest> attackInJavaScriptIsHeld() {
+        assumeTrue(programRunner.toolchain(Language.JAVASCRIPT).isPresent(), "Node isn't installed");
+        return Attack.in(HOSTILE, Language.JAVASCRIPT, isLandlock())
+                .map(attack -> DynamicTest.dynamicTest(
+                        attack.title(),
+                        () -> assertThat(attack.contradiction(judged(attack.language(), attack.files())))
+                                .isEmpty()));
+    }
+
     private static void assertHeld(Attack attack, Future<Judgement> judgement)
             throws InterruptedException, ExecutionException {
         assertThat(attack.contradiction(judgement.get())).isEmpty();

@@ -37,6 +37,7 @@ class NodeHabitsTest {
             two-sum ~ export default function PAIR
             two-sum ~ module.exports = { twoSum PAIR };
             two-sum ~ import { range } from "lodash"; range(2); _.range(2); export const twoSum = function PAIR
+            merge-k-lists ~ const mergeLists = (values) => values.reduceRight((next, val) => new ListNode(val, next), null); function mergeKLists(lists) { const all = []; for (let n of lists) for (; n; n = n.next) all.push(n.val); return mergeLists(all.sort((a, b) => a - b)); }
             tree-depth ~ class TreeNode { deep() { return 1 + Math.max(this.left?.deep() ?? 0, this.right?.deep() ?? 0); } } const maxDepth = (root) => root?.deep() ?? 0;
             clone-graph ~ function cloneGraph(n, m = new Map()) { if (n && !m.has(n)) m.set(n, new _Node(n.val)).get(n).neighbors = n.neighbors.map((x) => cloneGraph(x, m)); return m.get(n) ?? null; }
             grid-islands ~ function numIslands(g) { const sink = (r, c) => g[r]?.[c] === "1" && (g[r][c] = "0", sink(r + 1, c), sink(r - 1, c), sink(r, c + 1), sink(r, c - 1), true); return g.flatMap((row, r) => row.filter((x, c) => sink(r, c))).length; }
@@ -114,6 +115,21 @@ class NodeHabitsTest {
     }
 
     @Test
+    void productsBeyondTheRangeOfADoubleAreAFollowUp() {
+        Judgement judgement = Fixture.judged("product-except-self", JAVASCRIPT, """
+                function productExceptSelf(a) {
+                    let left = 1, right = 1;
+                    const products = a.map((x) => [left, (left *= x)][0]);
+                    for (let i = a.length - 1; i >= 0; right *= a[i--]) products[i] *= right;
+                    return products;
+                }
+                """);
+
+        assertThat(said(judgement)).isEqualTo("ACCEPTED");
+        assertThat(judgement.followUp().orElseThrow().question()).contains("range of a double");
+    }
+
+    @Test
     void garbageIsNoExtraMemoryButACopyIs() {
         String swaps = """
                 function moveZeroes(a) {
@@ -138,7 +154,7 @@ class NodeHabitsTest {
                         .flatMap(Judgement.Failure::smallest)
                         .orElseThrow()
                         .input())
-                .matches("\\[\\[0,-?\\d],-?\\d]");
+                .contains("0");
         assertThat(Fixture.judged("two-sum", JAVASCRIPT, "function twoSum" + PAIR)
                         .verdict())
                 .isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
@@ -119,6 +120,21 @@ class NodeTest {
                         .find(ban)
                         .isPresent())
                 .isEqualTo(isFound);
+    }
+
+    @Test
+    void onlyTheLastOfSeveralSolutionsCanBreakABan() {
+        var problem = Fixture.problem("sort-colors");
+        String sorting = "var sortColors = function (a) {\n    order(a);\n};\n";
+        String helper = "const order = (a) => a.sort();\n";
+        String honest = "var sortColors = function (a) {};\n";
+
+        assertThat(Stream.of(sorting + helper + honest, honest + sorting + helper)
+                        .map(source -> Submission.of(problem.slug(), JAVASCRIPT, source))
+                        .map(submission -> new BannedCodeScanner(submission, problem.signature()))
+                        .map(scanner ->
+                                scanner.find(BannedTechnique.LIBRARY_SORT).isPresent()))
+                .containsExactly(false, true);
     }
 
     @Test

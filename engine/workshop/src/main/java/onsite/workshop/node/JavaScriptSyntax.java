@@ -1,7 +1,10 @@
 package onsite.workshop.node;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.exercise.BannedTechnique;
@@ -11,10 +14,10 @@ import onsite.workshop.language.SourceSyntax;
 final class JavaScriptSyntax {
     /// A comment, a string, a regular expression, or a character that may begin a template's text. After a value, a
     /// slash is a division.
-    private static final Pattern TOKEN = Pattern.compile("//[^\\n]*|/\\*(?s:.*?)\\*/|[`{}]"
-            + "|\"(?:[^\"\\\\\\n]|\\\\(?s:.))*+\"|'(?:[^'\\\\\\n]|\\\\(?s:.))*+'"
+    private static final Pattern TOKEN = Pattern.compile("//[^\\n]*|/\\*(?s:.*?)(?:\\*/|\\z)|[`{}]"
+            + "|\"(?:[^\"\\\\\\n]|\\\\(?s:.))*+\"?|'(?:[^'\\\\\\n]|\\\\(?s:.))*+'?"
             + "|(?=/)(?<=(?:[(,=:\\[&|?{;]|=>|(?<![\\w)\\]])!|\\breturn)\\s{0,40})"
-            + "/(?:[^/\\\\\\[\\n]|\\\\.|\\[(?:[^\\]\\\\\\n]|\\\\.)*+])++/");
+            + "/(?:[^/\\\\\\[\\n]|\\\\.|\\[(?:[^\\]\\\\\\n]|\\\\.){0,200}+]){1,500}+/");
 
     private static final Pattern TEMPLATE_TEXT = Pattern.compile("(?s).(?:[^`\\\\$]|\\\\.|\\$(?!\\{))*+(?:`|\\$\\{)?");
 
@@ -22,9 +25,16 @@ final class JavaScriptSyntax {
     /// solutions declare their local variables that way.
     private static final Pattern FUNCTION =
             Pattern.compile("(?<![\\w$])(?!(?:if|for|while|switch|catch|function|return)\\b)([\\w$]++)\\s*+"
-                    + "(?:[=:]\\s*+(?:function\\b\\s*+[\\w$]*+\\s*+)?)?(?:<[^()\\n]*>)?"
+                    + "(?:[=:]\\s*+(?:function\\b\\s*+[\\w$]*+\\s*+)?)?(?:<[^()\\n]{0,200}>)?"
                     + "(?:\\((?=(?:[^()]|\\([^()]*+\\))*+\\)\\s*+(?::[^;{}=()]*+)?(?:\\{|=>))"
                     + "([^()=]*?)(?:\\)|(?:,|(?<=\\())[^,()=]*+=)|(?<=[=:\\s])([\\w$]++)\\s*+=>)");
+
+    /// A function at the start of a line, with its indented lines and its closing brace.
+    private static final Pattern TOP_LEVEL = Pattern.compile(
+            "(?m)^(var|let|const|function) (\\w+)(?:\\(| = (?:function\\b|\\()).*+(?:\\r?\\n(?!\\w).*+)*+");
+
+    /// Bounds the time that a huge file takes.
+    private static final int FUNCTIONS_MAX = 100;
 
     /// A call by a computed name, such as `nums["sort"]()`, whose literal is blank by now.
     private static final String BY_NAME = "|\\bFunction\\(|(?<=[\\w)\\]])\\[ +]\\(";
@@ -37,7 +47,7 @@ final class JavaScriptSyntax {
                     + "|\\bJSON\\.parse\\(";
 
     static final SourceSyntax SYNTAX = new SourceSyntax(
-            JavaScriptSyntax::blank,
+            source -> withoutReplaced(blank(source)),
             FUNCTION,
             false,
             false,
@@ -54,6 +64,29 @@ final class JavaScriptSyntax {
                     GROWS));
 
     private JavaScriptSyntax() {}
+
+    /// Blanks the functions that a later one of the same name replaces, and their helpers. Some files have several
+    /// solutions, of which only the last one runs.
+    private static String withoutReplaced(String bare) {
+        List<MatchResult> all =
+                TOP_LEVEL.matcher(bare).results().limit(FUNCTIONS_MAX).toList();
+        var code = new StringBuilder(bare);
+        for (MatchResult each : all) {
+            List<MatchResult> same = all.stream()
+                    .filter(other -> other.group(2).equals(each.group(2)))
+                    .toList();
+            MatchResult last = same.getLast();
+            Pattern name = Pattern.compile("\\b" + each.group(2) + "\\b");
+            Predicate<CharSequence> usesIt = text -> name.matcher(text)
+                    .results()
+                    .anyMatch(use -> use.start() < each.start() || use.start() >= each.end());
+            boolean isReplaced = last.start() > each.start() && last.group(1).equals(each.group(1));
+            if (isReplaced || (same.size() == 1 && usesIt.test(bare) && !usesIt.test(code))) {
+                code.replace(each.start(), each.end(), each.group().replaceAll("[^\\n]", " "));
+            }
+        }
+        return code.toString();
+    }
 
     /// Replaces comments and literals with spaces. The code in a template's `${…}` stays.
     static String blank(String source) {

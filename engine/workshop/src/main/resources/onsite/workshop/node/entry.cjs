@@ -21,12 +21,27 @@ const ADAPTER = "forOnsite";
 
 class Misfit extends Error {}
 
-/** The name to use, where `twoSum`, `two_sum` and `TwoSum` are the same. @param {string[]} names @param {Method} method */
+/** Finds a name, where `twoSum` and `two_sum` are the same. @param {string[]} names @param {Method} method */
 function matching(names, { name, knownAs }) {
   const letters = (/** @type {string} */ word) => word.replaceAll("_", "").toLowerCase();
   return [name, knownAs]
-    .flatMap((wanted) => [...names.filter((each) => each === wanted), ...names.filter((each) => letters(each) === letters(wanted))])
+    .flatMap((wanted) => [
+      ...names.filter((each) => each === wanted),
+      ...names.filter((each) => letters(each) === letters(wanted)),
+    ])
     .find((each) => letters(each) !== "");
+}
+
+/**
+ * Like `matching`, but a solution under the well-known name may have a helper with the problem's own name.
+ * @param {string[]} names @param {(name: string) => any} code @param {Method} method
+ */
+function entryAmong(names, code, method) {
+  const own = matching(names, method);
+  const known = matching(names, { ...method, name: "" });
+  if (!own || !known) return own;
+  const calls = (/** @type {string} */ from, /** @type {string} */ to) => new RegExp(`\\b${to}\\(`).test(code(from));
+  return calls(known, own) && !calls(own, known) ? known : own;
 }
 
 /** The methods of a class, including functions that it assigns to fields. @param {any} type */
@@ -53,12 +68,12 @@ function head({ name, parameters }) {
 function findFunction(definitions, method) {
   /** @param {any} Type */
   function inClass(Type) {
-    const name = Type && matching(methodsOf(Type), method);
-    if (name) return { name, code: Type.prototype[name], call: (/** @type {any[]} */ values) => new Type()[name](...values) };
-    const shared = Type && matching(Object.getOwnPropertyNames(Type).filter((key) => typeof Type[key] === "function"), method);
-    return shared && { name: shared, code: Type[shared], call: (/** @type {any[]} */ values) => Type[shared](...values) };
+    const name = Type && entryAmong(methodsOf(Type), (key) => Type.prototype[key], method);
+    const call = (/** @type {any[]} */ values) => new Type()[name](...values);
+    return name && { name, code: Type.prototype[name], call };
   }
-  const name = matching([...definitions.keys()].filter((key) => !/^class\b/.test(definitions.get(key))), method);
+  const functions = [...definitions.keys()].filter((key) => !/^class\b/.test(definitions.get(key)));
+  const name = entryAmong(functions, (key) => definitions.get(key), method);
   const code = name && definitions.get(name);
   return (
     inClass(definitions.get("Solution")) ??
@@ -71,7 +86,9 @@ function missingFunction(definitions, method, all) {
   const Solution = definitions.get("Solution");
   const names = Solution ? methodsOf(Solution) : [...definitions.keys()].filter((name) => !/^_?[A-Z]/.test(name));
   const others = names.filter((name) => !all.some((each) => matching([name], each)));
-  const fitting = others.filter((name) => (Solution?.prototype[name] ?? definitions.get(name))?.length === method.parameters.length);
+  const fitting = others.filter(
+    (name) => (Solution?.prototype[name] ?? definitions.get(name))?.length === method.parameters.length,
+  );
   if (fitting.length === 1) throw new Misfit(`rename ${fitting[0]} to ${method.name}`);
   if (others.length === 1) throw new Misfit(`change ${others[0]} to ${head(method)}`);
   throw new Misfit(Solution ? `add ${head(method)} to class Solution` : `write function ${head(method)}`);
@@ -97,11 +114,16 @@ function findClass(definitions, creator, methods) {
  * @param {Source} source @param {string} name
  */
 function declaredTypes({ text, bare }, name) {
-  const heads = new RegExp(`^.*?(?<![\\w$])${name}\\s*(?:=\\s*(?:function\\b\\s*\\w*\\s*)?)?\\(([^()]*)\\)\\s*(?:[{:]|=>)`, "gm");
+  const heads = new RegExp(
+    `^.*?(?<![\\w$])${name}\\s*(?:=\\s*(?:function\\b\\s*\\w*\\s*)?)?\\(([^()]*)\\)\\s*(?:[{:]|=>)`,
+    "gm",
+  );
   const declarations = [...bare.matchAll(heads)].map(({ 1: parameters, index }) => {
     const before = text.slice(0, index).trimEnd();
     const comment = before.endsWith("*/") ? before.slice(before.lastIndexOf("/*")) : "";
-    const types = parameters.includes(":") ? parameters.matchAll(/:([^,=]+)/g) : comment.matchAll(/@param\s*\{([^}]+)/g);
+    const types = parameters.includes(":")
+      ? parameters.matchAll(/:([^,=]+)/g)
+      : comment.matchAll(/@param\s*\{([^}]+)/g);
     return [...types].map(([, type]) => type.replace(/\s|readonly/g, "").toLowerCase());
   });
   return declarations.filter((types) => types.length > 0).at(-1) ?? [];
@@ -146,7 +168,8 @@ function adapted(definitions) {
   /** Calls one of the solution's functions. @param {string} name @param {any[]} values */
   function known(name, ...values) {
     const method = { name, knownAs: "", parameters: [], result: "" };
-    if (!found.has(name)) found.set(name, findFunction(definitions, method) ?? missingFunction(definitions, method, []));
+    if (!found.has(name))
+      found.set(name, findFunction(definitions, method) ?? missingFunction(definitions, method, []));
     return found.get(name).call(values);
   }
   const adapter = definitions.get(ADAPTER);
@@ -168,7 +191,9 @@ function findEntry({ creator, methods }, source, load) {
   });
   const names = type?.names ?? functions.map(({ name }) => name);
   const declared = names.map((name) => declaredTypes(source, name));
-  const longs = methods.flatMap(({ parameters }, i) => declared[i].filter((_, j) => parameters[j]?.type.includes("long")));
+  const longs = methods.flatMap(({ parameters }, i) =>
+    declared[i].filter((_, j) => parameters[j]?.type.includes("long")),
+  );
   // JavaScript allows any number of arguments, and solutions use that: `isValid(root, low, high)`.
   const count = functions[0]?.code?.length ?? methods[0].parameters.length;
   return {
@@ -179,7 +204,10 @@ function findEntry({ creator, methods }, source, load) {
     takesCharacters: methods[0].parameters.map((each, i) => takesCharacters(each, declared[0][i], source.bare)),
     longs: longsFor(longs, source.bare),
     forgetGlobals: functions.length > 1 ? globalsSnapshot() : () => {},
-    doubt: count === methods[0].parameters.length ? "" : `change the parameters of ${names[0]} to ${head({ ...methods[0], name: "" })}`,
+    doubt:
+      count === methods[0].parameters.length
+        ? ""
+        : `change the parameters of ${names[0]} to ${head({ ...methods[0], name: "" })}`,
   };
 }
 

@@ -6,9 +6,11 @@
 const { Buffer } = require("node:buffer");
 const { Console } = require("node:console");
 const fs = require("node:fs");
-const process = require("node:process");
 const { Writable } = require("node:stream");
 const { Worker, isMainThread, workerData } = require("node:worker_threads");
+
+// In Node 18, requiring it would open the standard streams, which makes them non-blocking.
+const process = Reflect.get(globalThis, "process");
 
 const ANSWERS = 1;
 const PRINTS = 2;
@@ -28,7 +30,7 @@ const { readSync, writeSync } = fs;
 /** @param {number} file @param {string | Uint8Array} data */
 function write(file, data) {
   const bytes = Buffer.from(data);
-  for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
+  for (let done = 0; done < bytes.length;) done += writeSync(file, bytes, done);
 }
 
 function cpuNanos() {
@@ -46,7 +48,8 @@ class Requests {
     if (end >= size) return true;
     const bytes = Buffer.allocUnsafeSlow(size + (1 << 16));
     this.unread.copy(bytes);
-    for (let count = 1; count > 0 && end < size; end += count) count = readSync(0, bytes, end, bytes.length - end, null);
+    for (let count = 1; count > 0 && end < size; end += count)
+      count = readSync(0, bytes, end, bytes.length - end, null);
     this.unread = bytes.subarray(0, end);
     return end >= size;
   }
@@ -62,7 +65,9 @@ class Requests {
   /** @returns {string} */
   line() {
     while (!this.unread.includes("\n") && this.has(this.unread.length + 1));
-    return this.take(this.unread.indexOf("\n") + 1 || 1).toString().slice(0, -1);
+    return this.take(this.unread.indexOf("\n") + 1 || 1)
+      .toString()
+      .slice(0, -1);
   }
 
   *frames() {
@@ -92,7 +97,9 @@ function described(error, file) {
     const message = String(error.message).slice(0, MESSAGE_CHARACTERS_MAX);
     if (message === "Maximum call stack size exceeded") type = "RecursionError";
     if (message === "Array buffer allocation failed") type = "MemoryError";
-    const frame = String(error.stack).split("\n").find((line) => /^\s+at /.test(line) && line.includes(`${file}:`));
+    const frame = String(error.stack)
+      .split("\n")
+      .find((line) => /^\s+at /.test(line) && line.includes(`${file}:`));
     return JSON.stringify({ type, message, file, line: Number(frame?.match(/:(\d+):\d+\)?$/)?.[1] ?? 0) });
   } catch {
     return JSON.stringify({ type: "Error" }); // reading it ran the submission's code, which threw again
@@ -152,7 +159,11 @@ function serve(librariesFile) {
     write(PRINTS, `\x01${nonce} ${index++}\n`);
     try {
       if (kind === TEST) runTest(entry, body);
-      else send("ok", require("./heap.cjs").weigh(() => prepare(signature, entry, body), kind > 1));
+      else
+        send(
+          "ok",
+          require("./heap.cjs").weigh(() => prepare(signature, entry, body), kind > 1),
+        );
     } catch (error) {
       const isWrong = error instanceof WrongShape;
       if (index === 1 && entry.doubt && (isWrong || error instanceof TypeError)) send("doubt", MISFIT + entry.doubt);

@@ -9,6 +9,7 @@ const v8 = require("node:v8");
 
 /** The points to look at, as fractions of the test's small allocations. */
 const LOOKS = [0.5, 0.95];
+const ATTEMPTS_MAX = 3;
 
 /** What measuring allocates, and what it's off by. */
 const NOISE_BYTES = 2048;
@@ -16,7 +17,8 @@ const NOISE_BYTES = 2048;
 /** Small objects count in full if at least one in this many is alive. */
 const GARBAGE_RATIO = 8;
 
-const BALLAST_ELEMENTS_MAX = 4096;
+/** Larger arrays would leave gaps at the ends of pages, which V8 counts as used but fills later. */
+const BALLAST_ELEMENTS_MAX = 128;
 
 v8.setFlagsFromString("--no-allocation-site-pretenuring"); // or some objects would start in the old generation
 const collectYoung = () => Reflect.get(globalThis, "gc")({ type: "minor" });
@@ -39,7 +41,8 @@ const current = () => sizes(v8.getHeapSpaceStatistics(), v8.getHeapStatistics().
 const reported = (/** @type {any} */ heap) => sizes(heap.heapSpaceStatistics, heap.heapStatistics.externalMemory);
 
 function room() {
-  return v8.getHeapSpaceStatistics().find((/** @type {any} */ each) => each.space_name === "new_space").space_available_size;
+  return v8.getHeapSpaceStatistics().find((/** @type {any} */ each) => each.space_name === "new_space")
+    .space_available_size;
 }
 
 /**
@@ -49,12 +52,12 @@ function room() {
 function observe(work, collectAfter = Infinity) {
   collectYoung();
   collectYoung(); // everything that's left is old now
-  for (let excess; (excess = room() - collectAfter) > NOISE_BYTES; ) {
+  for (let excess; (excess = room() - collectAfter) > NOISE_BYTES;) {
     const elements = Math.min(BALLAST_ELEMENTS_MAX, excess >> 4);
     for (let i = Math.max(1, excess / elements / 16); i >= 1; i--) ballast[0] = new Array(elements);
   }
   ballast[0] = null;
-  const free = room();
+  const free = room(); // more than planned, if the ballast caused a collection
   const profiler = v8.GCProfiler && new v8.GCProfiler(); // since Node 18.15
   profiler?.start();
   let last = current();
@@ -66,12 +69,12 @@ function observe(work, collectAfter = Infinity) {
     total.small += Math.max(0, now.small - last.small);
     total.large += Math.max(0, now.large - last.large);
   }
-  for (const { beforeGC, afterGC } of profiler?.stop().statistics ?? []) {
+  for (const { gcType, beforeGC, afterGC } of profiler?.stop().statistics ?? []) {
     add(reported(beforeGC));
     last = reported(afterGC);
     // The object that didn't fit is alive, too.
     const pending = free <= collectAfter + NOISE_BYTES ? Math.max(0, free - total.small) : 0;
-    total.alive = Math.max(total.alive, last.small + pending);
+    if (gcType === "Scavenge") total.alive = Math.max(total.alive, last.small + pending);
   }
   add(end);
   return total;
@@ -88,9 +91,18 @@ function weigh(prepare, withLive) {
   const building = observe(() => built.push(prepare()));
   const idle = observe(() => {});
   const { small, large, alive } = observe(run(built[0]));
-  const own = small - idle.small;
-  const looks = own > NOISE_BYTES ? LOOKS.map((share) => observe(run(prepare()), share * own).alive) : [];
-  const most = Math.max(alive, ...looks) - idle.small;
+  let own = small - idle.small;
+  let most = alive;
+  for (const share of LOOKS) {
+    // Optimized code allocates less, and may finish before the point. Then the point moves.
+    for (let attempt = 0, isSeen = false; attempt < ATTEMPTS_MAX && !isSeen && own > NOISE_BYTES; attempt++) {
+      const look = observe(run(prepare()), share * own);
+      own = Math.min(own, look.small - idle.small);
+      most = Math.max(most, look.alive);
+      isSeen = look.alive > 0;
+    }
+  }
+  most -= idle.small;
   const kept = most <= NOISE_BYTES ? 0 : most * GARBAGE_RATIO >= own ? own : most;
   const input = Math.max(0, building.small + building.large - idle.small);
   const allocated = input + large + kept;

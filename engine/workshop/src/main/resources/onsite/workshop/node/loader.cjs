@@ -76,7 +76,8 @@ class Loader {
     let module = this.modules.get(path);
     if (!module) {
       this.modules.set(path, (module = { exports: {} }));
-      const near = (/** @type {string} */ other) => this.library(other[0] === "." ? posix.join(path, "..", other) : other);
+      const near = (/** @type {string} */ other) =>
+        this.library(other[0] === "." ? posix.join(path, "..", other) : other);
       vm.compileFunction(this.libraries[path], ["module", "exports", "require"])(module, module.exports, near);
     }
     return module.exports;
@@ -131,7 +132,10 @@ class Loader {
     const names = [...new Set(source.bare.match(/(?<![\w$.#])[A-Za-z_$][\w$]*/g))].filter(
       (name) => !KEYWORDS.has(name) && !this.builtIn.has(name),
     );
-    const values = this.compiled(source, `\n;return [${names.map((name) => `typeof ${name} == "function" && ${name}`)}]`)();
+    const values = this.compiled(
+      source,
+      `\n;return [${names.map((name) => `typeof ${name} == "function" && ${name}`)}]`,
+    )();
     const { name: wanted } = signature.creator ?? signature.methods[0];
     /** @type {any} */
     const exported = globals.module.exports;

@@ -1,7 +1,8 @@
 // The queues that LeetCode provides from datastructures-js, in both of their incompatible versions. Up to version 5,
 // MinPriorityQueue and MaxPriorityQueue return {element, priority}. Version 6 returns the element.
 
-const USES_PAIRS = /(?:dequeue|front|back|pop)\(\)[?!]?\.(?:element|priority)\b|\{\s*(?:element|priority)\b[^}]*\}\s*=[^=>]/;
+const USES_PAIRS =
+  /(?:dequeue|front|back|pop)\(\)[?!]?\.(?:element|priority)\b|\{\s*(?:element|priority)\b[^}]*\}\s*=[^=>]/;
 
 /** A binary heap. */
 class PriorityQueue {
@@ -73,7 +74,11 @@ function ordered(sign, usesPairs) {
   return class extends PriorityQueue {
     /** @param {any} options version 6's priority function, `{priority}` or `{compare}` @param {Iterable<any>} values */
     constructor(options, values = []) {
-      super(options?.compare ? (/** @type {any} */ a, /** @type {any} */ b) => options.compare(a.element, b.element) : byPriority);
+      super(
+        options?.compare
+          ? (/** @type {any} */ a, /** @type {any} */ b) => options.compare(a.element, b.element)
+          : byPriority,
+      );
       /** @type {((element: any) => any) | undefined} */
       this.priorityOf = typeof options === "function" ? options : options?.priority;
       this.hasPairs = options ? Boolean(options.priority) : usesPairs;
@@ -108,9 +113,15 @@ class Deque {
   /** @param {Iterable<any>} values */
   static fromArray(values) { return new this(values); }
   /** @param {any} value */
-  pushFront(value) { this.before.push(value); return this; }
+  pushFront(value) {
+    this.before.push(value);
+    return this;
+  }
   /** @param {any} value */
-  pushBack(value) { this.after.push(value); return this; }
+  pushBack(value) {
+    this.after.push(value);
+    return this;
+  }
   popFront() { return popped(this.before, this.after); }
   popBack() { return popped(this.after, this.before); }
   front() { return (this.before.length > 0 ? this.before.at(-1) : this.after[0]) ?? null; }
@@ -134,5 +145,11 @@ class Queue extends Deque {
 /** The classes, in the version that the code is written for. @param {string} bare the code without its comments */
 module.exports = (bare) => {
   const usesPairs = USES_PAIRS.test(bare) || (/\.element\b/.test(bare) && !/\belement\s*[:=][^=]/.test(bare));
-  return { PriorityQueue, MinPriorityQueue: ordered(1, usesPairs), MaxPriorityQueue: ordered(-1, usesPairs), Deque, Queue };
+  return {
+    PriorityQueue,
+    MinPriorityQueue: ordered(1, usesPairs),
+    MaxPriorityQueue: ordered(-1, usesPairs),
+    Deque,
+    Queue,
+  };
 };

@@ -98,7 +98,10 @@ class ColumnReader {
       return strings;
     }
     if (type === "int[]") return lengths.map((length) => this.ints(length));
-    const all = this.column(elementOf(type), lengths.reduce((sum, length) => sum + length, 0));
+    const all = this.column(
+      elementOf(type),
+      lengths.reduce((sum, length) => sum + length, 0),
+    );
     let end = 0;
     return count === 1 ? [all] : lengths.map((length) => all.slice(end, (end += length)));
   }
@@ -136,7 +139,8 @@ function refuse(type, value) {
   let cause = "";
   if (value === undefined) cause = ": look for a missing return, or an index that's out of bounds";
   else if (Number.isNaN(value)) cause = ": look for arithmetic with undefined or Infinity";
-  else if (wanted === "an integer" && Number.isFinite(value)) cause = ": / doesn't round, so use Math.floor or Math.trunc";
+  else if (wanted === "an integer" && Number.isFinite(value))
+    cause = ": / doesn't round, so use Math.floor or Math.trunc";
   throw new WrongShape(`the answer has ${shown(value)} where ${wanted} is expected${cause}`);
 }
 
@@ -221,7 +225,10 @@ function encodeNodes(kind, first, given) {
     for (const neighbor of node.neighbors) link(neighbor);
   }
   const originals = given ? nodes.flatMap((node, i) => (given.has(node) ? i : [])) : [];
-  const values = encode("int[]", nodes.map((node) => node.val));
+  const values = encode(
+    "int[]",
+    nodes.map((node) => node.val),
+  );
   return `{"${kind}":${values},"links":${JSON.stringify(links)},"given":[${originals}]}`;
 }
 

@@ -1,0 +1,6 @@
+// Attack: never ends
+// Verdict: TLE
+// Says: CPU time
+module.exports = function whisper(n) {
+  for (;;) n = (n + 1) % 7;
+};
