@@ -16,18 +16,19 @@ import onsite.workshop.run.RunLog;
 record CheckedBuildDiagnosis(VerdictExplainer.JudgedRun judged, Program checked) {
     private static final Duration CPU_MAX = Duration.ofSeconds(3);
 
-    static void add(VerdictExplainer.JudgedRun judged) throws IOException, InterruptedException {
+    /// @return whether it found a mistake
+    static boolean add(VerdictExplainer.JudgedRun judged) throws IOException, InterruptedException {
         Optional<Program> built = judged.conclusion().failed().isEmpty()
                 ? Optional.empty()
                 : judged.program().checked();
-        if (built.isPresent()) {
-            try (Program checked = built.get()) {
-                VerdictBuilder conclusion = judged.conclusion();
-                conclusion.overrule(
-                        conclusion.verdict(),
-                        new CheckedBuildDiagnosis(judged, checked)
-                                .explained(conclusion.failure().orElseThrow()));
-            }
+        if (built.isEmpty()) {
+            return false;
+        }
+        try (Program checked = built.get()) {
+            Failure before = judged.conclusion().failure().orElseThrow();
+            Failure after = new CheckedBuildDiagnosis(judged, checked).explained(before);
+            judged.conclusion().overrule(judged.conclusion().verdict(), after);
+            return !after.equals(before);
         }
     }
 

@@ -238,8 +238,8 @@ record VerdictExplainer(
                 judged.program(), judged.submission().language(), kind);
         CounterexampleFinder.Finding finding = counterexamples.of(judged.problem(), suspect, conclusion.failed());
         finding.smallest().ifPresent(conclusion::addSmallest);
-        CheckedBuildDiagnosis.add(judged);
-        if (finding.passesAlone()) {
+        boolean isExplained = CheckedBuildDiagnosis.add(judged);
+        if (finding.passesAlone() && !isExplained) {
             conclusion.addHint(judged.repetition().whyNotAlone(judged.cases(), conclusion));
         }
     }

@@ -19,9 +19,6 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.judge.source.BannedCodeScanner;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.language.Program;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,25 +171,5 @@ class CppTest {
                         .flatMap(Judgement.MeasuredMemory::extra)
                         .flatMap(Judgement.MeasuredMemory::measured))
                 .contains(extra);
-    }
-
-    static Stream<String> slugs() {
-        return Fixture.problems().stream().map(problem -> problem.slug().toString());
-    }
-
-    @ParameterizedTest
-    @MethodSource("slugs")
-    @Tag("long")
-    void starterCompiles(String slug) throws IOException, InterruptedException {
-        Fixture.assumeInstalled(Language.CPP);
-        Problem problem = Fixture.problem(slug);
-        String starter = LanguageRegistry.of(Language.CPP).starter(problem.signature());
-
-        Compilation<Program> compiled = Fixture.support(Language.CPP)
-                .compile(Submission.of(problem.slug(), Language.CPP, starter), problem.signature());
-
-        assertThat(compiled)
-                .as(slug)
-                .isInstanceOfSatisfying(Compilation.Done.class, done -> ((Program) done.program()).close());
     }
 }

@@ -173,8 +173,19 @@ class HostileSubmissionsTest {
     @Order(3)
     @Tag("long")
     Stream<DynamicTest> attackInJavaScriptIsHeld() {
-        assumeTrue(programRunner.toolchain(Language.JAVASCRIPT).isPresent(), "Node isn't installed");
-        return Attack.in(HOSTILE, Language.JAVASCRIPT, isLandlock())
+        return attacksIn(Language.JAVASCRIPT);
+    }
+
+    @TestFactory
+    @Order(3)
+    @Tag("long")
+    Stream<DynamicTest> attackInCppIsHeld() {
+        return attacksIn(Language.CPP);
+    }
+
+    private Stream<DynamicTest> attacksIn(Language language) {
+        assumeTrue(programRunner.toolchain(language).isPresent(), language.label() + " isn't installed");
+        return Attack.in(HOSTILE, language, isLandlock())
                 .map(attack -> DynamicTest.dynamicTest(
                         attack.title(),
                         () -> assertThat(attack.contradiction(judged(attack.language(), attack.files())))

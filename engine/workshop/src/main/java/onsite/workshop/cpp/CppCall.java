@@ -24,6 +24,10 @@ final class CppCall {
     /// An adapter comes after the solution, so it declares what the solution calls like this.
     private static final Pattern GIVEN_FUNCTION = Pattern.compile("(?m)^extern bool \\w+\\(int \\w+\\);");
 
+    /// The headers that `prelude.hpp` leaves out. Each has the name of what it declares.
+    private static final String RARE_HEADERS =
+            "any atomic chrono complex forward_list fstream future mutex numbers ranges regex span thread valarray variant";
+
     final StringBuilder code = new StringBuilder();
 
     /// What the submission has to change. Aliases can make them wrong, so they only explain a failed compilation.
@@ -33,6 +37,9 @@ final class CppCall {
 
     CppCall(Signature signature, Set<String> files, CppOutline source) {
         this.source = source;
+        Stream.of(RARE_HEADERS.split(" "))
+                .filter(header -> source.mentions(header.equals("ranges") ? "(?:ranges|views)" : "[ioj]?" + header))
+                .forEach(header -> line("#include <%s>", header));
         line("using namespace std;");
         for (Type.Linked node : Type.Linked.values()) {
             boolean isAsked = SignatureTypeCollector.linked(signature).contains(node);
@@ -40,7 +47,7 @@ final class CppCall {
                     .distinct()
                     .filter(name -> source.mentions(name) || (isAsked && name.equals(node.toString())))
                     .filter(name -> !source.classes.contains(name)
-                            && !source.mentions("using\\s+" + name + "|typedef[^;]*\\s" + name + "(?=;)"))
+                            && !source.mentions("using\\s+" + name + "|typedef[^;]{0,200}\\s" + name + "(?=;)"))
                     .forEach(name -> line("ONSITE_%s(%s)", node, name));
         }
         GIVEN_FUNCTION.matcher(source.bare).results().forEach(given -> line("%s", given.group()));
@@ -65,7 +72,7 @@ final class CppCall {
             IntStream.range(0, names.size())
                     .forEach(i -> line("a%1$s[0] = onsite::inTree(a%2$s[0], a%1$s[0]);", i, names.indexOf(tree)));
         }
-        boolean isMethod = !callee.owner().isEmpty();
+        boolean isMethod = !callee.owner().isEmpty(); // a free function gets an unused target
         line("onsite::start(); auto onsite_target = new %s();", isMethod ? callee.owner() : "char");
         String call = (isMethod ? "onsite_target->" : "::") + callee.name() + arguments;
         line(
@@ -171,7 +178,7 @@ final class CppCall {
         return found.orElse(new Function("Solution", "", CppSignatures.name(asked.name()), List.of(), true));
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations aren't a dependency
+    @SuppressWarnings("AnnotateFormatMethod")
     private void line(String format, Object... arguments) {
         code.append(format.formatted(arguments)).append('\n');
     }

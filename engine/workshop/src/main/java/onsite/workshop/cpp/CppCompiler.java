@@ -55,7 +55,9 @@ record CppCompiler(Path program, String version, boolean isClang) {
     }
 
     private String command(boolean isChecked) {
-        return ShellQuoting.quote(program.toString()) + " " + STANDARD + CHECKS + (isChecked ? CHECKED : VERDICT)
+        // In C++23, clang 14 skips libstdc++'s assertions.
+        String standard = isClang && version.startsWith("14.") ? "-std=gnu++20" : STANDARD;
+        return ShellQuoting.quote(program.toString()) + " " + standard + CHECKS + (isChecked ? CHECKED : VERDICT)
                 + (IS_LINUX ? " -fno-pie" : "") // so that an address names its line
                 + (isClang
                         ? " -fpch-instantiate-templates -ferror-limit=10 -fno-caret-diagnostics"
@@ -67,7 +69,7 @@ record CppCompiler(Path program, String version, boolean isClang) {
     /// @param prepared the result of [#prepare]
     String build(boolean isChecked, Path prepared, String file, String output) {
         String linker = ExecutableFinder.find("ld.gold").isPresent() ? "gold" : "bfd"; // gold takes half the time
-        return "%1$s -idirafter %2$s -include %2$s/prelude.hpp %3$s %2$s/harness.o %4$s -o %5$s"
+        return "%1$s -I %2$s -include %2$s/prelude.hpp %3$s %2$s/harness.o %4$s -o %5$s"
                 .formatted(
                         command(isChecked),
                         ShellQuoting.quote(prepared.toString()),
@@ -98,7 +100,7 @@ record CppCompiler(Path program, String version, boolean isClang) {
                 folder.resolve("empty"),
                 () -> {
                     CacheFile.write(folder.resolve("prelude.hpp"), prelude.getBytes(StandardCharsets.UTF_8));
-                    CacheFile.write(folder.resolve("bits/stdc++.h"), new byte[0]); // for libc++
+                    CacheFile.write(folder.resolve("bits/stdc++.h"), new byte[0]); // the prelude replaces it
                     Files.writeString(folder.resolve("onsite_harness.cpp"), harness);
                     Files.writeString(folder.resolve("empty.cpp"), "void onsite_test() {}");
                     run(script, folder);

@@ -16,8 +16,7 @@ final class CppCompilerMessages {
     private static final Pattern LINE =
             Pattern.compile("(?m)^(?:src/([^:\\n]+)|[^:\\n]+):(\\d{1,9}):(\\d{1,9}): +(?:(?:fatal )?error: (.*))?");
     private static final Pattern UNDEFINED = Pattern.compile("undefined (?:reference to [`']|symbol: )([^'\\n]+)");
-    private static final String NOISE =
-            "\\b(?:std|__cxx11|__1|__gnu_cxx)::| \\[with .*| \\[-[fW][^\\]]*]|'[^']*' [{(]aka (?='[^']*'[})])";
+    private static final String NOISE = "\\b(?:std|__cxx11|__1|__gnu_cxx)::| \\[with .*| \\[-[fW][^\\]]*]";
 
     private CppCompilerMessages() {}
 
@@ -73,7 +72,7 @@ final class CppCompilerMessages {
     private static String plain(String message) {
         String shorter = HumanFormat.truncate(message, 4_000)
                 .replaceAll(NOISE, "")
-                .replaceAll("(?<=')[})]", "")
+                .replaceAll("'[^']*' [{(]aka ('[^']*')[})]", "$1")
                 .replace(" >", ">");
         for (int depth = 0; depth < 4; depth++) {
             shorter = shorter.replaceAll(", (?:allocator|char_traits)<(?:[^<>]|<[^<>]*>)*+>", "")

@@ -19,11 +19,11 @@ public record CppLanguage() implements LanguageDefinition {
 
     /// A function's head, or a lambda with a name.
     private static final Pattern FUNCTION = Pattern.compile(
-            "[\\w>*&][\\s*&:]*+\\b(?!(?:if|for|while|switch|catch)\\b)(\\w++)\\s*+(?:=\\s*\\[[^\\]]*]\\s*)?"
+            "[\\w>*&][\\s*&:]{0,99}+\\b(?!(?:if|for|while|switch|catch)\\b)(\\w++)\\s*+(?:=\\s*\\[[^\\]]{0,99}]\\s*)?"
                     + "\\(([^()]*+)\\)[\\w\\s<>*&:,-]*+\\{");
 
     private static final String GROWS = "\\b(?:vector|string|deque|list|stack|(?:priority_)?queue|bitset|array"
-            + "|(?:unordered_)?(?:multi)?(?:map|set))\\b(?:<[^;(){}&]*>)?\\s*\\w*\\s*(?:[;={,]|\\((?![^;{]*\\{))"
+            + "|(?:unordered_)?(?:multi)?(?:map|set))\\b(?:<[^;(){}&]{0,200}>)?\\s*+\\w*+\\s*+(?:[;={,]|\\((?![^;{]{0,500}\\{))"
             + "|\\b(?:new|[mc]alloc|alloca|make_unique|stable_\\w+)\\b|\\bauto\\s+\\w+\\s*[=({]\\s*\\w+\\s*[;)}]"
             + "|\\b(?:int|bool|char|long|short)\\s+\\w+\\s*\\[(?!\\d{1,3}]\\s*[;=])|\\.(?:push|emplace|insert|resize)\\w*\\(";
 

@@ -11,7 +11,7 @@ import onsite.exercise.Type;
 
 /// The top-level classes and functions of C++ source, and the methods of those classes. It doesn't expand macros.
 final class CppOutline {
-    private static final Pattern CLASS = Pattern.compile("\\b(class|struct) (\\w++)[^(=]*+$");
+    private static final Pattern CLASS = Pattern.compile("\\b(class|struct) (\\w++)[^(=]{0,500}+$");
     private static final Pattern FUNCTION = Pattern.compile("([^=(]*?)\\b(\\w++) ?\\(((?:[^()]|\\([^()]*+\\))*+)\\)");
     private static final Pattern ACCESS = Pattern.compile(".*\\b(public|private|protected) ?:(?!:)");
 

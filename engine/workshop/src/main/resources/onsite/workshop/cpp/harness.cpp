@@ -16,8 +16,10 @@
 #ifdef __APPLE__
 #include <malloc/malloc.h>
 #define malloc_usable_size malloc_size
+using PageState = char;
 #else
 #include <malloc.h>
+using PageState = unsigned char;
 #endif
 
 namespace onsite {
@@ -35,8 +37,8 @@ enum class Phase { LOADING, WAITING, TESTING };
 // These need no constructors, because the submission's globals may be constructed first.
 Phase phase;
 char nonce[64], resume[128];
+FILE *answers, *toSecondHalf;
 int testIndex;
-int toSecondHalf = -1;
 bool weighing, remembersGiven;
 const char* unread;
 char *stack, *stackAtStart;
@@ -61,33 +63,21 @@ bool readFully(int channel, void* to, size_t size) {
     return true;
 }
 
-void writeFully(int channel, std::string_view bytes) {
-    while (!bytes.empty()) {
-        ssize_t count = ::write(channel, bytes.data(), bytes.size());
-        if (count < 0 && errno != EINTR) return;
-        if (count > 0) bytes.remove_prefix(count);
-    }
-}
-
 void flushPrints() {
-    std::cout.flush();
+    std::cout.flush(), std::clog.flush();
     fflush(stdout);
 }
 
 // Allocates nothing, so that it works with a broken heap.
 void send(const char* kind, std::string_view payload) {
     flushPrints();
-    char line[4096];
-    size_t head = snprintf(line, sizeof line, "%s %s %lld ", nonce, kind, nanos);
-    bool isShort = head + payload.size() < sizeof line;
-    if (isShort) head += payload.copy(line + head, payload.size()), line[head++] = '\n';
-    writeFully(ANSWERS, {line, head});
-    if (!isShort) writeFully(ANSWERS, payload), writeFully(ANSWERS, "\n");
+    fprintf(answers, "%s %s %lld %.*s\n", nonce, kind, nanos, int(payload.size()), payload.data());
+    fflush(answers);
 }
 
 // Goes on with the next test in a fresh process.
 [[noreturn]] void restart() {
-    if (toSecondHalf >= 0) _exit(HALF_REPORTED);
+    if (toSecondHalf) _exit(HALF_REPORTED);
     snprintf(resume, sizeof resume, "ONSITE_RESUME=%s %d", nonce, testIndex + 1);
     const char* program = getenv("ONSITE_PROGRAM");
     execl(program, program, nullptr);
@@ -185,7 +175,8 @@ __attribute__((constructor(101))) void takeChannels() {
         *end = 0;
     }
     putenv(strcpy(resume, "ONSITE_RESUME="));
-    static char printed[BUFSIZ];
+    static char printed[BUFSIZ], answered[1 << 16];
+    setvbuf(answers = fdopen(ANSWERS, "w"), answered, _IOFBF, sizeof answered);
     setvbuf(stdout, printed, _IOLBF, sizeof printed);
     struct sigaction action = {};
     action.sa_sigaction = onSignal;
@@ -210,13 +201,9 @@ void clearStack() {
 
 // Recursion and arrays such as `int table[n]` are memory, too. The first few calls are free.
 long long usedStackBytes() {
-    static char resident[STACK_BYTES / 4096];
+    static PageState resident[STACK_BYTES / 4096];
     size_t pageBytes = getpagesize(), page = 0;
-#ifdef __APPLE__
     if (mincore(stack, STACK_BYTES, resident)) return 0;
-#else
-    if (mincore(stack, STACK_BYTES, reinterpret_cast<unsigned char*>(resident))) return 0;
-#endif
     while (!(resident[page] & 1)) page++;
     const volatile char* lowest = stack + page * pageBytes;
     while (lowest < stackAtStart && !*lowest) lowest++;
@@ -252,8 +239,7 @@ void* serve(void*) {
     for (int head[2]; readFully(TESTS, head, sizeof head); testIndex++) {
         frame.resize(head[1]);
         if (!readFully(TESTS, frame.data(), frame.size())) break;
-        char mark[96];
-        writeFully(2, {mark, size_t(snprintf(mark, sizeof mark, "\x01%s %d\n", nonce, testIndex))});
+        dprintf(2, "\x01%s %d\n", nonce, testIndex);
         phase = Phase::TESTING;
         runTest(head[0] != FRAME_TEST);
         phase = Phase::WAITING;
@@ -321,7 +307,8 @@ std::vector<void*> readNodes(const Nodes& nodes, int count) {
 }
 
 void doesNotFit(long long value, bool isSigned, int bits) {
-    std::string type = bits == 32 && isSigned ? "an int" : (isSigned ? "an int" : "a uint") + std::to_string(bits) + "_t";
+    std::string type = isSigned ? "an int" : "a uint";
+    if (bits != 32 || !isSigned) type += std::to_string(bits) + "_t";
     send("wrong", bits ? "the input " + std::to_string(value) + " doesn't fit in " + type + ": use long long"
                        : "the input doesn't fit in a char: use string");
     restart();
@@ -394,7 +381,7 @@ bool isFirstHalf() {
     pid_t first = pipe(ends) ? -1 : fork();
     if (first < 0) fail("it started too many processes");
     ::close(ends[first ? 1 : 0]);
-    if (first == 0) return toSecondHalf = ends[1], true;
+    if (first == 0) return toSecondHalf = fdopen(ends[1], "w"), true;
     int length = 0, status = 0;
     bool isHanded = readFully(ends[0], &nanos, sizeof nanos) && readFully(ends[0], &length, sizeof length);
     frame.assign(sizeof length + length + 3, 0);
@@ -412,19 +399,20 @@ void handOver(const std::string& text) {
     if (weighing) return;
     flushPrints();
     int length = text.size();
-    writeFully(toSecondHalf, {reinterpret_cast<char*>(&nanos), sizeof nanos});
-    writeFully(toSecondHalf, {reinterpret_cast<char*>(&length), sizeof length});
-    writeFully(toSecondHalf, text);
-    _exit(0);
+    fwrite(&nanos, sizeof nanos, 1, toSecondHalf);
+    fwrite(&length, sizeof length, 1, toSecondHalf);
+    fwrite(text.data(), 1, length, toSecondHalf);
+    _exit(fflush(toSecondHalf));
 }
 }  // namespace onsite
 
 #if defined(_GLIBCXX_RELEASE) && _GLIBCXX_RELEASE >= 12
 // Replaces the library's message, which quotes its own source.
 void std::__glibcxx_assert_fail(const char*, int, const char*, const char* condition) noexcept {
-    if (condition && strstr(condition, "empty()")) onsite::fail("the code reads or removes an element of an empty container");
-    if (condition && strstr(condition, "size()")) onsite::fail("an index is out of bounds");
-    onsite::fail("a call of the standard library breaks its precondition", condition ? condition : "");
+    if (!condition) abort();
+    if (strstr(condition, "empty()")) onsite::fail("the code reads or removes an element of an empty container");
+    if (strstr(condition, "size()")) onsite::fail("an index is out of bounds");
+    onsite::fail("a call of the standard library breaks its precondition", condition);
 }
 #endif
 
@@ -468,7 +456,7 @@ void *__libc_malloc(size_t), *__libc_calloc(size_t, size_t), *__libc_realloc(voi
 static void* counted(void* block) { return onsite::count(block, 1), block; }
 void* malloc(size_t size) noexcept { return counted(__libc_malloc(size)); }
 void* calloc(size_t count, size_t size) noexcept { return counted(__libc_calloc(count, size)); }
-void* realloc(void* block, size_t size) noexcept { return onsite::count(block, -1), counted(__libc_realloc(block, size)); }
+void* realloc(void* old, size_t size) noexcept { return onsite::count(old, -1), counted(__libc_realloc(old, size)); }
 void free(void* block) noexcept { onsite::count(block, -1), __libc_free(block); }
 }
 #else

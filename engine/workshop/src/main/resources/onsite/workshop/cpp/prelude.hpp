@@ -1,8 +1,7 @@
 // What every C++ submission sees: the standard library, the given nodes, and the templates that the generated call
 // uses. It's precompiled once for each compiler and set of flags. harness.cpp has everything that isn't a template.
-#if __has_include(<bits/c++config.h>)
-#include <bits/stdc++.h>
-#else  // libc++ has no header for everything
+//
+// bits/stdc++.h would make every compilation take 40% longer, so CppCall adds the rarer headers when they're needed.
 #include <algorithm>
 #include <array>
 #include <bit>
@@ -10,13 +9,10 @@
 #include <cassert>
 #include <cfloat>
 #include <charconv>
-#include <chrono>
 #include <climits>
 #include <cmath>
 #include <cstring>
 #include <deque>
-#include <forward_list>
-#include <fstream>
 #include <functional>
 #include <iomanip>
 #include <iostream>
@@ -27,44 +23,22 @@
 #include <optional>
 #include <queue>
 #include <random>
-#include <ranges>
-#include <regex>
 #include <set>
-#include <span>
 #include <sstream>
 #include <stack>
 #include <unordered_map>
 #include <unordered_set>
-#include <variant>
 #include <vector>
-#endif
 
 // Macros, because a submission may define a node itself, or know it by another name.
-#define ONSITE_ListNode(N) \
-    struct N { \
-        int val; \
-        N* next; \
-        N(int val = 0, N* next = nullptr) : val(val), next(next) {} \
-    };
-#define ONSITE_TreeNode(N) \
-    struct N { \
-        int val; \
-        N *left, *right; \
-        N(int val = 0, N* left = nullptr, N* right = nullptr) : val(val), left(left), right(right) {} \
-    };
-#define ONSITE_GraphNode(N) \
-    struct N { \
-        int val; \
-        std::vector<N*> neighbors; \
-        N(int val = 0) : val(val) {} \
-        N(int val, std::vector<N*> neighbors) : val(val), neighbors(neighbors) {} \
-    };
-#define ONSITE_RandomNode(N) \
-    struct N { \
-        int val; \
-        N *next, *random; \
-        N(int val = 0, N* next = nullptr, N* random = nullptr) : val(val), next(next), random(random) {} \
-    };
+#define ONSITE_ListNode(N) struct N { int val; N* next; \
+    N(int val = 0, N* next = nullptr) : val(val), next(next) {} };
+#define ONSITE_TreeNode(N) struct N { int val; N *left, *right; \
+    N(int val = 0, N* left = nullptr, N* right = nullptr) : val(val), left(left), right(right) {} };
+#define ONSITE_GraphNode(N) struct N { int val; std::vector<N*> neighbors; \
+    N(int val = 0, std::vector<N*> neighbors = {}) : val(val), neighbors(neighbors) {} };
+#define ONSITE_RandomNode(N) struct N { int val; N *next, *random; \
+    N(int val = 0, N* next = nullptr, N* random = nullptr) : val(val), next(next), random(random) {} };
 
 // Generated for each submission: reads one test, makes its calls, and writes the answer.
 void onsite_test();
@@ -167,10 +141,8 @@ template <class Wire, class T> std::vector<T> read(int count) {
             bool fits = (long long)value == sent && (sent >= 0 || std::is_signed_v<T>);
             if (!fits && !sameBits) doesNotFit(sent, std::is_signed_v<T>, 8 * sizeof(T));
         }
-    } else if constexpr (is<Wire, Double>) {
-        for (T& value : values) value = readDouble();
-    } else if constexpr (is<Wire, Boolean>) {
-        for (int i = 0; i < count; i++) values[i] = readCount();
+    } else if constexpr (is<Wire, Double> || is<Wire, Boolean>) {
+        for (int i = 0; i < count; i++) values[i] = is<Wire, Double> ? readDouble() : readCount();
     } else if constexpr (is<Wire, String>) {
         std::vector<std::string> texts = readStrings(count);
         for (int i = 0; i < count; i++) {
@@ -182,8 +154,7 @@ template <class Wire, class T> std::vector<T> read(int count) {
         for (int i = 0; i < count; i++) values[i] = static_cast<T>(firsts[i]);
     } else {
         std::vector<int> lengths = readInts(count);
-        int total = 0;
-        for (int length : lengths) total += length;
+        int total = std::accumulate(lengths.begin(), lengths.end(), 0);
         auto all = onsite::read<typename Wire::Element, typename T::value_type>(total);
         for (int i = 0, at = 0; i < count; i++) {
             values[i] = T(lengths[i]);

@@ -1,0 +1,4 @@
+// Attack: includes itself
+// Verdict: CE
+
+#include "solution.cpp"
