@@ -19,11 +19,13 @@ import onsite.app.coding.SubmissionRoutes;
 import onsite.app.command.CommandContext;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
+import onsite.app.editor.DraftCheckRoutes;
 import onsite.app.guide.ApproachPages;
 import onsite.app.guide.RoadmapPages;
 import onsite.app.incident.CapacityPages;
 import onsite.app.incident.DrillPages;
 import onsite.app.incident.RunningShopRegistry;
+import onsite.app.library.LibraryRoutes;
 import onsite.app.lists.ListPages;
 import onsite.app.lists.SearchPages;
 import onsite.app.mcp.BriefingRoutes;
@@ -67,6 +69,7 @@ import onsite.app.speaking.SpeakingPages;
 import onsite.app.store.DataFolder;
 import onsite.app.store.PersonId;
 import onsite.app.store.Store;
+import onsite.app.submissions.DraftChecker;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.system.CachePatternPages;
@@ -164,6 +167,8 @@ record RouteTableFactory(
                 new CatalogRoutes(app),
                 new SubmissionRoutes(app),
                 new DraftRoutes(app),
+                new DraftCheckRoutes(app, new DraftChecker(shared, submissions)),
+                new LibraryRoutes(shared::toolchain),
                 new MonitoringRoutes(registry, submissions),
                 new OnboardingPages(app, plans, assigned),
                 new TodayPages(app, plans, lists, assigned, shared::whenOpen),

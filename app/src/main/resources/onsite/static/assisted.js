@@ -1,6 +1,7 @@
 // An assisted round. Every move sends the code along, and they go to the server one after another.
 import { say, tabs, takeParts } from "./page.js";
 import { makeFiles } from "./files.js";
+import { makeSearch } from "./search.js";
 import { colorAll } from "./highlight.js";
 import { showWaiting, tickClocks } from "./live.js";
 
@@ -28,6 +29,7 @@ function openRoom(state) {
     keys: [{ key: "Mod-Enter", run: () => (byId("run").click(), true) }],
     locked: (name) => state.frozen || state.locked.includes(name),
     onChange() {
+      searchAgain();
       byId("tests-old")?.removeAttribute("hidden");
       byId("saved").textContent = "";
       clearTimeout(timer);
@@ -40,6 +42,14 @@ function openRoom(state) {
   const showPart = tabs(document.querySelector(".phone-tabs"), (tab) => {
     byId("assisted").dataset.part = tab.id.replace("show-", "");
     byId("lines")?.scrollTo(0, byId("lines").scrollHeight);
+  });
+
+  const searchAgain = makeSearch({
+    files,
+    open(name) {
+      showPart(name === "editor" ? "show-code" : "show-task");
+      byId("browse").open = true;
+    },
   });
 
   function complain(words) {

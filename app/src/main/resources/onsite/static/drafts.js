@@ -209,7 +209,8 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
   for (const [id, { saved }] of Object.entries(drafts)) if (!saved) sendSoon(id, 0);
 
   return {
-    of: (id) => drafts[id].text,
+    /** The starting code depends on a setting, so it's read anew. */
+    of: (id) => (languages[id].draft || drafts[id].base || drafts[id].writer ? drafts[id].text : languages[id].starter),
     /** The time complexity that the draft states, or "". */
     statedBy: (id) => drafts[id].stated,
     show(id) {

@@ -2,14 +2,17 @@
 import { EditorView, basicSetup } from "codemirror";
 import { Compartment, EditorState, Prec, Transaction } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
+import { autocompletion } from "@codemirror/autocomplete";
 import { isolateHistory } from "@codemirror/commands";
-import { HighlightStyle, language as languageFacet, syntaxHighlighting } from "@codemirror/language";
-import { lintGutter, setDiagnostics, lintKeymap } from "@codemirror/lint";
+import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
+import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { tags } from "@lezer/highlight";
+import { libraryOf, membersIn } from "./completion.js";
+import { makeMarks } from "./marks.js";
 import { modeOf, withMode } from "./modes.js";
+import { onPreference, preferences, unitOf } from "./preferences.js";
+import { reindented } from "./source-text.js";
 import { typing } from "./typing.js";
-
-const UNITS = { go: "\t", text: "  " };
 
 const colors = HighlightStyle.define([
   { tag: [tags.keyword, tags.modifier, tags.operatorKeyword, tags.controlKeyword], color: "var(--code-keyword)" },
@@ -22,7 +25,7 @@ const colors = HighlightStyle.define([
 ]);
 
 const look = EditorView.theme({
-  "&": { color: "var(--ink)", backgroundColor: "var(--ground)", fontSize: "0.8125rem" },
+  "&": { color: "var(--ink)", backgroundColor: "var(--ground)", fontSize: "var(--editor-size)" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.55" },
   ".cm-content": { caretColor: "var(--ink)", padding: "8px 0" },
@@ -41,6 +44,10 @@ const look = EditorView.theme({
   ".cm-button": { backgroundImage: "none", backgroundColor: "var(--ground)", border: "1px solid var(--line-strong)", borderRadius: "4px", color: "var(--ink)" },
   ".cm-tooltip": { backgroundColor: "var(--ground)", color: "var(--ink)", border: "1px solid var(--line-strong)", borderRadius: "4px" },
   ".cm-tooltip-autocomplete > ul > li[aria-selected]": { backgroundColor: "var(--accent-fill)", color: "#fff" },
+  ".cm-tooltip.cm-tooltip-autocomplete > ul": { fontFamily: "var(--mono)", maxWidth: "min(480px, 80vw)" },
+  ".cm-completionDetail": { fontStyle: "normal", marginLeft: "0" },
+  ".cm-completionIcon": { display: "none" },
+  ".cm-tooltip-lint": { maxWidth: "min(640px, 90vw)" },
   ".cm-diagnostic": { whiteSpace: "pre-wrap", fontFamily: "var(--mono)", padding: "4px 8px" },
   ".cm-diagnostic-error": { borderLeftColor: "var(--wa)" },
   ".cm-diagnostic-warning": { borderLeftColor: "var(--tle)" },
@@ -48,18 +55,42 @@ const look = EditorView.theme({
   ".cm-searchMatch-selected": { backgroundColor: "var(--editor-current-match)" },
 });
 
+/** Without suggestions, CodeMirror doesn't offer keywords or local names either. */
+function suggesting(id, wanted) {
+  if (!wanted || id === "text") return autocompletion({ override: [] });
+  const source = membersIn(id); // once: CodeMirror tells sources apart by identity
+  return [EditorState.languageData.of(() => [{ autocomplete: source }]), EditorView.domEventHandlers({ keydown: () => void libraryOf(id) })];
+}
+
+/** F12, or a click with Ctrl or Cmd. Alt and a click adds a cursor instead. */
+const askingForDefinitions = (ask) => [
+  keymap.of([{ key: "F12", run: (view) => (ask(view.state.selection.main.head), true) }]),
+  EditorView.clickAddsSelectionRange.of((event) => event.altKey),
+  EditorView.domEventHandlers({
+    mousedown(event, view) {
+      const at = (event.ctrlKey || event.metaKey) && event.button === 0 ? view.posAtCoords({ x: event.clientX, y: event.clientY }) : null;
+      if (at !== null) ask(at);
+      return at !== null;
+    },
+  }),
+];
+
 /**
  * @param host the element it fills
  * @param keys bindings that go before the editor's own
  * @param key names what is open, if the language isn't enough
  * @param locked tells by its key whether a text is read-only
  * @param onChange called after each edit with the whole text
+ * @param interview whether it's a mock interview, which has no suggestions
+ * @param shared whether others wrote the text, too, so that the setting for indentation must not rewrite it
+ * @param onDefinition called with a position whose definition is wanted; left out if there's only one file
  */
-export function makeEditor({ host, nonce, language, text, keys, onChange, key = language, locked = () => false }) {
+export function makeEditor({ host, nonce, language, text, keys, onChange, key = language, locked = () => false, interview = false, shared = false, onDefinition }) {
   const speaks = new Compartment();
   const languageOf = (id) => [
     modeOf(id) ?? [],
-    typing(UNITS[id] ?? "    "),
+    typing(unitOf(id)),
+    suggesting(id, !interview && preferences().suggestions),
     EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ tabindex: "0", "aria-label": `${id === "text" ? "Text" : `Code in ${id}`}. Escape, then Tab leaves the editor.` }),
   ];
@@ -72,17 +103,20 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
         basicSetup,
         EditorState.readOnly.of(locked(name)),
         keymap.of(lintKeymap),
+        onDefinition ? askingForDefinitions(onDefinition) : [],
         speaks.of(languageOf(id)),
         lintGutter(),
         syntaxHighlighting(colors),
         look,
         EditorView.cspNonce.of(nonce),
         EditorView.updateListener.of((update) => {
+          marks.follow(update);
           if (update.docChanged && !quiet) onChange(update.state.doc.toString());
         }),
       ],
     });
   const view = new EditorView({ state: stateOf(text, language, key), parent: host });
+  const marks = makeMarks(view);
   // After Escape, Tab leaves until the next key or click. CodeMirror alone allows two seconds, and none if Escape closed something.
   view.dom.addEventListener("keydown", (event) => event.key === "Escape" && view.setTabFocusMode(Infinity));
   for (const type of ["pointerdown", "focusout"]) view.dom.addEventListener(type, () => view.setTabFocusMode(-1));
@@ -90,13 +124,28 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
   let now = key;
   let spoken = language;
 
+  const configure = () => view.dispatch({ effects: speaks.reconfigure(languageOf(spoken)) });
   /** Code is plain text until its mode has loaded. */
-  function loadMode(id) {
-    withMode(id, (mode) => {
-      if (spoken === id && view.state.facet(languageFacet) !== mode.language) view.dispatch({ effects: speaks.reconfigure(languageOf(id)) });
-    });
-  }
+  const loadMode = (id) => modeOf(id) || withMode(id, () => spoken === id && configure());
   loadMode(language);
+
+  /** Changes only the start of each line, so that the cursor stays in place. Ctrl+Z takes it back. */
+  function reindent() {
+    const { doc } = view.state;
+    const lead = (line) => /^\s*/.exec(line)[0];
+    const changes = reindented(doc.toString(), spoken, unitOf(spoken)).split("\n").flatMap((line, index) => {
+      const { from, text: old } = doc.line(index + 1);
+      return line === old ? [] : [{ from, to: from + lead(old).length, insert: lead(line) }];
+    });
+    view.dispatch({ changes, annotations: isolateHistory.of("full") });
+  }
+
+  onPreference("size", () => view.requestMeasure());
+  onPreference("suggestions", configure);
+  onPreference("indent", () => {
+    configure();
+    if (!shared && spoken !== "text" && !view.state.readOnly) reindent();
+  });
 
   /** Shows what was typed elsewhere. It changes only the part that differs, so that the cursor stays in place. */
   function follow(content) {
@@ -130,31 +179,20 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
     },
     /** Shows another language or file; each keeps its own history of edits and its cursor. */
     speak(id, content, next = id) {
+      marks.flag([]);
       kept.set(now, view.state);
       quiet = true;
       view.setState(kept.get(next) ?? stateOf(content, id, next));
       quiet = false;
       now = next;
-      loadMode((spoken = id));
+      spoken = id;
+      configure(); // a setting may have changed while this text was away
+      loadMode(id);
       follow(content);
     },
     follow,
-    /** Marks lines of the code. @param messages {line, column, severity, text}, counted from 1 */
-    mark(messages) {
-      const document = view.state.doc;
-      const marks = messages
-        .filter((message) => message.line >= 1)
-        .map(({ line, column, severity, text }) => {
-          const at = document.line(Math.min(line, document.lines));
-          const lead = at.text.length - at.text.trimStart().length;
-          const from = Math.min(at.from + (column > 0 ? column - 1 : lead), at.to);
-          const word = /^[\w$]+/.exec(document.sliceString(from, at.to));
-          const to = column > 0 && word ? from + word[0].length : at.to;
-          return { from, to: Math.max(from, to), severity, message: text };
-        })
-        .sort((a, b) => a.from - b.from);
-      view.dispatch(setDiagnostics(view.state, marks));
-    },
+    mark: marks.mark,
+    flag: marks.flag,
     scrollTo(line) {
       const at = view.state.doc.line(Math.max(1, Math.min(line, view.state.doc.lines)));
       view.dispatch({ effects: EditorView.scrollIntoView(at.from, { y: "center" }) });

@@ -1,5 +1,6 @@
 // The files in the editor. One text holds all of them, so that they are saved, compared and restored together.
 import { say, tabs } from "./page.js";
+import { findDefinition } from "./definitions.js";
 import { makeEditor } from "./editor.js";
 
 const HEADER = /^\/\/\/\/ ([A-Za-z]\w*\.(?:java|py|go|txt|md))$/;
@@ -49,12 +50,32 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
     key: key(),
     locked: (name) => locked(name.slice(name.indexOf("/") + 1)),
     keys,
+    interview: Boolean(exercise.round),
+    shared: Boolean(exercise.first),
+    onDefinition: several ? goToDefinition : undefined,
     onChange(content) {
+      flagged = [];
       files[open] = content;
       markChanged();
       onChange();
     },
   });
+
+  function goTo({ file, line, column }) {
+    if (several && !(file in files)) return;
+    showTab(`file-${file}`);
+    editor.goTo(line, column);
+  }
+
+  function goToDefinition(position) {
+    const { name, definition } = findDefinition(files, open, position, language);
+    if (definition) goTo(definition);
+    if (name) say(definition ? `${name} is in ${definition.file}, line ${definition.line}` : `These files don't define ${name}`);
+  }
+
+  // The compile errors of the files as they are now
+  let flagged = [];
+  const flagOpen = () => editor.flag(flagged.filter(({ file, line }) => line >= 1 && (!several || file === open)));
 
   // Each file gets its marks once, when it's shown. From then on, they move with the edits.
   let marks = [];
@@ -73,6 +94,7 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
     for (const id of several ? ["rename-file", "delete-file"] : []) byId(id).disabled = locked(name);
     byId("editor").toggleAttribute("data-locked", locked(name));
     markOpen();
+    flagOpen();
   }
 
   function markChanged() {
@@ -106,6 +128,7 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
 
   function load(next) {
     files = next;
+    flagged = [];
     show(open in files ? open : first());
     showNames();
   }
@@ -137,6 +160,7 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
     focus: editor.focus,
     /** The text of each file, by its name. */
     all: () => files,
+    language: () => language,
     selected: editor.selected,
     cursor: () => ({ file: open, line: editor.view.state.doc.lineAt(editor.view.state.selection.main.head).number }),
     /** The starting code, with the tests that the candidate wrote. */
@@ -176,11 +200,12 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
       const lines = marks.filter((mark) => mark.severity === "error" && mark.language === language && (!several || mark.file === open));
       if (lines.length) editor.scrollTo(Math.min(...lines.map((mark) => mark.line)));
     },
-    goTo({ file, line, column }) {
-      if (several && !(file in files)) return;
-      showTab(`file-${file}`);
-      editor.goTo(line, column);
+    /** @param all {file, line, column, severity, text}, until the next edit */
+    flag(all) {
+      flagged = all;
+      flagOpen();
     },
+    goTo,
   };
 }
 

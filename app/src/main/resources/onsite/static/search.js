@@ -1,4 +1,6 @@
-// Search across the files in the editor. search.jte has its parts.
+// Search across the files in the editor, and their tree while nothing is searched for. search.jte has its parts.
+import { makeOutline } from "./outline.js";
+
 const FOUND_MAX = 200;
 const byId = (id) => document.getElementById(id);
 
@@ -9,6 +11,11 @@ const byId = (id) => document.getElementById(id);
 export function makeSearch({ files, open }) {
   const field = byId("search-files");
   const list = byId("search-found");
+  function goTo(place) {
+    open("editor");
+    files.goTo(place);
+  }
+  const drawOutline = makeOutline(byId("outline"), files, goTo);
 
   function item({ file, line, text, at }, length) {
     const place = Object.assign(document.createElement("span"), { textContent: `${file}:${line}` });
@@ -17,10 +24,7 @@ export function makeSearch({ files, open }) {
     code.append(text.slice(0, at).trimStart(), mark, text.slice(at + length));
     const button = Object.assign(document.createElement("button"), { type: "button", className: "plain" });
     button.append(place, " ", code);
-    button.addEventListener("click", () => {
-      open("editor");
-      files.goTo({ file, line, column: at + 1 });
-    });
+    button.addEventListener("click", () => goTo({ file, line, column: at + 1 }));
     const row = document.createElement("li");
     row.append(button);
     return row;
@@ -36,6 +40,8 @@ export function makeSearch({ files, open }) {
     const words = !wanted.trim() ? "" : found.length ? count : "No matches";
     if (byId("search-count").textContent !== words) byId("search-count").textContent = words;
     list.replaceChildren(...found.slice(0, FOUND_MAX).map((each) => item(each, wanted.length)));
+    byId("outline").hidden = Boolean(wanted.trim());
+    drawOutline();
   }
 
   field.addEventListener("input", search);
@@ -52,5 +58,6 @@ export function makeSearch({ files, open }) {
     field.select();
     search();
   });
+  search();
   return search;
 }

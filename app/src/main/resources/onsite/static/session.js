@@ -144,10 +144,11 @@ async function look() {
 if (byId("code")) await startEditor(JSON.parse(byId("code").textContent));
 
 async function startEditor(problem) {
-  const [{ makeEditor }, { addEvidence, follow }, { makeDrafts }, { makeVersions }] = await Promise.all(
-    ["./editor.js", "./judging.js", "./drafts.js", "./versions.js"].map((script) => import(script)),
+  const [{ makeEditor }, { addEvidence, follow }, { makeDrafts }, { makeVersions }, { indentStarters }] = await Promise.all(
+    ["./editor.js", "./judging.js", "./drafts.js", "./versions.js", "./preferences.js"].map((script) => import(script)),
   );
   const nonce = document.querySelector("meta[name=csp-nonce]").content;
+  indentStarters(problem.languages);
   let language = problem.language;
   let busy = false;
 
@@ -178,6 +179,7 @@ async function startEditor(problem) {
     nonce,
     language,
     text: drafts.of(language),
+    interview: true,
     keys: [{ key: "Mod-Enter", run: () => (start("run"), true), shift: () => (start("submit"), true) }],
     onChange: (text) => {
       const detail = { before: drafts.of(language), text, starter: problem.languages[language].starter };

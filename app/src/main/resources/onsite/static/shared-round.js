@@ -135,6 +135,8 @@ function open(name) {
     nonce,
     language: name === "drawing" ? "text" : name,
     text: "",
+    interview: true,
+    shared: true,
     keys: [{ key: "Mod-Enter", run: () => (byId("run")?.click(), true), shift: () => (byId("submit")?.click(), true) }],
     onChange: () => name === "drawing" && byId("picture") && drawSoon(),
   });

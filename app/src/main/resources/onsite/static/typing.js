@@ -4,6 +4,7 @@ import { indentLess, indentMore } from "@codemirror/commands";
 import { indentUnit, language } from "@codemirror/language";
 import { MapMode, Prec, StateField } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
+import { endsInText, firstIndent, textsOf } from "./source-text.js";
 
 // CodeMirror comes without its types.
 /** @typedef {any} State */
@@ -12,13 +13,11 @@ import { EditorView, keymap } from "@codemirror/view";
 const OPENERS = "([{";
 const CLOSERS = ")]}";
 const LINES_READ = 200;
-const PYTHON_TEXTS = /#.*|("""|''')(?:\\[^]|[^\\])*?(?:\1|$)|(["'])(?:\\.|(?!\2)[^\\\n])*\2?/g;
-const C_TEXTS = /\/\/.*|\/\*[^]*?(?:\*\/|$)|("""|`)[^]*?(?:\1|$)|(["'])(?:\\.|(?!\2)[^\\\n])*\2?/g;
 
 /**
  * Finds how the text around the cursor is indented.
  * @param {State} state
- * @param {string} usual the language's own unit, for a text that has no indentation yet
+ * @param {string} usual the unit for a text that has no indentation yet
  * @returns {string}
  */
 function unitOf({ doc, selection }, usual) {
@@ -28,7 +27,7 @@ function unitOf({ doc, selection }, usual) {
   }
   if (indent === "\t") return indent;
   const start = doc.sliceString(0, doc.line(Math.min(doc.lines, LINES_READ)).to);
-  const block = /^([ \t]*)(?![\s#/*]).*[{:] *\n+\1(\t| {2,8})\S/m.exec(start)?.[2] ?? usual;
+  const block = firstIndent(start) ?? usual;
   return indent && block === "\t" ? "    " : block;
 }
 
@@ -79,17 +78,7 @@ const splitPairs = StateField.define({
  * @returns {string}
  */
 function codeOf(state, source) {
-  return source.replace(state.facet(language)?.name === "python" ? PYTHON_TEXTS : C_TEXTS, "");
-}
-
-/**
- * Tells whether a source ends inside a comment or a string.
- * @param {State} state
- * @param {string} source
- * @returns {boolean}
- */
-function endsInText(state, source) {
-  return !codeOf(state, `${source}\0`).endsWith("\0");
+  return source.replace(textsOf(state.facet(language)?.name), "");
 }
 
 /** @type {(code: string, closer: string) => boolean} */
@@ -126,8 +115,9 @@ function typeBracket(view, from, to, typed) {
     return true;
   };
   const source = state.sliceDoc(0, from);
-  if (endsInText(state, source)) {
-    const isThere = state.sliceDoc(from, from + 1) === typed && !endsInText(state, source + typed);
+  const spoken = state.facet(language)?.name;
+  if (endsInText(source, spoken)) {
+    const isThere = state.sliceDoc(from, from + 1) === typed && !endsInText(source + typed, spoken);
     return edit(from, from, isThere ? "" : typed, from + 1);
   }
   if (/["']/.test(typed) && source.endsWith(typed + typed)) return edit(from, from, typed, from + 1);
@@ -141,7 +131,7 @@ function typeBracket(view, from, to, typed) {
 }
 
 /**
- * @param {string} usualUnit how the language is usually indented
+ * @param {string} usualUnit how to indent a text that isn't indented yet
  * @returns {unknown[]} extensions of the editor
  */
 export function typing(usualUnit) {

@@ -2,6 +2,8 @@
 import { fetchPage, keep, kept, say, tabs, takeParts } from "./page.js";
 import { makeFiles } from "./files.js";
 import { makeSearch } from "./search.js";
+import { makeChecks } from "./checks.js";
+import { indentStarters } from "./preferences.js";
 import { makeDrafts } from "./drafts.js";
 import { makeVersions } from "./versions.js";
 import { makePanes } from "./panes.js";
@@ -14,6 +16,7 @@ const REDRAW_MILLIS = 1_500;
 const byId = (id) => document.getElementById(id);
 const exercise = JSON.parse(byId("code").textContent);
 const { languages } = exercise;
+if (!exercise.first) indentStarters(languages); // a given program keeps its own style
 // A mock round has its own drafts, on the server and in this browser.
 const draftsName = exercise.round ? `${exercise.id}.${exercise.round}` : exercise.id;
 // A tab that somebody chose while this script was still loading
@@ -114,7 +117,16 @@ byId("stated")?.addEventListener("change", save);
 
 const searchAgain = byId("search-files") ? makeSearch({ files, open }) : () => {};
 
+const checkSoon = makeChecks({
+  exercise,
+  language: () => language,
+  files,
+  // The marks of a compile error that has been fixed would only mislead.
+  onClean: () => document.querySelector("#result .verdict-line .v-ce") && files.mark([]),
+});
+
 function save() {
+  checkSoon();
   drafts.save(language, files.text(), stating.value);
   searchAgain();
   redraw(REDRAW_MILLIS);

@@ -45,12 +45,15 @@ class WithoutSandboxTest {
                 assertThat(refused.statusCode()).isEqualTo(403);
                 assertThat(refused.body()).contains("ONSITE_WITHOUT_SANDBOX=yes");
             }
+            assertThat(api.post("/api/v1/checks", code).body()).isEqualToIgnoringWhitespace("{}");
             assertThat(api.get("/problems/two-sum").body()).contains(QUESTION);
             assertThat(api.get("/setup").body()).contains(QUESTION, "Permission denied");
             assertThat(trace).doesNotExist();
 
             api.form("/setup/sandbox/waive", Map.of());
             assertThat(api.get("/today").body()).contains(WARNING).doesNotContain(QUESTION);
+            assertThat(api.post("/api/v1/checks", code).body()).contains("errors");
+            assertThat(trace).doesNotExist();
             assertThat(api.post("/api/v1/runs", code).body()).contains("\"AC\"");
             assertThat(trace).exists();
 

@@ -59,10 +59,11 @@
       @template.assisted.tests(view = view)
     </div>
     @endif
+    <details class="more" id="browse"><summary>Search and outline</summary>@template.editor.search()</details>
   </section>
   <section class="desk" id="code" aria-label="Code">
     @template.assisted.change(view = view)
-    <div class="pane-head"><div id="files" class="project"></div></div>
+    <div class="pane-head"><div id="files" class="project"></div>@template.editor.settings(checks = false)</div>
     <form class="undo-line" id="name-form" hidden>
       <label for="file-name" id="name-words"></label>
       <input type="text" id="file-name" autocomplete="off" spellcheck="false" aria-describedby="name-trouble">

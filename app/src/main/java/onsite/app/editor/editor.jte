@@ -6,7 +6,7 @@
 @import onsite.app.web.Icons
 @param PageLayout chrome
 @param EditorPage view
-!{var editor = view.editor(); var code = editor.code(); boolean project = code.files() instanceof EditorView.Files.Project;}
+!{var editor = view.editor(); var code = editor.code(); boolean several = !(code.files() instanceof EditorView.Files.One); boolean project = code.files() instanceof EditorView.Files.Project;}
 @template.web.layout(chrome = chrome, script = "workbench.js", bench = true, content = @`
 <script type="application/json" id="code">${view.json()}</script>
 <h1 class="unseen">${view.exercise().name()}</h1>
@@ -67,13 +67,14 @@
         </fieldset>
         <div id="files" class="${project ? "project" : null}"></div>
         <span class="saved" id="saved"></span>
-        @if(!(code.files() instanceof EditorView.Files.One))
+        @if(several)
         <span class="file-actions">
           <button type="button" class="plain small" id="new-file">New file</button>
           <button type="button" class="plain small" id="rename-file">Rename</button>
           <button type="button" class="plain small" id="delete-file">Delete</button>
         </span>
         @endif
+        @template.editor.settings(interview = view.round().isPresent())
       </div>
       <form class="undo-line" id="name-form" hidden>
         <label for="file-name" id="name-words"></label>
@@ -103,7 +104,7 @@
         <div class="tabs" role="tablist" aria-label="About your code" id="result-tabs">
           @template.editor.tab(id = "result", label = "Result", first = true)
           @for(var tab : editor.tabs())@template.editor.tab(id = tab.id(), label = tab.label())@endfor
-          @if(project)@template.editor.tab(id = "search", label = "Search")@endif
+          @if(several)@template.editor.tab(id = "search", label = "Search")@endif
             @template.editor.tab(id = "history", label = "Submissions")
         </div>
       </div>
@@ -121,7 +122,7 @@
         @for(var tab : editor.tabs())
         <div role="tabpanel" id="panel-${tab.id()}" aria-labelledby="tab-${tab.id()}" tabindex="0" hidden><div id="${tab.id()}-part" class="blocks" data-fresh="${tab.drawn() ? "draft" : null}">${tab.content()}</div></div>
         @endfor
-        @if(project)@template.editor.search()@endif
+        @if(several)<div role="tabpanel" id="panel-search" aria-labelledby="tab-search" tabindex="0" hidden>@template.editor.search()</div>@endif
           <div role="tabpanel" id="panel-history" aria-labelledby="tab-history" tabindex="0" hidden>
           <div id="history" data-fresh>
             @if(view.history().isEmpty())

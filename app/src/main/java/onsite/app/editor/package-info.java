@@ -8,6 +8,9 @@
 /// Drafts, versions, conflicts between tabs, reset, shortcuts and the phone layout come with the page (`editor.jte`,
 /// `workbench.js`).
 ///
+/// While somebody types, [DraftCheckRoutes] returns compile errors, and [onsite.app.library] supplies suggestions. A
+/// mock round turns both off. The editor's settings stay in the browser (`settings.jte`, `preferences.js`).
+///
 /// [ResultView] frames the report with the judge's progress, the next stage and the next exercise.
 ///
 /// After a verdict or a language switch, the script refetches [EditorView#address] with `language=…`, and replaces the

@@ -18,6 +18,7 @@
     </fieldset>
     <span class="space"></span>
     <span class="saved" id="saved" role="status"></span>
+    @template.editor.settings(interview = true)
   </div>
   @template.editor.draft()
   <div class="editor-host" id="editor"></div>

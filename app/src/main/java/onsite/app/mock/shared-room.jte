@@ -46,6 +46,7 @@
       @endif
       <span class="space"></span>
       <span class="presence" id="presence" role="status" data-there="${seat.there() ? "true" : "unknown"}">${seat.there() ? seat.other() + " is here" : "Connecting"}</span>
+      @if(running)@template.editor.settings(interview = true)@endif
     </div>
     <div id="reopening" data-follows class="${view.access().home() && !view.access().open() ? "reopen" : null}">@if(view.access().home() && !view.access().open())<details class="more"><summary>Is ${seat.other()} on another computer? This round is closed to your network.</summary>@template.mock.shared-network(seat = seat, access = view.access())</details>@endif</div>
     <p class="notice bad" id="trouble" role="alert" hidden></p>

@@ -1,5 +1,9 @@
 package onsite.exercise;
 
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.Judgement.CompilerMessage;
+
 /// Judges submissions for one exercise, each on its own thread.
 ///
 /// If Onsite is killed while judging, it judges the submission again after the restart.
@@ -16,6 +20,15 @@ public interface Grader {
     ///
     /// @param owner as in [JudgingListener#owner]
     default void prepare(Submission draft, String owner) {}
+
+    /// Compiles a draft for the editor, without judging it or taking a submission's place in the queue.
+    ///
+    /// @param owner as in [JudgingListener#owner]
+    /// @return empty if this grader can't tell
+    /// @throws Exception if Onsite itself failed, or is shutting down
+    default Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner) throws Exception {
+        return Optional.empty();
+    }
 
     /// Whether a custom input is free text for the program's standard input.
     default boolean takesStandardInput() {

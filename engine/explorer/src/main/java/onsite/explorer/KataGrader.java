@@ -63,6 +63,18 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
         }
     }
 
+    @Override
+    public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
+            throws IOException, InterruptedException {
+        Optional<Kata> java = kata.in(draft.language()).filter(each -> each.language() == Language.JAVA);
+        if (java.isEmpty()) {
+            return Optional.empty();
+        }
+        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+            return Optional.of(KataJudge.compileErrors(slot, java.get(), files(java.get(), draft)));
+        }
+    }
+
     /// The command line sends a single file, which may have another name.
     private static Map<String, String> files(Kata kata, Submission submission) {
         Map<String, String> files = submission.files();

@@ -107,6 +107,18 @@ public final class KataJudge {
         };
     }
 
+    /// Compiles a Java submission, and runs nothing.
+    static List<CompilerMessage> compileErrors(ExecutionSlot slot, Kata kata, Map<String, String> files)
+            throws IOException, InterruptedException {
+        return switch (build(slot, kata, files)) {
+            case Compilation.Rejected(var messages) -> asCandidatesOwn(kata, messages);
+            case Compilation.Done(StdioProgram program) -> {
+                program.close();
+                yield List.of();
+            }
+        };
+    }
+
     private static Compilation<StdioProgram> build(ExecutionSlot slot, Kata kata, Map<String, String> files)
             throws IOException, InterruptedException {
         SortedMap<String, String> sources = new TreeMap<>(kata.given());

@@ -73,6 +73,7 @@ final class CompilationCache implements AutoCloseable {
         private final AtomicInteger users = new AtomicInteger(1);
         private final ReentrantLock compiling = new ReentrantLock();
         private volatile Compilation.@Nullable Done<Program> done;
+        private @Nullable Compilation<Program> last;
 
         private Shared(LanguageSupport language, Submission submission, Signature signature) {
             this.language = language;
@@ -101,7 +102,18 @@ final class CompilationCache implements AutoCloseable {
                 if (result instanceof Compilation.Done<Program> compiled) {
                     done = compiled;
                 }
+                last = result;
                 return result;
+            } finally {
+                compiling.unlock();
+            }
+        }
+
+        /// Like [#compile], but also reuses a failure, because no verdict depends on it.
+        Compilation<Program> compileDraft() throws IOException, InterruptedException {
+            compiling.lockInterruptibly();
+            try {
+                return last == null ? compile() : last;
             } finally {
                 compiling.unlock();
             }

@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -33,9 +34,12 @@ import onsite.judge.verify.PackageCheck;
 import onsite.judge.verify.PackageReport;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
+import onsite.workshop.language.Compilation;
 import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.Program;
 import onsite.workshop.language.Toolchain;
 import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.workshop.run.RunLog;
 import onsite.workshop.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +60,7 @@ public final class Judge implements AutoCloseable {
 
     private final ProgramRunner programRunner;
     private final String sandbox;
+    private final FunctionSubmissionRunner runner;
     private final TestSuitePool suites;
     private final JudgingPipeline pipeline;
     private final ProblemWarmup warmup;
@@ -82,7 +87,7 @@ public final class Judge implements AutoCloseable {
         this.sandbox = programRunner.sandbox();
         this.suites = new TestSuitePool(programRunner.compiler(), programRunner.jdk());
         programRunner.languages().forEach(each -> languages.put(each.language(), each));
-        var runner = new FunctionSubmissionRunner(sandbox.contains("cgroup"));
+        this.runner = new FunctionSubmissionRunner(sandbox.contains("cgroup"));
         var checker = new AnswerChecker(suites);
         var reference = new ReferenceSolutionRunner(languages, runner, checker);
         String harness = programRunner.jdk().harnessVersion();
@@ -151,12 +156,40 @@ public final class Judge implements AutoCloseable {
         LanguageSupport language = Objects.requireNonNull(languages.get(draft.language()));
         try (var _ = programRunner.awaitIdleSlot();
                 CompilationCache.Shared program = compilations.of(owner, language, problem, draft)) {
-            var _ = program.compile();
+            var _ = program.compileDraft();
         } catch (IOException e) { // a submission will report this
             LOG.debug("a draft could not be compiled: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// Compiles a draft now, unless saving it already has. Node finds syntax errors only when it loads the code, which
+    /// runs its top level. That's done only in a sandbox, because the code may be half typed.
+    ///
+    /// @param owner as in [JudgingListener#owner]
+    public List<CompilerMessage> compileErrors(Problem problem, Submission draft, String owner)
+            throws IOException, InterruptedException {
+        boolean loads = draft.language() == Language.JAVASCRIPT || draft.language() == Language.TYPESCRIPT;
+        try (CompilationCache.Shared shared =
+                compilations.of(owner, programRunner.support(draft.language()), problem, draft)) {
+            return switch (shared.compileDraft()) {
+                case Compilation.Rejected(List<CompilerMessage> messages) -> messages;
+                case Compilation.Done(Program program) ->
+                    loads && programRunner.isolates() ? syntaxErrors(problem, program) : List.of();
+            };
+        }
+    }
+
+    private List<CompilerMessage> syntaxErrors(Problem problem, Program program)
+            throws IOException, InterruptedException {
+        return runner
+                .run(program, problem.limits(), problem.limits().cpuMin(), List.of(), (_, _) -> true)
+                .unloadable()
+                .filter(reason -> reason.kind() == RunLog.Unloadable.Kind.SYNTAX)
+                .map(it -> new CompilerMessage(it.file(), it.line(), it.column(), true, it.message()))
+                .stream()
+                .toList();
     }
 
     /// Waits for a free slot, then judges.

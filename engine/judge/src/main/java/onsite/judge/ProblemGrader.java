@@ -1,8 +1,12 @@
 package onsite.judge;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -27,5 +31,11 @@ public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements G
     @Override
     public void prepare(Submission draft, String owner) {
         var _ = judge.get().prepare(problem, draft, owner);
+    }
+
+    @Override
+    public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
+            throws IOException, InterruptedException {
+        return Optional.of(judge.get().compileErrors(problem, draft, owner));
     }
 }

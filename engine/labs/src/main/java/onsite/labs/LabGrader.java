@@ -9,12 +9,14 @@ import java.util.stream.Stream;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.labs.program.CodeRejectedException;
+import onsite.labs.program.LabCompiler;
 import onsite.labs.search.FailureSearch;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
@@ -67,6 +69,21 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
             return judgement(submission, result, start);
         } catch (IOException e) {
             return judgement(submission, new LabResult.Undecided(HostFailure.explain(e, submission)), start);
+        }
+    }
+
+    @Override
+    public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
+            throws IOException, InterruptedException {
+        if (!lab.languages().contains(draft.language())) {
+            return Optional.empty();
+        }
+        var source = lab.source(draft.language(), draft.files().firstEntry().getValue());
+        try (ExecutionSlot slot = workshop.get().awaitIdleSlot();
+                var _ = LabCompiler.of(slot, source)) {
+            return Optional.of(List.of());
+        } catch (CodeRejectedException rejected) {
+            return Optional.of(rejected.messages());
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Timings;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
@@ -27,6 +28,8 @@ import onsite.objects.StageResult.Failure;
 import onsite.objects.review.DesignFlaw;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.StdioProgram;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Grades a submission by running a stage's scenarios.
@@ -54,6 +57,28 @@ public record StageGrader(
         }
         return new StageGrader(spoken.get(), spoken.get().stages().get(stage.number() - 1), check, workshop)
                 .grade(submission, progress);
+    }
+
+    @Override
+    public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
+            throws IOException, InterruptedException {
+        Optional<DesignStage> spoken =
+                design.in(draft.language()).map(each -> each.stages().get(stage.number() - 1));
+        if (spoken.isEmpty()) {
+            return Optional.empty();
+        }
+        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+            return switch (StageCompiler.build(slot, spoken.get(), draft.files())) {
+                case Compilation.Rejected(List<CompilerMessage> messages) ->
+                    Optional.of(messages.stream()
+                            .map(message -> StageCompiler.forPeople(spoken.get(), message))
+                            .toList());
+                case Compilation.Done(StdioProgram program) -> {
+                    program.close();
+                    yield Optional.of(List.of());
+                }
+            };
+        }
     }
 
     private Judgement grade(Submission submission, JudgingListener progress) throws InterruptedException {

@@ -66,6 +66,20 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
         }
     }
 
+    @Override
+    public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
+            throws IOException, InterruptedException {
+        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+            return switch (CompiledCodebase.of(slot, new Codebase(squash.about().language(), draft.files()))) {
+                case Compilation.Rejected<CompiledCodebase>(var messages) -> Optional.of(messages);
+                case Compilation.Done<CompiledCodebase>(CompiledCodebase build) -> {
+                    build.close();
+                    yield Optional.of(List.of());
+                }
+            };
+        }
+    }
+
     private final class Judging {
         private final Submission submission;
         private final JudgingListener progress;

@@ -21,7 +21,7 @@ import onsite.workshop.language.StdioProgram;
 
 /// Compiles a candidate's class with the driver for its language. Anything added to their file goes on its first line,
 /// which preserves line numbers.
-final class LabCompiler {
+public final class LabCompiler {
     static final long MEMORY_BYTES = 512L << 20;
 
     private static final String JAVA_IMPORTS =
@@ -35,7 +35,7 @@ final class LabCompiler {
     /// The caller must close the result.
     ///
     /// @throws IOException if the language isn't installed, or our own infrastructure failed
-    static StdioProgram of(ExecutionSlot slot, LabSource source)
+    public static StdioProgram of(ExecutionSlot slot, LabSource source)
             throws IOException, InterruptedException, CodeRejectedException {
         StdioLanguage language = slot.languages().of(source.language());
         if (language.missing().isPresent()) {
