@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")
 public record DoctorCommand(CommandContext context) implements Runnable {
-    private static final int LABEL = 10;
+    private static final int LABEL = 11;
 
     @Override
     public void run() {
