@@ -41,7 +41,7 @@ public sealed class JudgeCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = {"the solution; for a bug squash or a Kattis package, also a folder"})
+            description = {"the solution, or its folder"})
     private List<Path> files = new ArrayList<>();
 
     @ArgGroup
@@ -190,10 +190,10 @@ public sealed class JudgeCommand implements Callable<Integer> {
         if (files.size() > 1) {
             throw new BadInputException("Name one file. A solution to this problem is a single file.");
         }
-        Path file = SubmittedFiles.onlySource(files.getFirst());
-        SourceFile source = SourceFile.read(file);
+        SourceFile source = SourceFile.read(SubmittedFiles.onlySource(files.getFirst(), language));
         Language spoken = source.language(language);
-        Problem problem = this instanceof Submit ? new ProblemFinder(context).inCatalog(problem(file)) : problem(file);
+        Problem problem =
+                this instanceof Submit ? new ProblemFinder(context).inCatalog(problem(source)) : problem(source);
         Submission submission = source.submission(problem.id(), spoken).withStatedTime(stated);
         return Optional.of(
                 new CliJudgeRequest(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly, saving));
@@ -222,11 +222,11 @@ public sealed class JudgeCommand implements Callable<Integer> {
                 : ProblemFinder.packageOf(files.getFirst()).filter(KattisPackage::isOne);
     }
 
-    private Problem problem(Path file) {
+    private Problem problem(SourceFile source) {
         var finder = new ProblemFinder(context);
         if (where != null && where.problem != null) {
             return finder.bySlug(where.problem);
         }
-        return where != null && where.directory != null ? finder.inPackage(where.directory) : finder.around(file);
+        return where != null && where.directory != null ? finder.inPackage(where.directory) : finder.around(source);
     }
 }

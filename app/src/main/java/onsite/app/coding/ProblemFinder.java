@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
+import onsite.app.command.SourceFile;
 import onsite.app.terminal.BadInputException;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.PackageReadResult;
@@ -104,9 +105,10 @@ public record ProblemFinder(CommandContext context) {
                 .findFirst();
     }
 
-    /// Infers a file's problem from, in order: the package that contains it; its folder's name, which `start` sets
-    /// to the slug; a LeetCode number or slug in the name of the file or its folder.
-    Problem around(Path file) {
+    /// Infers a file's problem from, in order: the package that contains it; a plugin's header; its folder's name,
+    /// which `start` sets to the slug; a LeetCode number or slug in the name of the file or its folder.
+    Problem around(SourceFile source) {
+        Path file = source.path();
         Optional<Path> folder = packageOf(file);
         if (folder.isPresent()) {
             return inPackage(folder.get());
@@ -116,7 +118,9 @@ public record ProblemFinder(CommandContext context) {
                 ? ""
                 : parent.getFileName().toString();
         String stem = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
-        return named(name)
+        return LeetCodeNumberParser.aliasInHeader(source.lenientText())
+                .map(this::withAlias)
+                .or(() -> named(name))
                 .or(() -> inName(stem, name))
                 .orElseThrow(() -> new BadInputException("Which problem does " + file + " solve? Add --problem SLUG."));
     }

@@ -41,7 +41,7 @@ public final class StartCommand implements Runnable {
             description = "the problem, or a name such as lab:like-counter, object:chat or squash:letters")
     private String slug = "";
 
-    @Option(names = "--lang", paramLabel = "L", description = "java, python or go; not needed for a bug squash")
+    @Option(names = "--lang", paramLabel = "L", description = Language.IDS + "; not needed for a bug squash")
     private String language = "";
 
     @Option(names = "--dir", paramLabel = "D", description = "the folder; by default, a new one named SLUG")
@@ -62,10 +62,12 @@ public final class StartCommand implements Runnable {
         Optional<ExerciseIdArgument> other = ExerciseIdArgument.named(context, slug);
         if (other.isPresent()) {
             CliAdapter exercise = other.get().text().orElseThrow(this::unknown);
+            Language spoken = spoken(exercise.language());
+            LanguageLookup.requireOffered(exercise.id(), spoken, BadInputException::new);
             if (stage == 1) {
-                start(exercise, spoken(exercise.language()));
+                start(exercise, spoken);
             } else {
-                advance(exercise, spoken(exercise.language()));
+                advance(exercise, spoken);
             }
         } else if (stage != 1) {
             throw withoutHandout();

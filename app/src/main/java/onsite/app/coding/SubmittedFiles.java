@@ -40,22 +40,35 @@ record SubmittedFiles(List<Path> given, String named) {
             return new SubmittedFiles(List.of(given.getFirst().toAbsolutePath().resolveSibling("")), named)
                     .to(exercise);
         }
-        SortedMap<String, String> texts = texts(file -> isSource(name(file)) || extra.contains(name(file)));
+        SortedMap<String, String> texts = texts(file -> isSource(file, Language::isCore) || extra.contains(name(file)));
         String first = texts.keySet().stream()
                 .filter(name -> !extra.contains(name))
                 .findFirst()
-                .orElseThrow(() -> new BadInputException("There's no source code in " + given.getFirst() + "."));
-        return submission(exercise.id(), SourceFile.language(Path.of(first), named), texts);
+                .orElseThrow(() -> new BadInputException(
+                        "There's no source code in Java, Python or Go in " + given.getFirst() + "."));
+        Language language = SourceFile.language(Path.of(first), named);
+        LanguageLookup.requireOffered(exercise.id(), language, BadInputException::new);
+        return submission(exercise.id(), language, texts);
     }
 
-    /// The source file of a folder that has exactly one; otherwise the path itself.
-    static Path onlySource(Path path) {
-        List<Path> sources = Files.isDirectory(path) ? inside(path, file -> isSource(name(file))) : List.of();
+    /// The solution in a folder that has exactly one; otherwise the path itself. Files in the named language come
+    /// first, then those in Java, Python or Go, so that a stray script doesn't count.
+    static Path onlySource(Path path, String named) {
+        if (!Files.isDirectory(path)) {
+            return path;
+        }
+        Predicate<Language> isNamed =
+                language -> !named.isEmpty() && language == LanguageLookup.named(named, BadInputException::new);
+        List<Path> sources = Stream.<Predicate<Language>>of(isNamed, Language::isCore, _ -> true)
+                .map(wanted -> inside(path, file -> isSource(file, wanted)))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         return sources.size() == 1 ? sources.getFirst() : path;
     }
 
-    private static boolean isSource(String name) {
-        return Language.ofFileName(name).isPresent() && !isLeftBehind(name);
+    private static boolean isSource(Path file, Predicate<Language> wanted) {
+        return LanguageLookup.ofFileName(name(file)).filter(wanted).isPresent() && !isLeftBehind(name(file));
     }
 
     /// For a Kattis package, whose submissions may include files of any kind.
@@ -120,7 +133,12 @@ record SubmittedFiles(List<Path> given, String named) {
 
     private Language languageFor(Map<String, String> files) {
         if (!named.isEmpty()) {
-            return LanguageLookup.named(named, BadInputException::new);
+            Language language = LanguageLookup.named(named, BadInputException::new);
+            if (!language.isCore()) {
+                throw new BadInputException(
+                        "For Kattis packages, Onsite supports Java, Python and Go, but not " + language.label() + ".");
+            }
+            return language;
         }
         List<Language> languages = files.keySet().stream()
                 .flatMap(name -> KattisPackage.languageOf(name).stream())
@@ -140,7 +158,8 @@ record SubmittedFiles(List<Path> given, String named) {
 
     private static void requireSupported(String name) {
         KattisPackage.unsupportedLanguageOf(name).ifPresent(language -> {
-            throw new BadInputException(name + " is in " + language + ". Onsite supports Java, Python and Go.");
+            throw new BadInputException(
+                    name + " is in " + language + ". For Kattis packages, Onsite supports Java, Python and Go.");
         });
     }
 }

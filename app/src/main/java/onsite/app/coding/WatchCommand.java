@@ -19,6 +19,7 @@ import onsite.app.command.CommandContext;
 import onsite.app.command.ServerClient;
 import onsite.app.command.SourceFile;
 import onsite.app.context.CliAdapter;
+import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.exercise.Language;
@@ -40,7 +41,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(paramLabel = "FILE", description = "the solution, or the folder of a bug squash or an object design")
+    @Parameters(paramLabel = "FILE", description = "the solution, or its folder")
     private Path file = Path.of("");
 
     @Option(names = "--problem", paramLabel = "SLUG", description = "not needed for a file inside a package")
@@ -148,15 +149,18 @@ public final class WatchCommand implements Callable<Integer> {
             return new Watched(
                     () -> files.to(other.get()), Optional.empty(), other.get().text());
         }
-        Language spoken = SourceFile.read(file).language(language);
+        file = SubmittedFiles.onlySource(file, language);
+        SourceFile source = SourceFile.read(file);
+        Language spoken = source.language(language);
         if (other.isPresent()) {
+            LanguageLookup.requireOffered(other.get().id(), spoken, BadInputException::new);
             return new Watched(
                     () -> SourceFile.read(file).submission(other.get().id(), spoken),
                     Optional.empty(),
                     other.get().text());
         }
         var finder = new ProblemFinder(context);
-        Problem found = slug.isEmpty() ? finder.around(file) : finder.bySlug(slug);
+        Problem found = slug.isEmpty() ? finder.around(source) : finder.bySlug(slug);
         Problem problem = submits ? finder.inCatalog(found) : found;
         return new Watched(
                 () -> SourceFile.read(file).submission(problem.id(), spoken), Optional.of(problem), Optional.empty());

@@ -3,11 +3,13 @@ package onsite.app.command;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.app.text.TextFileDecoder;
@@ -19,6 +21,9 @@ import onsite.exercise.Submission;
 ///
 /// @param bytes raw; not yet validated as text
 public record SourceFile(Path path, ByteBuffer bytes) {
+    private static final Pattern CODE_START =
+            Pattern.compile("\\W*(?:@lc code=(?:start|begin)|leetcode submit region begin).*");
+    private static final Pattern CODE_END = Pattern.compile("\\W*(?:@lc code=end|leetcode submit region end).*");
 
     /// @throws BadInputException when it is missing, too large or unreadable
     public static SourceFile read(Path path) {
@@ -38,16 +43,17 @@ public record SourceFile(Path path, ByteBuffer bytes) {
     }
 
     /// Wraps the file in a submission. A file name that is invalid, or doesn't match the language, is replaced by
-    /// the language's default.
+    /// the language's default. Of a plugin's file, only the [#markedCode] is submitted.
     ///
     /// @throws BadInputException if the file is empty, binary or not UTF-8
     public Submission submission(ExerciseId exercise, Language language) {
+        LanguageLookup.requireOffered(exercise, language, BadInputException::new);
         String given = String.valueOf(path.getFileName());
         boolean kept = Submission.isValidFileName(given)
                 && Language.ofFileName(given).filter(language::equals).isPresent();
         String name = kept ? given : language.fileName();
         try {
-            String text = TextFileDecoder.utf8(bytes);
+            String text = markedCode(TextFileDecoder.utf8(bytes));
             return new Submission(exercise, language, new TreeMap<>(Map.of(name, text)), Optional.empty());
         } catch (CharacterCodingException e) {
             String is = isBinary() ? " is binary" : " isn't in UTF-8";
@@ -60,6 +66,28 @@ public record SourceFile(Path path, ByteBuffer bytes) {
                             : path + ": " + message + ".",
                     e);
         }
+    }
+
+    /// The code that a LeetCode plugin for VS Code or IntelliJ would submit: all other lines become empty, so line
+    /// numbers stay the same. Without a pair of markers, it's the whole text.
+    public static String markedCode(String text) {
+        var code = new StringBuilder();
+        boolean isInside = false;
+        boolean isMarked = false;
+        for (String line : text.lines().toList()) {
+            if (isInside && CODE_END.matcher(line).matches()) {
+                isInside = false;
+                isMarked = true;
+            }
+            code.append(isInside ? line : "").append('\n');
+            isInside |= CODE_START.matcher(line).matches();
+        }
+        return isMarked ? code.toString() : text;
+    }
+
+    /// The text, with replacement characters for whatever isn't UTF-8.
+    public String lenientText() {
+        return StandardCharsets.UTF_8.decode(bytes.duplicate().rewind()).toString();
     }
 
     /// Whether the file contains control characters other than whitespace.
@@ -83,8 +111,8 @@ public record SourceFile(Path path, ByteBuffer bytes) {
             return LanguageLookup.named(named, BadInputException::new);
         }
         String name = String.valueOf(path.getFileName());
-        return Language.ofFileName(name)
-                .orElseThrow(() -> new BadInputException(
-                        "Which language is " + name + "? Rename it to end in .java, .py or .go, or add --lang."));
+        return LanguageLookup.ofFileName(name)
+                .orElseThrow(() -> new BadInputException("Which language is " + name
+                        + "? Rename it to end in .java, .py, .go, .cpp, .js or .ts, or add --lang."));
     }
 }

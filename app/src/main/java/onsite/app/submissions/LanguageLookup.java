@@ -1,8 +1,11 @@
 package onsite.app.submissions;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ComplexityClass;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.Toolchain;
@@ -11,10 +14,36 @@ import onsite.workshop.language.Toolchain;
 ///
 /// Each `refusal` turns an error message into the exception that the caller throws.
 public final class LanguageLookup {
+    /// Other names and file extensions.
+    private static final Map<String, Language> ALIASES = Map.of(
+            "python3", Language.PYTHON,
+            "golang", Language.GO,
+            "c++", Language.CPP,
+            "cc", Language.CPP,
+            "cxx", Language.CPP,
+            "mjs", Language.JAVASCRIPT,
+            "cjs", Language.JAVASCRIPT);
+
     private LanguageLookup() {}
+
+    /// By its extension, including the less common ones, such as `.cc`.
+    public static Optional<Language> ofFileName(String name) {
+        return Language.ofFileName(name)
+                .or(() -> Optional.ofNullable(ALIASES.get(name.replaceFirst("^.*\\.|^.*", ""))));
+    }
+
+    /// Refuses C++, JavaScript and TypeScript for anything but a coding problem.
+    public static void requireOffered(
+            ExerciseId exercise, Language language, Function<String, RuntimeException> refusal) {
+        if (!language.isCore() && !exercise.is(ExerciseId.PROBLEM)) {
+            throw refusal.apply(
+                    "You can use " + language.label() + " for coding problems, but not for " + exercise + ".");
+        }
+    }
 
     public static Language named(String id, Function<String, RuntimeException> refusal) {
         return Language.of(id)
+                .or(() -> ofFileName("." + id).filter(_ -> !id.contains(".")))
                 .orElseThrow(() -> refusal.apply(
                         ErrorText.quoted(id) + " isn't a language that Onsite supports. Use " + Language.IDS + "."));
     }

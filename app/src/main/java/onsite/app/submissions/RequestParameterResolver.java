@@ -78,6 +78,8 @@ public record RequestParameterResolver(
     public Submission submission(ObjectNode body) {
         ExerciseId exercise = exercise(RequestBody.text(body, "problem"));
         Language language = language(RequestBody.text(body, "language"));
+        LanguageLookup.requireOffered(
+                exercise, language, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
         LanguageLookup.require(
                 toolchains.apply(language),
                 language,

@@ -143,8 +143,11 @@ class KattisCommandTest {
     @Test
     void aLanguageInWhichSubmissionsAreNotJudgedIsNamed() throws IOException {
         assertRefused(
-                judge(write("x.cpp", "int main() {}\n")), "x.cpp is in C++. Onsite supports Java, Python and Go.");
-        assertRefused(judge(write("x.rs", "fn main() {}\n")), "x.rs is in Rust. Onsite supports Java, Python and Go.");
+                judge(write("x.cpp", "int main() {}\n")),
+                "x.cpp is in C++. For Kattis packages, Onsite supports Java, Python and Go.");
+        assertRefused(
+                judge(write("x.rs", "fn main() {}\n")),
+                "x.rs is in Rust. For Kattis packages, Onsite supports Java, Python and Go.");
     }
 
     private static String kattis(String path) {
