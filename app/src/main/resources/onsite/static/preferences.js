@@ -7,7 +7,9 @@ const KEY = "onsite.editor.";
 const UNITS = { 2: "  ", 4: "    ", tab: "\t" };
 /** @type {Record<string, string>} */
 const USUAL_UNITS = { go: "\t", text: "  " };
-const FONT_SIZE = 13;
+const FONT_SIZE = 12;
+/** In pixels, unless the browser enlarges all text. The editor then grows with it. */
+const ROOT_FONT_SIZE = 15;
 
 /** @type {Record<string, string | null>} What was chosen on this page, in case the browser can't store it. */
 const chosen = {};
@@ -40,7 +42,7 @@ export function indentStarters(languages) {
   }
 }
 
-const showSize = () => document.documentElement.style.setProperty("--editor-size", `${preferences().size / 16}rem`);
+const showSize = () => document.documentElement.style.setProperty("--editor-size", `${preferences().size / ROOT_FONT_SIZE}rem`);
 onPreference("size", showSize);
 showSize();
 

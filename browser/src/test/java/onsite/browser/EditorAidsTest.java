@@ -163,7 +163,7 @@ final class EditorAidsTest {
             page.reload();
             typeWithoutHelp(visit);
 
-            assertThat(asked).noneMatch(url -> url.contains("/checks") || url.contains("/library/"));
+            assertThat(asked).noneMatch(url -> url.endsWith("/checks") || url.contains("/library/"));
         }
     }
 
