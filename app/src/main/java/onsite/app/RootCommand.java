@@ -15,6 +15,7 @@ import onsite.app.cards.CardsExportCommand;
 import onsite.app.cards.CardsImportCommand;
 import onsite.app.career.ImportApplicationsCommand;
 import onsite.app.codereview.ListReviewsCommand;
+import onsite.app.coding.CompletionCommand;
 import onsite.app.coding.GenerateTestsCommand;
 import onsite.app.coding.JudgeCommand;
 import onsite.app.coding.ProblemsCommand;
@@ -151,6 +152,7 @@ public final class RootCommand implements Callable<Integer> {
                 .addSubcommand(new ProblemsCommand(context))
                 .addSubcommand(new StartCommand(context))
                 .addSubcommand(new WatchCommand(context))
+                .addSubcommand(new CompletionCommand(context))
                 .addSubcommand(new GenerateTestsCommand(context))
                 .addSubcommand(new AssistantCommand(context))
                 .addSubcommand(content)

@@ -3,8 +3,10 @@ package onsite.app.coding;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +19,6 @@ import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.workshop.language.StarterCode;
 import onsite.workshop.sandbox.ShellQuoting;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -98,9 +99,29 @@ public final class StartCommand implements Runnable {
     }
 
     private void start(Problem problem, Language spoken) {
-        Path file = folder(slug).resolve(spoken.fileName());
-        write(file, StarterCode.of(problem.signature(), spoken));
+        Path folder = folder(slug);
+        Path file = folder.resolve(spoken.fileName());
+        var project = new IdeProject(problem, spoken);
+        write(file, project.solution());
+        var kept = new ArrayList<String>();
+        project.files().forEach((name, text) -> {
+            if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                kept.add(name);
+            } else {
+                write(folder.resolve(name), text);
+            }
+        });
         tell(file, problem.name(), spoken, judging(file, isFoundFromFolder(slug) ? "" : "--problem " + slug + " "));
+        String ide = spoken == Language.CPP ? "CLion" : "IntelliJ";
+        context.out().println();
+        context.out()
+                .println("To debug the examples, open %s in VS Code or %s, and run \"Examples\"."
+                        .formatted(folder, ide));
+        if (!kept.isEmpty()) {
+            context.out()
+                    .println("Kept what was already there, which may not fit this solution: " + String.join(", ", kept)
+                            + ".");
+        }
     }
 
     private void start(CliAdapter exercise, Language spoken) {
@@ -190,7 +211,8 @@ public final class StartCommand implements Runnable {
         String word = ShellQuoting.quote(file.toString());
         return List.of(
                 "./onsite judge " + which + word + "    judges it",
-                "./onsite watch " + which + word + "    judges it every time you save");
+                "./onsite watch " + which + word + "    judges it every time you save",
+                "./onsite submit " + which + word + "    judges it, and counts it toward your plan");
     }
 
     private void tell(Path file, String name, Language spoken, List<String> commands) {

@@ -60,7 +60,8 @@ record SubmittedFiles(List<Path> given, String named) {
         Predicate<Language> isNamed =
                 language -> !named.isEmpty() && language == LanguageLookup.named(named, BadInputException::new);
         List<Path> sources = Stream.<Predicate<Language>>of(isNamed, Language::isCore, _ -> true)
-                .map(wanted -> inside(path, file -> isSource(file, wanted)))
+                .map(wanted -> inside(
+                        path, file -> isSource(file, wanted) && !IdeProject.BESIDE_SOLUTION.contains(name(file))))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());

@@ -9,7 +9,7 @@ import onsite.exercise.Type;
 import onsite.exercise.text.HumanFormat;
 
 /// Writes signatures and their types in C++.
-final class CppSignatures {
+public final class CppSignatures {
     private static final String KEYWORDS =
             "and|auto|default|friend|namespace|new|not|operator|or|register|signed|template|union|using|xor";
     private static final String INTEGER = "(?:(?:unsigned|signed|long|int|short)\\b ?)++|(?:u?int(?:16|32|64)|size)_t";
@@ -56,11 +56,11 @@ final class CppSignatures {
     }
 
     /// Avoids keywords.
-    static String name(String name) {
+    public static String name(String name) {
         return name.equals("delete") ? "erase" : name.matches(KEYWORDS) ? name + "_" : name;
     }
 
-    static String type(Type type) {
+    public static String type(Type type) {
         return switch (type) {
             case Type.Scalar.LONG -> "long long";
             case Type.Scalar.BOOLEAN -> "bool";
