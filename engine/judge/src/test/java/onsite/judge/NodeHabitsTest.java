@@ -68,6 +68,50 @@ class NodeHabitsTest {
                 .isEqualTo(printed + "\n");
     }
 
+    @Test
+    void shiftMakesAQueueHoweverLongItGets() {
+        String source = """
+                function maxDepth(root: TreeNode | null): number {
+                  const level: TreeNode[] = [];
+                  let depth = 0;
+                  for (root && level.push(root); level.length > 0; depth++)
+                    for (let left = level.length; left > 0; left--) {
+                      const node = level.shift()!;
+                      level.push(...[node.left, node.right].filter((child) => child));
+                    }
+                  return depth;
+                }
+                """;
+
+        assertThat(said(Fixture.judged("tree-depth", Language.TYPESCRIPT, source)))
+                .isEqualTo("ACCEPTED");
+    }
+
+    @Test
+    void aQueueBehavesLikeAnyArray() {
+        String source = """
+                function twoSum() {
+                  const queue = [], plain = new Array();
+                  let seed = 1;
+                  const random = (n) => (seed = seed * 48271 % 2147483647) % n;
+                  const rare = [(a) => a.unshift(7), (a) => a.reverse().length, (a) => a.splice(3, 2), (a) => [...a], (a) => a.at(-5),
+                    (a) => Object.keys(a), (a) => a.indexOf(a[9]), (a) => a[5] = 1, (a) => a.length -= a.length > 0, (a) => a];
+                  const usual = [(a) => a.shift(), (a) => a.shift(), (a) => a.pop(), (a) => a.push(seed, 1), (a) => a.push(2),
+                    (a) => [a[0], a[a.length - 1], a[a.length], a[-1], a.at(0), a.at(-1), a.length]];
+                  for (let i = 0; i < 60000; i++) {
+                    const work = i % 30000 < 1500 ? usual[3] : random(200) ? usual[random(i < 45000 ? 6 : 3)] : rare[random(10)];
+                    if (JSON.stringify(work(queue)) !== JSON.stringify(work(plain))) throw new Error(`${i}: ${work}`);
+                  }
+                  queue.shift();
+                  console.log(require("util").types.isProxy(queue));
+                  return [0, 1];
+                }
+                """;
+
+        assertThat(samples("two-sum", JAVASCRIPT, source).cases().getFirst().printed())
+                .isEqualTo("true\n");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiterString = " ~ ", quoteCharacter = '§', textBlock = """
             two-sum ~ function twoSum(a, t) {} ~ WRONG_ANSWER: the answer has undefined where an array is expected: look for a missing return

@@ -19,6 +19,7 @@ import onsite.workshop.language.LanguageRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SubmissionRecorderTest {
@@ -37,11 +38,15 @@ class SubmissionRecorderTest {
     }
 
     /// A solution of two-sum whose body starts in line 3.
-    private static ObjectNode twoSum(Language language, String java, String python) throws Exception {
+    private static ObjectNode twoSum(Language language, String java, String python, String go, String javaScript)
+            throws Exception {
         String source = switch (language) {
             case JAVA -> "class Solution {\n int[] twoSum(int[] nums, int target) {\n" + java + "\n}}";
             case PYTHON -> "class Solution:\n def two_sum(self, nums, target):\n" + python.indent(2);
-            default -> throw language.notCore();
+            case GO -> "package solution\nfunc twoSum(nums []int, target int) []int {\n" + go + "\n}";
+            case JAVASCRIPT -> "\nvar twoSum = function (nums, target) {\n" + javaScript + "\n};";
+            case TYPESCRIPT -> "\nfunction twoSum(nums: number[], target: number): number[] {\n" + javaScript + "\n}";
+            case CPP -> throw new IllegalArgumentException("C++ has no recorder");
         };
         return record("two-sum", language, source, INPUT);
     }
@@ -68,13 +73,22 @@ class SubmissionRecorderTest {
         return recording.get("steps").get(recording.get("steps").size() - 1);
     }
 
+    @Tag("long")
     @ParameterizedTest
-    @MethodSource("recorded")
+    @EnumSource(names = {"GO", "TYPESCRIPT"})
+    void otherLanguagesHaveTheSameSteps(Language language) throws Exception {
+        eachLineHasItsVariablesAndWhatWasPrinted(language);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JAVA", "PYTHON", "JAVASCRIPT"})
     void eachLineHasItsVariablesAndWhatWasPrinted(Language language) throws Exception {
         JsonNode recording = twoSum(
                 language,
                 "int kept = nums[0];\nnums[0] = 9;\nSystem.out.println(kept);\nreturn new int[] {1, 2};",
-                "kept = nums[0]\nnums[0] = 9\nprint(kept)\nreturn [1, 2]");
+                "kept = nums[0]\nnums[0] = 9\nprint(kept)\nreturn [1, 2]",
+                "kept := nums[0]\nnums[0] = 9\nfmt.Println(kept)\nreturn []int{1, 2}",
+                "const kept = nums[0];\nnums[0] = 9;\nconsole.log(kept);\nreturn [1, 2];");
 
         assertThat(recording.get("steps"))
                 .map(step -> step.get("event").asText() + step.get("line"))
@@ -90,23 +104,36 @@ class SubmissionRecorderTest {
         assertThat(recording.get("cut").isNull()).isTrue();
     }
 
+    @Test
+    void anEndlessLoopEndsAtTheBound() throws Exception {
+        anEndlessLoopEndsAtTheBoundEvenIfItCatchesEverything(Language.PYTHON);
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("recorded")
     void anEndlessLoopEndsAtTheBoundEvenIfItCatchesEverything(Language language) throws Exception {
         JsonNode recording = twoSum(
                 language,
                 "while (true) try { while (target > 0) {} } catch (Throwable e) {}",
-                "while True:\n try:\n  while target > 0: pass\n except BaseException: pass");
+                "while True:\n try:\n  while target > 0: pass\n except BaseException: pass",
+                "for { func() { defer func() { recover() }(); for target > 0 {} }() }",
+                "while (true) try { while (target > 0) {} } catch {}");
 
         assertThat(recording.get("cut").asText()).isEqualTo("steps");
-        assertThat(recording.get("steps")).hasSize(2_000);
+        assertThat(recording.get("steps")).hasSize(language.isCore() ? 2_000 : 500);
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("recorded")
     void endlessRecursionEndsAtTheBound(Language language) throws Exception {
-        JsonNode recording = twoSum(language, "return twoSum(nums, target);", "return self.two_sum(nums, target)");
+        JsonNode recording = twoSum(
+                language,
+                "return twoSum(nums, target);",
+                "return self.two_sum(nums, target)",
+                "return twoSum(nums, target)",
+                "return twoSum(nums, target);");
 
         assertThat(recording.get("cut").asText()).isEqualTo("depth");
         assertThat(last(recording).get("depth").asInt()).isEqualTo(100);
@@ -116,7 +143,12 @@ class SubmissionRecorderTest {
     @ParameterizedTest
     @MethodSource("recorded")
     void anExceptionIsTheLastStep(Language language) throws Exception {
-        JsonNode recording = twoSum(language, "int i = 3;\nreturn new int[nums[i]];", "i = 3\nreturn nums[i]");
+        JsonNode recording = twoSum(
+                language,
+                "int i = 3;\nreturn new int[nums[i]];",
+                "i = 3\nreturn nums[i]",
+                "i := 3\nreturn []int{nums[i]}",
+                "const i = 3;\nreturn nums[i].index;");
 
         assertThat(last(recording).get("event").asText()).isEqualTo("throw");
         assertThat(last(recording).get("line").asInt()).isEqualTo(4);
@@ -130,7 +162,9 @@ class SubmissionRecorderTest {
         JsonNode recording = twoSum(
                 language,
                 "int[][] table = new int[150][150];\nwhile (true)\ntable[1][1]++;",
-                "table = [[0] * 150] * 1 + list(map(list, [[0] * 150] * 149))\nwhile True:\n table[1][1] += 1");
+                "table = [[0] * 150] * 1 + list(map(list, [[0] * 150] * 149))\nwhile True:\n table[1][1] += 1",
+                "var table [150][150]int\nfor {\ntable[1][1]++ }",
+                "const table = Array.from(Array(150), Array.prototype.slice.bind(Array(150).fill(0), 0, 150));\nwhile (true)\ntable[1][1]++;");
 
         assertThat(recording.get("cut").asText()).isEqualTo("size");
         assertThat(variables(recording).getLast().at("/table/size").asInt()).isEqualTo(150);
@@ -145,7 +179,9 @@ class SubmissionRecorderTest {
                 language,
                 "class Ring { Ring next; public String toString() { throw new Error(); } public int hashCode() { throw new Error(); } }\n"
                         + "Ring ring = new Ring();\nring.next = ring;\nreturn new int[] {1, 2};",
-                "class Ring:\n def __repr__(self): raise Exception()\nring = Ring()\nring.next = ring\nreturn [1, 2]");
+                "class Ring:\n def __repr__(self): raise Exception()\nring = Ring()\nring.next = ring\nreturn [1, 2]",
+                "type Ring struct{ next *Ring }\nring := &Ring{}\nring.next = ring\nreturn []int{1, 2}",
+                "class Ring { get other() { throw 1; } toJSON() { throw 1; } }\nconst ring = new Ring();\nring.next = ring;\nreturn [1, 2];");
 
         assertThat(recording.get("answer").asText()).isEqualTo("[1,2]");
         assertThat(variables(recording).getLast().at("/ring/fields/next").has("ref"))
@@ -154,7 +190,7 @@ class SubmissionRecorderTest {
 
     @Test
     void codeThatDoesNotCompileSaysWhere() throws Exception {
-        JsonNode recording = twoSum(Language.PYTHON, "", "return [1, 2");
+        JsonNode recording = twoSum(Language.PYTHON, "", "return [1, 2", "", "");
 
         assertThat(recording.get("line").asInt()).isEqualTo(3);
         assertThat(recording.get("error").asText()).contains("[");

@@ -30,6 +30,11 @@ final class GoLanguage implements LanguageDefinition {
     }
 
     @Override
+    public boolean hasRecorder() {
+        return true;
+    }
+
+    @Override
     public LanguageSupport open(LanguageHost host) throws IOException {
         return new GoSupport(
                 host.sandbox(),

@@ -26,6 +26,7 @@ public final class GoSupport implements LanguageSupport {
     private final Lazy<Installation> installation;
     private final Sandbox sandbox;
     private final SandboxedCompiler compiler;
+    private final GoRecorder recorder;
 
     private record Installation(GoReleases releases, Optional<GoToolchain> go) {}
 
@@ -36,6 +37,7 @@ public final class GoSupport implements LanguageSupport {
         this.sandbox = sandbox;
         this.installation = new Lazy<>(() -> find(named, toolchains));
         this.compiler = new SandboxedCompiler(sandbox, libraries, BuildFolder.open(cache));
+        this.recorder = new GoRecorder(new StdioGo(this, compiler));
     }
 
     private static Installation find(Optional<Path> named, Path toolchains) {
@@ -76,6 +78,17 @@ public final class GoSupport implements LanguageSupport {
     @Override
     public Compilation<Program> compile(Submission submission, Signature signature)
             throws IOException, InterruptedException {
+        return compile(submission, signature, false);
+    }
+
+    @Override
+    public Compilation<Program> compileForRecording(Submission submission, Signature signature)
+            throws IOException, InterruptedException {
+        return compile(submission, signature, true);
+    }
+
+    private Compilation<Program> compile(Submission submission, Signature signature, boolean records)
+            throws IOException, InterruptedException {
         GoToolchain found = go().orElseThrow(() -> new IOException(toolchain().advice()));
         found.prepare();
         for (String name : submission.files().keySet()) {
@@ -91,6 +104,9 @@ public final class GoSupport implements LanguageSupport {
         files.replaceAll((name, source) -> name.endsWith(".go")
                 ? GoMainPackageRewriter.of(GoImportFixer.completed(source, declared), packageName)
                 : source);
+        if (records) {
+            recorder.instrument(files);
+        }
         files.putAll(GoGlueCodeGenerator.files(signature, declared));
         SandboxedCompiler.Outcome outcome = compiler.compile(found.call(files));
         return outcome.folder().isPresent()
@@ -101,6 +117,7 @@ public final class GoSupport implements LanguageSupport {
 
     @Override
     public void close() {
+        recorder.close();
         installation // every program is deleted by its own close
                 .found()
                 .flatMap(Installation::go)

@@ -34,6 +34,11 @@ public record NodeLanguage(Language language) implements LanguageDefinition {
     }
 
     @Override
+    public boolean hasRecorder() {
+        return true;
+    }
+
+    @Override
     public LanguageSupport open(LanguageHost host) {
         return new Support(
                 language,

@@ -66,7 +66,9 @@ public final class RecordingBuilder {
 
     private void add(JsonNode snapshot) {
         List<JsonNode> stack = snapshot.path("frames").valueStream().toList();
-        if (stack.size() > DEPTH_MAX) {
+        if (snapshot.has("full")) {
+            cut = Optional.of("steps");
+        } else if (stack.size() > DEPTH_MAX) {
             cut = Optional.of("depth");
         } else if (!stack.isEmpty() && isShown(stack.getLast())) {
             List<JsonNode> before = frames;

@@ -17,7 +17,8 @@
 ///   `fields`.
 /// - A snapshot has at most 200 objects, 100 items of each, and 200 characters of a string.
 ///
-/// A recorder never runs the submission's own code, such as its `toString`, and ignores other threads.
+/// A recorder never runs the submission's own code, such as its `toString`, and ignores other threads. A slow one
+/// may end the recording early with the snapshot `{"full": true}`.
 ///
 /// ## Recordings
 ///

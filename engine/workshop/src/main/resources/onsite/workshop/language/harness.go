@@ -103,6 +103,13 @@ func serve(run, weighed func(t *Test)) {
 			write(answers, nonce, kind, 0, payload)
 			continue
 		}
+		if steps := 0; request == frameRecord {
+			step = func(snapshot []byte) {
+				write(answers, nonce, "step", 0, snapshot)
+				steps++
+				writeAll(2, "\x01"+nonce+" "+strconv.Itoa(steps)+"\n")
+			}
+		}
 		t := &Test{In: &Reader{test}}
 		kind, payload := attempt(t, run)
 		left.settle()
@@ -116,9 +123,15 @@ const secondNonce = "second"
 
 // The kinds of frames.
 const (
-	frameTest  = 0
-	frameWeigh = 1
+	frameRecord = -2
+	frameTest   = 0
+	frameWeigh  = 1
 )
+
+var step = func([]byte) {}
+
+// Step sends a snapshot to the judge, if this test is being recorded.
+func Step(snapshot []byte) { step(snapshot) }
 
 // ServeRoundTrip is Serve for two functions, of which the second one gets the answer of the first. It runs in a process
 // of its own, so that they share no variables.

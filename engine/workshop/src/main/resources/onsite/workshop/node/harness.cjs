@@ -15,6 +15,7 @@ const process = Reflect.get(globalThis, "process");
 const ANSWERS = 1;
 const PRINTS = 2;
 const TEST = 0;
+const RECORD = -2;
 const MESSAGE_CHARACTERS_MAX = 2000;
 
 /** About two million calls. Only the part in use takes memory. */
@@ -155,10 +156,16 @@ function serve(librariesFile) {
   const entry = load();
   if (!entry) return;
   let index = 0;
+  let steps = 0;
+  const step = (/** @type {string} */ snapshot) => {
+    send("step", snapshot);
+    write(PRINTS, `\x01${nonce} ${++steps}\n`);
+  };
   for (const { kind, body } of requests.frames()) {
     write(PRINTS, `\x01${nonce} ${index++}\n`);
     try {
       if (kind === TEST) runTest(entry, body);
+      else if (kind === RECORD) require("./recorder.cjs").record(source, () => runTest(entry, body), step);
       else
         send(
           "ok",

@@ -3,6 +3,7 @@ const { isBuiltin } = require("node:module");
 const { posix } = require("node:path");
 const vm = require("node:vm");
 const queuesFor = require("./queues.cjs");
+const { onsiteQueue, withQueues } = require("./shift.cjs");
 
 /**
  * @typedef {object} Source
@@ -91,9 +92,10 @@ class Loader {
   /** @param {Source} source @param {string} suffix code to append @returns {() => any} */
   compiled({ file, text, bare, typed }, suffix) {
     try {
-      const code = typed || /^\s*(import|export)\b/m.test(bare) ? this.stripped(text) : text;
-      vm.compileFunction(code, [], { filename: file }); // a missing brace mustn't be blamed on the suffix
-      return vm.compileFunction(code + suffix, [], { filename: file });
+      const isPlain = !typed && !/^\s*(import|export)\b/m.test(bare);
+      const script = (/** @type {string} */ code) => (isPlain ? code : this.stripped(code));
+      vm.compileFunction(script(text), [], { filename: file }); // errors are about the code as it was written
+      return vm.compileFunction(script(withQueues({ file, text, bare, typed })) + suffix, [], { filename: file });
     } catch (/** @type {any} */ error) {
       const message = error.message.replace(/ \(\d+:\d+\)$/, "");
       if (error.loc) throw new CompileError(message, file, error.loc.line, error.loc.column);
@@ -127,7 +129,7 @@ class Loader {
   load(source, signature) {
     const usual = JSON.stringify(signature).includes("RandomNode") ? "RandomNode" : "GraphNode";
     const globals = this.globals(source, NODES[usual]);
-    Object.assign(globalThis, globals);
+    Object.assign(globalThis, globals, { onsiteQueue });
     const provided = new Set(Object.values(globals));
     const names = [...new Set(source.bare.match(/(?<![\w$.#])[A-Za-z_$][\w$]*/g))].filter(
       (name) => !KEYWORDS.has(name) && !this.builtIn.has(name),

@@ -1,0 +1,160 @@
+// Takes a snapshot at each step of a submission. The Java package onsite.workshop.recording has the format.
+//
+// It uses V8's debugger from the submission's own thread, without a port: each answer arrives before `post` returns.
+const { Session } = require("node:inspector");
+const { types } = require("node:util");
+const { unwrapped } = require("./shift.cjs");
+
+/** Fewer than in other languages: a step takes about a millisecond. */
+const STEPS_MAX = 500;
+const OBJECTS_MAX = 200;
+const ITEMS_MAX = 100;
+const CHARACTERS_MAX = 200;
+
+/** @typedef {{name: string, line: number, variables: Map<string, unknown>}} Frame */
+
+/** The own properties that hold data. A getter is the submission's code, so it's left out. @param {object} object */
+function fields(object) {
+  return Object.entries(Object.getOwnPropertyDescriptors(object))
+    .filter(([, property]) => "value" in property && typeof property.value !== "function")
+    .map(([name, property]) => /** @type {[string, unknown]} */ ([name, property.value]));
+}
+
+/** @template T @param {Iterable<T>} items */
+function first(items) {
+  const some = [];
+  for (const item of items) if (some.push(item) === ITEMS_MAX) break;
+  return some;
+}
+
+class Snapshot {
+  /** @type {Map<object, number>} */
+  static numbers = new Map();
+
+  /** @type {Set<object>} */
+  reached = new Set();
+
+  /** @param {unknown} given @returns {unknown} */
+  value(given) {
+    const value = unwrapped(given);
+    if (value === null || typeof value === "boolean" || Number.isFinite(value)) return value;
+    if (typeof value === "string")
+      return value.length <= CHARACTERS_MAX ? value : { text: `${JSON.stringify(value.slice(0, CHARACTERS_MAX))}…` };
+    if (typeof value === "function" || types.isProxy(value)) return { text: typeof value };
+    if (typeof value !== "object") return { text: String(value).slice(0, CHARACTERS_MAX) };
+    if (!this.reached.has(value) && this.reached.size >= OBJECTS_MAX) return { text: `${typeOf(value)}…` };
+    this.reached.add(value);
+    if (!Snapshot.numbers.has(value)) Snapshot.numbers.set(value, Snapshot.numbers.size + 1);
+    return { ref: Snapshot.numbers.get(value) };
+  }
+
+  /** @param {Iterable<[string, unknown]>} named */
+  named(named) {
+    return Object.fromEntries(first(named).map(([name, value]) => [name, this.value(value)]));
+  }
+
+  /** @param {any} object */
+  contents(object) {
+    const values = (/** @type {Iterable<unknown>} */ all) => first(all).map((item) => this.value(item));
+    if (Array.isArray(object) || types.isTypedArray(object))
+      return { kind: "list", size: object.length, items: values(Array.prototype.values.call(object)) };
+    if (types.isSet(object)) return { kind: "set", size: object.size, items: values(Set.prototype.keys.call(object)) };
+    const isPlain = typeOf(object) === "Object" && !("next" in object || "left" in object);
+    if (!types.isMap(object) && !isPlain) return { kind: "object", fields: this.named(fields(object)) };
+    const pairs = isPlain ? fields(object) : Map.prototype.entries.call(object);
+    return { kind: "map", size: isPlain ? Object.keys(object).length : object.size, items: first(pairs).map(values) };
+  }
+
+  /** @param {Frame[]} stack @param {{value: unknown}} [returned] */
+  text(stack, returned) {
+    const value = returned?.value === undefined ? undefined : this.value(returned.value);
+    // The innermost frame comes first, so that it gets its share of the objects.
+    const frames = [...stack]
+      .reverse()
+      .map(({ name, line, variables }) => ({ name, line, vars: this.named(variables) }))
+      .reverse();
+    /** @type {Record<string, unknown>} */
+    const heap = {};
+    for (const object of this.reached)
+      heap[String(Snapshot.numbers.get(object))] = { type: typeOf(object), ...this.contents(object) };
+    return JSON.stringify({ event: returned ? "return" : "line", value, frames, heap });
+  }
+}
+
+/** @param {object} object @returns {string} */
+function typeOf(object) {
+  const constructor = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(object) ?? {}, "constructor")?.value;
+  return typeof constructor === "function" ? constructor.name : "Object";
+}
+
+/**
+ * Calls `run`, and sends a snapshot of each of its steps in the submission's file.
+ * @param {import("./loader.cjs").Source} source @param {() => void} run @param {(snapshot: string) => void} send
+ */
+function record({ file, bare }, run, send) {
+  const lines = bare.split("\n");
+  const session = new Session();
+  /** @param {string} method @param {object} [parameters] */
+  const post = (method, parameters) => session.post(method, parameters);
+  /** @type {Set<string>} */
+  const scripts = new Set();
+  /** @type {Frame[]} */
+  const stack = [];
+  /** @type {any[]} */
+  let lent = [];
+  let steps = 0;
+  let last = { depth: 0, line: 0, column: 0 };
+  Reflect.set(globalThis, "onsiteLend", (/** @type {any[]} */ values) => (lent = values));
+
+  /** Gets the real objects behind the debugger's handles. @param {any[]} handles */
+  function resolved(handles) {
+    post("Runtime.callFunctionOn", {
+      objectId: handles.find((handle) => handle.objectId).objectId,
+      functionDeclaration: "function (...values) { onsiteLend(values); }",
+      arguments: handles.map(({ objectId, value, unserializableValue }) => ({ objectId, value, unserializableValue })),
+    });
+    return lent;
+  }
+
+  /** @param {any[]} calls innermost first */
+  function paused(calls) {
+    const [{ functionName, functionLocation, location, scopeChain, this: receiver, returnValue }] = calls;
+    const depth = calls.filter((call) => scripts.has(call.location.scriptId)).length;
+    const now = { depth, line: location.lineNumber + 1, column: location.columnNumber };
+    // The debugger stops several times within a line. Only a loop comes back to the same column.
+    const isSameLine = now.depth === last.depth && now.line === last.line && now.column > last.column;
+    last = returnValue ? { depth: 0, line: 0, column: 0 } : now;
+    if (isSameLine && !returnValue) return;
+    const scopes = scopeChain.filter((/** @type {any} */ scope) => scope.type !== "global").reverse();
+    const handles = [returnValue ?? {}, receiver, ...scopes.map((/** @type {any} */ scope) => scope.object)];
+    const [value, self, ...objects] = resolved(handles);
+    const variables = new Map(typeof self === "object" && self && self !== globalThis ? [["this", self]] : []);
+    // A variable that's declared further down looks undefined, too.
+    const above = lines.slice(functionLocation.lineNumber, now.line - 1).flatMap((line) => line.split(/[^\w$]+/));
+    for (const [name, each] of objects.flatMap(fields))
+      if (each !== undefined || above.includes(name)) variables.set(name, each);
+    variables.delete("arguments");
+    stack.length = Math.min(stack.length, depth - 1);
+    stack.push({ name: functionName || "function", line: now.line, variables });
+    send(++steps > STEPS_MAX ? '{"full":true}' : new Snapshot().text(stack, returnValue && { value }));
+  }
+
+  session.connect();
+  session.on("Debugger.scriptParsed", (/** @type {any} */ { params }) => {
+    if (params.url === file) scripts.add(params.scriptId);
+  });
+  session.on("Debugger.paused", (/** @type {any} */ { params: { callFrames } }) => {
+    if (scripts.has(callFrames[0].location.scriptId)) paused(callFrames);
+    else post("Debugger.setBlackboxPatterns", { patterns: [`^(?!${file.replace(/\W/g, "\\$&")}$)`] });
+    post("Debugger.stepInto");
+  });
+  post("Debugger.enable");
+  post("Debugger.pause"); // before our own files are excluded from stepping, or it wouldn't stop
+  try {
+    run();
+  } finally {
+    session.disconnect();
+  }
+}
+
+module.exports = { record };

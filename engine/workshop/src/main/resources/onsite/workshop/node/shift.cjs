@@ -1,0 +1,72 @@
+// Makes `shift()` take constant time on arrays that are used as queues. That's how everybody writes a BFS in JavaScript,
+// and it's fast in other engines. In V8, it moves every element once an array has about 16,000 of them.
+
+const LENGTH_MIN = 1000;
+
+/** For each queue, a function that returns it as a plain array. @type {WeakMap<object, () => unknown[]>} */
+const queues = new WeakMap();
+
+/** Behaves like the array, but skips shifted elements until something else needs them gone. @param {unknown[]} array */
+function onsiteQueue(array) {
+  let head = 0;
+  function plain() {
+    if (head > 0) array.splice(0, head);
+    head = 0;
+    return array;
+  }
+  function shift() {
+    if (2 * head >= array.length) plain();
+    return head === 0 && array.length < LENGTH_MIN ? array.shift() : array[head++];
+  }
+  const push = (/** @type {unknown[]} */ ...items) => array.push(...items) - head;
+  const pop = () => (head < array.length ? array.pop() : undefined);
+  const at = (/** @type {number} */ index) =>
+    (index === 0 || index === -1) && head < array.length ? array.at(index || head) : plain().at(index);
+  /** @type {Record<string, any>} */
+  const traps = {
+    get(/** @type {unknown} */ _, /** @type {string | symbol} */ key) {
+      if (key === "length") return array.length - head;
+      if (key === "push") return push;
+      if (key === "shift") return shift;
+      if (key === "pop") return pop;
+      if (key === "at") return at;
+      const index = typeof key === "string" ? Number(key) : NaN;
+      return index >= 0 ? array[head + index] : Reflect.get(plain(), key);
+    },
+  };
+  for (const name of ["set", "has", "deleteProperty", "defineProperty", "ownKeys", "getOwnPropertyDescriptor"])
+    traps[name] = (/** @type {unknown} */ _, /** @type {unknown[]} */ ...rest) =>
+      Reflect.get(Reflect, name)(plain(), ...rest.slice(0, 2));
+  const queue = new Proxy(array, traps);
+  queues.set(queue, plain);
+  return queue;
+}
+
+/**
+ * Wraps each new array that's assigned to a name whose `shift` is called. A proxy is slow at indexing, so names that are
+ * indexed anywhere but at their ends are left alone. Every line stays where it is.
+ * @param {import("./loader.cjs").Source} source
+ */
+function withQueues({ text, bare }) {
+  const names = [...new Set(bare.match(/\w+(?=[!?]?\.shift\(\))/g))].filter(
+    (name) => !new RegExp(`\\b${name}!?\\[(?!\\s*(0|[\\w.]+\\.length\\s*-\\s*1)\\s*](?!\\s*=[^=]))`).test(bare),
+  );
+  if (names.length === 0 || bare.length !== text.length) return text;
+  const assignment = new RegExp(`(\\b(?:${names.join("|")})\\s*(?::[^=;\\n]+)?=\\s*)(?:\\[|[\\w.]+\\.split\\()`, "g");
+  let wrapped = "";
+  let done = 0;
+  for (const { 0: all, 1: target, index = 0 } of bare.matchAll(assignment)) {
+    let end = index + all.length;
+    for (let depth = 1; depth > 0 && end < bare.length; end++)
+      depth += Number("([".includes(bare[end])) - Number(")]".includes(bare[end]));
+    if (index < done || end >= bare.length || /^\s*=/.test(bare.slice(end))) continue;
+    wrapped += `${text.slice(done, index + target.length)}onsiteQueue(${text.slice(index + target.length, end)})`;
+    done = end;
+  }
+  return wrapped + text.slice(done);
+}
+
+/** @param {any} value */
+const unwrapped = (value) => queues.get(value)?.() ?? value;
+
+module.exports = { onsiteQueue, unwrapped, withQueues };
