@@ -14,15 +14,28 @@ const load = createRequire(process.argv[1]);
 const LINKS = { ListNode: ["next"], TreeNode: ["left", "right"], GraphNode: ["neighbors"], RandomNode: ["next", "random"] };
 
 /** @type {Record<string, any>} */
-const NODES = {};
-for (const [kind, names] of Object.entries(LINKS)) {
-  /** @this {any} @param {any[]} links */
-  NODES[kind] = function (val = 0, ...links) {
-    this.val = val;
-    names.forEach((name, i) => (this[name] = links[i] ?? (kind === "GraphNode" ? [] : null)));
-  };
-  Object.defineProperty(NODES[kind], "name", { value: kind });
-}
+const NODES = {
+  ListNode: class ListNode {
+    constructor(val = 0, next = null) {
+      Object.assign(this, { val, next });
+    }
+  },
+  TreeNode: class TreeNode {
+    constructor(val = 0, left = null, right = null) {
+      Object.assign(this, { val, left, right });
+    }
+  },
+  GraphNode: class GraphNode {
+    constructor(val = 0, neighbors = /** @type {any[]} */ ([])) {
+      Object.assign(this, { val, neighbors });
+    }
+  },
+  RandomNode: class RandomNode {
+    constructor(val = 0, next = null, random = null) {
+      Object.assign(this, { val, next, random });
+    }
+  },
+};
 
 /** Reads integers that a number can't hold as bigint. @param {string} json @returns {any} */
 function parse(json) {
@@ -126,7 +139,9 @@ if (filename.endsWith(".ts")) {
   execSync("npx --yes --package typescript@5.9.3 tsc --noCheck", { cwd: folder, stdio: "inherit" });
   filename = join(here, "build", "solution.js");
 }
-Object.assign(globalThis, NODES, load("./queues.cjs")(source), { require: load, module: { exports: {} }, exports: {} });
+const Node = JSON.stringify(problem.methods).includes("GraphNode") ? NODES.GraphNode : NODES.RandomNode;
+Object.assign(globalThis, NODES, { Node, _Node: Node });
+Object.assign(globalThis, load("./queues.cjs")(source), { require: load, module: { exports: {} }, exports: {} });
 runInThisContext(readFileSync(filename, "utf8"), { filename });
 for (const [i, example] of problem.examples.entries()) {
   console.log(`Example ${i + 1}: ${text(example.input)}`);
