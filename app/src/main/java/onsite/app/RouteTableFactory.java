@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import onsite.app.career.ApplicationPages;
 import onsite.app.career.EmailPages;
@@ -25,6 +26,7 @@ import onsite.app.guide.RoadmapPages;
 import onsite.app.incident.CapacityPages;
 import onsite.app.incident.DrillPages;
 import onsite.app.incident.RunningShopRegistry;
+import onsite.app.leetcode.HistoryImportPages;
 import onsite.app.library.LibraryRoutes;
 import onsite.app.lists.ListPages;
 import onsite.app.lists.SearchPages;
@@ -199,6 +201,7 @@ record RouteTableFactory(
                 new SandboxPages(shared.waiver()),
                 new LlmFeedbackRoutes(app.ownModel(), app.templates()),
                 new ExportPages(app),
+                new HistoryImportPages(app, shared, new ConcurrentHashMap<>()),
                 new BackupPages(app),
                 new AssetPages(app.templates()::assets),
                 new LiveSocketRoutes(mocks),

@@ -86,11 +86,13 @@ class ArrowsTest {
     private static final Set<String> EXCEPTIONS = Set.of(
             "authoring uses coding",
             "codereview uses threads",
+            "leetcode uses coding",
             "mcp uses mock",
             "mcp uses systemdesign",
             "mock uses coding",
             "progress uses mock",
-            "progress uses plan");
+            "progress uses plan",
+            "setup uses leetcode");
 
     private static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.plan.UpcomingInterviews.Interview;
 import onsite.app.practice.PracticeHistory;
@@ -56,6 +57,7 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
         InterviewLoop loop = company.map(InterviewLoop::of).orElse(InterviewLoop.TYPICAL);
         Map<ExerciseId, Integer> planned = new HashMap<>();
         planned().forEach(id -> planned.putIfAbsent(id, planned.size()));
+        Set<Integer> covered = planning.covered();
         record Ranked(ExerciseInfo exercise, boolean typical, boolean aside, int place) {}
         return practice.exercises()
                 .all()
@@ -64,7 +66,9 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
                 .map(each -> new Ranked(
                         each,
                         company.filter(there -> asks(there, each.id())).isPresent(),
-                        planning.isAside(each) || !loop.rounds().containsKey(InterviewSkillArea.of(each)),
+                        planning.isAside(each)
+                                || planning.isOutgrown(each, covered)
+                                || !loop.rounds().containsKey(InterviewSkillArea.of(each)),
                         planning.place(each)))
                 .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
                         .thenComparing(

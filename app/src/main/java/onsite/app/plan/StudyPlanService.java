@@ -23,6 +23,7 @@ import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.SingleEntryCache;
 import onsite.app.store.Store;
 import onsite.app.store.StoredInterviewTarget;
@@ -37,6 +38,7 @@ import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlannableExercises;
 import onsite.coach.plan.Planner;
 import onsite.coach.plan.StudyHistory;
+import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
@@ -144,15 +146,37 @@ public final class StudyPlanService {
 
     public PlanOutcome plan(StoredInterviewTarget target) {
         ExerciseRegistry all = practice.exercises().in(target.languages(), this::isStarted);
+        PracticeSnapshot remembered = practice.now();
         List<ExerciseInfo> exercises = all.all()
+                // Imported exercises that we don't have would skew the shares of topics, and need no review.
                 .filter(each ->
-                        !all.hasHandsOnVersion(each.id()) || practice.now().isDone(each.id()))
+                        !each.id().is(ExerciseId.OWN) || !remembered.imported().containsKey(each.id()))
+                .filter(each -> !all.hasHandsOnVersion(each.id()) || remembered.isDone(each.id()))
                 .toList();
         LocalDate today = today();
-        return latest.get(List.of(target, exercises, today), () -> {
+        return latest.get(List.of(target, exercises, today, remembered.imported()), () -> {
             StudyHistory history = practice.history(target.startedOn(), clock.instant());
             return Planner.plan(target(target), catalog(exercises, target), history, today);
         });
+    }
+
+    /// The [#place] of each topic in which the candidate solved a medium or hard problem on another site.
+    Set<Integer> covered() {
+        PracticeSnapshot remembered = practice.now();
+        return exercises()
+                .all(ExerciseId.PROBLEM)
+                .filter(each -> each.difficulty() != Difficulty.EASY
+                        && remembered.imported().containsKey(each.id()))
+                .map(this::place)
+                .collect(Collectors.toSet());
+    }
+
+    /// Whether it's an untried easy problem in one of the [#covered] topics.
+    boolean isOutgrown(ExerciseInfo exercise, Set<Integer> covered) {
+        return exercise.id().is(ExerciseId.PROBLEM)
+                && exercise.difficulty() == Difficulty.EASY
+                && covered.contains(place(exercise))
+                && !isStarted(exercise.id());
     }
 
     /// A started exercise stays in the plan, whatever its language.
@@ -174,6 +198,7 @@ public final class StudyPlanService {
                 .collect(Collectors.toSet());
         boolean hasTimeForAll = target.startedOn().plusWeeks(6).isBefore(target.date());
         Optional<CuratedProblemList> list = list(target);
+        Set<Integer> covered = covered();
         Set<ExerciseId> listed = new HashSet<>();
         Set<ExerciseId> seldom = new HashSet<>();
 
@@ -198,9 +223,14 @@ public final class StudyPlanService {
                     && !named
                     && !wanted
                     && exercise.topics().stream().filter(SPECIAL::contains).noneMatch(typical.topics()::contains);
-            if (!known && !foreign && !rare && !exercise.rounds().isEmpty()) {
+            if (!known
+                    && !foreign
+                    && !rare
+                    && (wanted || !isOutgrown(exercise, covered))
+                    && !exercise.rounds().isEmpty()) {
                 exercises.add(exercise);
-                places.put(exercise.id(), place);
+                // Gaps come before the topics that an imported history covers.
+                places.put(exercise.id(), covered.contains(place) ? roadmap.size() + place : place);
 
                 if (wanted) {
                     listed.add(exercise.id());

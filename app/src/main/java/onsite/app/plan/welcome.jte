@@ -27,7 +27,7 @@
     <form action="/welcome">${given}<button class="link" name="date" value="${view.unsure().get().value()}">${view.unsure().get().label()}</button></form>
     @endif
     @if(view.complaint().isPresent())<p class="complaint" role="alert">${view.complaint().get()}</p>@endif
-    <p class="just-code">Just want to code? <a class="button" href="/problems/two-sum">${Icons.of("play")}Solve Two Sum</a></p>
+    <p class="just-code">Just want to code? <a class="button" href="/problems/two-sum">${Icons.of("play")}Solve Two Sum</a><a href="/import/leetcode">Bring your LeetCode history</a></p>
   </section>
   <aside class="promise" aria-labelledby="about">
     <p class="brand wide-only">${Icons.of("circle-check")}Onsite</p>

@@ -16,6 +16,9 @@ public record DailyPracticeTotals(int reviews, int recalled, int submissions, in
     public static final DailyPracticeTotals NOTHING = new DailyPracticeTotals(0, 0, 0, 0, 0, 0);
 
     static DailyPracticeTotals of(PracticeEntry done) {
+        if (done.wasImported()) {
+            return NOTHING;
+        }
         int finished = done.rating().isPresent() ? 1 : 0;
         int minutes = (int) done.spent().toMinutes();
         if (done.exercise().is(ExerciseId.CARD)) {

@@ -64,6 +64,7 @@ public record DueCardQueue(
                 later.stream().min(Comparator.naturalOrder()),
                 remembered.exercises().values().stream()
                         .filter(known -> !known.exercise().is(ExerciseId.CARD))
+                        .filter(known -> !known.last().wasImported()) // only a plan can pace hundreds of them
                         .filter(known -> !known.dueAt(zone).isAfter(now))
                         .filter(known -> finder.apply(known.exercise()).isPresent())
                         .sorted(Comparator.comparing((ExerciseReviewState known) ->

@@ -21,6 +21,7 @@ import onsite.exercise.Verdict;
 /// @param tries submissions since they last finished it
 /// @param verdicts submission counts by verdict code
 /// @param recall of a card
+/// @param imported the latest entry, if it's from another site
 record ExerciseHistory(
         ExerciseId exercise,
         Optional<ExerciseReviewState> known,
@@ -28,7 +29,8 @@ record ExerciseHistory(
         int tries,
         Map<String, Integer> verdicts,
         Map<LocalDate, DailyPracticeTotals> days,
-        RecallCounter recall) {
+        RecallCounter recall,
+        Optional<PracticeEntry> imported) {
 
     /// @param all the exercise's entries, oldest first
     static ExerciseHistory of(
@@ -39,8 +41,13 @@ record ExerciseHistory(
         Map<String, Integer> verdicts = new HashMap<>();
         Map<LocalDate, DailyPracticeTotals> days = new HashMap<>();
         var recall = new RecallCounter();
+        Optional<PracticeEntry> imported = Optional.empty();
         for (ClockSkewCorrection.Dated dated : all) {
             PracticeEntry done = dated.done();
+            if (done.wasImported() && done.reason().equals(Verdict.JUDGE_ERROR.code())) {
+                continue;
+            }
+            imported = Optional.of(done).filter(PracticeEntry::wasImported);
             LocalDate day = itinerary.dayOf(dated.at());
             Optional<Rating> rating = done.rating();
             if (rating.isPresent()) {
@@ -60,7 +67,9 @@ record ExerciseHistory(
                         before.map(ExerciseReviewState::firstDay).orElse(day),
                         day));
             }
-            if (done.isSubmission()) {
+            if (done.wasImported()) {
+                tries = rating.isPresent() ? 0 : tries + 1;
+            } else if (done.isSubmission()) {
                 String verdict = rating.isPresent() ? Verdict.ACCEPTED.code() : done.reason();
                 verdicts.merge(verdict, 1, Integer::sum);
                 tries = verdict.equals(Verdict.ACCEPTED.code()) ? 0 : tries + 1;
@@ -69,6 +78,6 @@ record ExerciseHistory(
             }
             days.merge(day, DailyPracticeTotals.of(done), DailyPracticeTotals::and);
         }
-        return new ExerciseHistory(exercise, known, asked, tries, verdicts, days, recall);
+        return new ExerciseHistory(exercise, known, asked, tries, verdicts, days, recall, imported);
     }
 }

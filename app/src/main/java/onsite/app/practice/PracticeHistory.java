@@ -140,7 +140,7 @@ public final class PracticeHistory {
         }
     }
 
-    /// Looks up an exercise's state, ignoring the candidate's self-assigned grades in mock rounds.
+    /// Looks up an exercise's state, ignoring other sites, and the candidate's self-assigned grades in mock rounds.
     public Function<ExerciseId, Optional<ExerciseReviewState>> withoutSelfGrades(PracticeSnapshot remembered) {
         Map<ExerciseId, Set<String>> graded = rounds.all().stream()
                 .filter(round -> round.interviewer().isEmpty())
@@ -149,7 +149,8 @@ public final class PracticeHistory {
                         PracticeEntry::exercise, Collectors.mapping(PracticeEntry::cause, Collectors.toSet())));
         return id -> {
             Set<String> causes = graded.get(id);
-            return causes == null ? remembered.of(id) : memories.without(id, causes);
+            return (causes == null ? remembered.of(id) : memories.without(id, causes))
+                    .filter(known -> !known.last().wasImported());
         };
     }
 
@@ -168,13 +169,33 @@ public final class PracticeHistory {
                 .failed()
                 .forEach((id, day) ->
                         past.merge(id, new Past(day, 0, true), (before, _) -> new Past(day, before.times(), true)));
+        remembered.imported().keySet().forEach(id -> past.computeIfPresent(id, (_, last) -> last.elsewhere()));
         Map<LocalDate, Integer> minutes = remembered.days().entrySet().stream()
                 .filter(entry -> entry.getValue().isActive())
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().minutesInAll()));
-        Map<String, Double> mastery = mastery(remembered::of, now).entrySet().stream()
-                .filter(entry -> entry.getValue().practiced() > 0)
-                .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().value()));
+        Map<String, Double> mastery = coverage(remembered);
+        mastery(id -> remembered.of(id).filter(known -> !known.last().wasImported()), now)
+                .forEach((topic, own) -> {
+                    if (own.practiced() > 0) {
+                        mastery.put(topic, own.value());
+                    }
+                });
         return new StudyHistory(startedOn, past, minutes, mastery);
+    }
+
+    /// Stands in for the mastery of topics that were only practiced on other sites, so that gaps come first. It rises
+    /// from the planner's 0.5 for an unknown topic with the share of its problems that were solved.
+    private Map<String, Double> coverage(PracticeSnapshot remembered) {
+        Map<String, Double> shares = exercises
+                .all(ExerciseId.PROBLEM)
+                .flatMap(problem -> problem.topics().stream().map(topic -> Map.entry(topic, problem.id())))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey,
+                        HashMap::new,
+                        Collectors.averagingDouble(
+                                each -> remembered.imported().containsKey(each.getValue()) ? 1 : 0.5)));
+        shares.values().removeIf(share -> share <= 0.5);
+        return shares;
     }
 
     private Past past(ExerciseReviewState known) {

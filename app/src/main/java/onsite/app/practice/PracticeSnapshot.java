@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import onsite.app.store.PracticeEntry;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.ExerciseId;
 
@@ -27,6 +28,7 @@ import onsite.exercise.ExerciseId;
 /// @param failed when they last tried each exercise that they haven't solved since
 /// @param minutes spent on exercises of each discipline, without cards
 /// @param recall of cards by the time since they were last seen, shortest first
+/// @param imported the latest entry of each exercise that they last tried on another site
 public record PracticeSnapshot(
         Map<ExerciseId, ExerciseReviewState> exercises,
         Set<ExerciseId> asked,
@@ -35,9 +37,18 @@ public record PracticeSnapshot(
         Map<ExerciseId, Integer> unsolved,
         Map<ExerciseId, LocalDate> failed,
         Map<InterviewSkillArea, Integer> minutes,
-        List<RecallByInterval> recall) {
+        List<RecallByInterval> recall,
+        Map<ExerciseId, PracticeEntry> imported) {
     static final PracticeSnapshot NOTHING = new PracticeSnapshot(
-            Map.of(), Set.of(), Collections.emptySortedMap(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+            Map.of(),
+            Set.of(),
+            Collections.emptySortedMap(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            Map.of());
 
     static PracticeSnapshot of(
             Collection<ExerciseHistory> practiced, Function<ExerciseId, InterviewSkillArea> disciplines) {
@@ -49,9 +60,11 @@ public record PracticeSnapshot(
         Map<ExerciseId, LocalDate> failed = new HashMap<>();
         Map<InterviewSkillArea, Integer> minutes = new EnumMap<>(InterviewSkillArea.class);
         List<RecallCounter> recall = new ArrayList<>();
+        Map<ExerciseId, PracticeEntry> imported = new HashMap<>();
         for (ExerciseHistory each : practiced) {
             ExerciseId id = each.exercise();
             each.known().ifPresent(known -> exercises.put(id, known));
+            each.imported().ifPresent(entry -> imported.put(id, entry));
             each.days().forEach((day, done) -> days.merge(day, done, DailyPracticeTotals::and));
             if (id.is(ExerciseId.CARD)) {
                 recall.add(each.recall());
@@ -83,7 +96,8 @@ public record PracticeSnapshot(
                 Collections.unmodifiableMap(unsolved),
                 Collections.unmodifiableMap(failed),
                 Collections.unmodifiableMap(minutes),
-                RecallCounter.sum(recall));
+                RecallCounter.sum(recall),
+                Collections.unmodifiableMap(imported));
     }
 
     /// Whether the candidate finished the exercise, or was asked it in a mock round.

@@ -28,6 +28,7 @@ import onsite.coach.evidence.AttemptEvidence;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.coach.evidence.RatedAttempt;
 import onsite.coach.evidence.RatingRule;
+import onsite.coach.memory.Rating;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -76,6 +77,12 @@ public final class SubmissionRater {
                 attempts.stream().anyMatch(attempt -> !attempt.exercise().equals(exercise));
         for (Attempt attempt : attempts) {
             boolean changed = !attempt.rated() || !done.isEmpty();
+            if (attempt.id().wasImported()) {
+                if (changed) {
+                    done.add(imported(attempt));
+                }
+                continue;
+            }
             Duration spent = solving.spent(attempt);
             Optional<Boolean> complexityRight =
                     changed && attempt.stated() ? isComplexityRight(attempt.id()) : Optional.empty();
@@ -92,6 +99,15 @@ public final class SubmissionRater {
             }
         }
         return done;
+    }
+
+    private static PracticeEntry imported(Attempt attempt) {
+        Optional<Rating> rating =
+                Optional.of(Rating.GOOD).filter(_ -> attempt.verdict().equals(Verdict.ACCEPTED.code()));
+        String reason = rating.isEmpty()
+                ? attempt.verdict()
+                : "You solved this on another site, so Onsite doesn't know about hints or time.";
+        return new PracticeEntry(attempt.id().text(), attempt.exercise(), rating, reason, Duration.ZERO, attempt.at());
     }
 
     private static String reason(boolean staged, RatedAttempt rated) {

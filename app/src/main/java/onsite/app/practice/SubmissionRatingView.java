@@ -12,7 +12,7 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// @param submission that solved it
 /// @param reason a sentence
-/// @param again the interval until it's due, such as `8 days`
+/// @param again the interval until it's due, such as `8 days`; empty if it was solved on another site
 public record SubmissionRatingView(String submission, String reason, List<Choice> choices, String again) {
 
     /// @param current whether it's the current rating
@@ -32,6 +32,8 @@ public record SubmissionRatingView(String submission, String reason, List<Choice
                                         HumanFormat.capitalize(rating.id()),
                                         rating == solved.rating()))
                                 .toList(),
-                        DurationFormat.words(solved.memory().interval())));
+                        solved.last().wasImported()
+                                ? ""
+                                : DurationFormat.words(solved.memory().interval())));
     }
 }

@@ -2,7 +2,9 @@
 @import onsite.app.practice.SubmissionRatingView
 @param Optional<SubmissionRatingView> rated
 <div id="rated">
-@if(rated.isPresent())
+@if(rated.isPresent() && rated.get().again().isEmpty())
+<p class="hint-line last">${rated.get().reason()}</p>
+@elseif(rated.isPresent())
 !{SubmissionRatingView view = rated.get();}
 <form method="post" action="/submissions/${view.submission()}/rating" class="rated row hint-line last">
   <p>${view.reason()} You'll see this problem again in ${view.again()}.</p>

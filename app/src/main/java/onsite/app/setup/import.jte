@@ -16,6 +16,7 @@
     <div class="row"><button class="${view.report().isEmpty() ? "primary" : null} big">Import</button></div>
     <noscript><p class="notice warn">This page needs JavaScript. You can also run <code>./onsite import FILE</code>.</p></noscript>
   </form>
+  <p class="hint-line">Solved problems on LeetCode? <a href="/import/leetcode">Bring your history</a>.</p>
   <p class="notice bad" id="trouble" role="alert" hidden></p>
   <form id="imported" class="stack" tabindex="-1">
     @if(!view.complaint().isEmpty())<p class="notice bad" role="alert">${view.complaint()}</p>@endif

@@ -21,7 +21,11 @@ import org.jdbi.v3.core.statement.Query;
 /// Read-only queries on members' progress, for teachers' pages: the only access besides a person's own [Journal]. Never
 /// reads code. Each method is one query, however many people there are.
 public final class AssignmentProgressQueries {
-    private static final String JUDGED = " from submissions s join judgements j on j.submission = s.id where ";
+    /// Work on another site doesn't complete an assignment, because its date is only the member's word.
+    private static final String NOT_IMPORTED = "id not like '%" + SubmissionId.IMPORTED + "' and ";
+
+    private static final String JUDGED =
+            " from submissions s join judgements j on j.submission = s.id where s." + NOT_IMPORTED;
 
     private final Store store;
     private final String whose;
@@ -76,7 +80,7 @@ public final class AssignmentProgressQueries {
         return list(
                 "select r.id, r.person, r.exercise, r.scope, r.at,"
                         + " (select verdict from judgements where submission = r.id)"
-                        + " from submissions r where r.person "
+                        + " from submissions r where r." + NOT_IMPORTED + "r.person "
                         + whose
                         + " and r.exercise in (<exercises>) and r.at >= :since"
                         + " and not exists (select 1"
@@ -139,7 +143,7 @@ public final class AssignmentProgressQueries {
         return latest.entrySet().stream()
                 .flatMap(each -> each
                         .getValue()
-                        .filter(done -> done.rating().isPresent())
+                        .filter(done -> done.rating().isPresent() && !done.wasImported())
                         .filter(done -> exercises.contains(done.exercise()))
                         .map(done -> new Work(each.getKey().person(), done.exercise()))
                         .stream())

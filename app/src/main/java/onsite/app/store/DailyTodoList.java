@@ -1,6 +1,7 @@
 package onsite.app.store;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import onsite.exercise.ExerciseId;
 
@@ -11,6 +12,14 @@ import onsite.exercise.ExerciseId;
 public record DailyTodoList(List<Step> steps, Instant targetAt) {
     public DailyTodoList {
         steps = List.copyOf(steps);
+    }
+
+    /// Has a day's list made again, as a new target does. Its finished steps stay.
+    public static void expire(Journal journal, LocalDate day, Instant now) {
+        var lists = journal.entries(JournalEntryKind.DAY);
+        lists.find(day.toString())
+                .ifPresent(
+                        old -> lists.put(old.id(), new DailyTodoList(old.body().steps(), now), now));
     }
 
     /// @param kind such as `review`

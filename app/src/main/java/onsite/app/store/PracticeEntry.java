@@ -37,6 +37,23 @@ public record PracticeEntry(
                 exercise.text() + "#" + session.text(), exercise, Optional.of(rating), reason, spent, at);
     }
 
+    /// The candidate's word that they solved an exercise on another site.
+    public static PracticeEntry listed(ExerciseId exercise, Instant at) {
+        String reason = "You solved this on another site, and Onsite hasn't judged it.";
+        return new PracticeEntry(
+                exercise.text() + "#" + SubmissionId.IMPORTED,
+                exercise,
+                Optional.of(Rating.HARD),
+                reason,
+                Duration.ZERO,
+                at);
+    }
+
+    /// Whether it happened on another site, where Onsite saw neither hints nor time.
+    public boolean wasImported() {
+        return cause.endsWith(SubmissionId.IMPORTED);
+    }
+
     /// The `cause` prefix of an exercise's self-rated attempts.
     static String ownCauses(ExerciseId exercise) {
         return exercise.text() + "@";

@@ -10,6 +10,9 @@ import java.util.random.RandomGenerator;
 public record SubmissionId(String text) {
     private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";
 
+    /// Has letters that aren't in [#DIGITS], so no other id contains it.
+    static final String IMPORTED = "imported";
+
     public SubmissionId {
         if (!isId(text)) {
             throw new IllegalArgumentException("'" + text + "' is not a submission's id");
@@ -43,6 +46,11 @@ public record SubmissionId(String text) {
             text.append(DIGITS.charAt(random.nextInt(32)));
         }
         return new SubmissionId(text.toString());
+    }
+
+    /// Whether the submission was written on another site.
+    public boolean wasImported() {
+        return text.endsWith(IMPORTED);
     }
 
     @Override

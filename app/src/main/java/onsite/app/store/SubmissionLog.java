@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import onsite.app.store.StoredSubmission.Judged;
 import onsite.app.text.JudgementJson;
 import onsite.exercise.ExerciseId;
@@ -44,6 +45,13 @@ public final class SubmissionLog {
     public void acceptHere(PersonId person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
         store.journal(person).zones().note(ZoneId.systemDefault(), at);
         accept(person, id, submission, scope, at);
+    }
+
+    /// Stores a solution that was written on another site, at its original time.
+    public SubmissionId acceptImported(PersonId person, Submission submission, Instant at) {
+        var id = new SubmissionId(SubmissionId.next(at, RandomGenerator.getDefault()) + SubmissionId.IMPORTED);
+        accept(person, id, submission, new TestScope.All(), at);
+        return id;
     }
 
     /// The submission is durable when this returns.

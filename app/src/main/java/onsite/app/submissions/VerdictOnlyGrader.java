@@ -1,5 +1,6 @@
 package onsite.app.submissions;
 
+import onsite.app.store.SubmissionId;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
@@ -16,6 +17,11 @@ public record VerdictOnlyGrader(Grader grader) implements Grader {
         Stop(Judgement verdict) {
             this.verdict = verdict;
         }
+    }
+
+    /// The grader for a stored submission. Nobody waits for the explanation of an imported one.
+    public static Grader ifImported(SubmissionId id, Grader grader) {
+        return id.wasImported() ? new VerdictOnlyGrader(grader) : grader;
     }
 
     @Override

@@ -88,6 +88,7 @@ public final class Assets {
             "pattern.js",
             "write.js",
             "importing.js",
+            "leetcode.js",
             "pasting.js",
             "unsaved.js",
             "speaking.js",

@@ -15,6 +15,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.PauseRetryingGrader;
 import onsite.app.submissions.SubmissionEvent;
+import onsite.app.submissions.VerdictOnlyGrader;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
@@ -74,7 +75,8 @@ record JudgingJobAttempt(
         }
         Optional<Grader> grader = graders.apply(submission.exercise());
         return grader.isPresent()
-                ? new PauseRetryingGrader(grader.get(), Clock.systemUTC()).grade(submission, stored.scope(), this)
+                ? new PauseRetryingGrader(VerdictOnlyGrader.ifImported(id, grader.get()), Clock.systemUTC())
+                        .grade(submission, stored.scope(), this)
                 : error(submission, "this exercise no longer exists.");
     }
 

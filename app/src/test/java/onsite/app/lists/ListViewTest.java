@@ -51,7 +51,8 @@ class ListViewTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                List.of());
+                List.of(),
+                Map.of());
         var next = new Recommendation(
                 Optional.of(exercise(2).id()),
                 "Toy 2",

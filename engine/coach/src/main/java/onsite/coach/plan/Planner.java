@@ -216,7 +216,7 @@ public final class Planner {
         }
         for (ExerciseInfo each : catalog.exercises()) {
             StudyHistory.Past done = history.past().get(each.id());
-            if (done != null && !TimeEstimates.isCodeReview(each)) {
+            if (done != null && !done.imported() && !TimeEstimates.isCodeReview(each)) {
                 int minutes =
                         TimeEstimates.of(each, timeline.isShort()) + (done.times() - 1) * TimeEstimates.again(each);
                 owed.merge(each.rounds().getFirst(), (double) -minutes, Double::sum);
@@ -229,16 +229,18 @@ public final class Planner {
 
     private Plan plan(List<PlanDay> days, List<ExerciseInfo> coding) {
         Set<ExerciseId> met = new HashSet<>(history.past().keySet());
-        int solved =
-                (int) coding.stream().filter(each -> met.contains(each.id())).count();
+        // What was solved on other sites is no progress on this plan.
+        List<ExerciseInfo> own =
+                coding.stream().filter(each -> !history.isImported(each.id())).toList();
+        int solved = (int) own.stream().filter(each -> met.contains(each.id())).count();
         days.forEach(day -> day.sessions().forEach(session -> met.addAll(session.items())));
         List<ExerciseInfo> planned =
-                coding.stream().filter(each -> met.contains(each.id())).toList();
+                own.stream().filter(each -> met.contains(each.id())).toList();
         PlanProgress standing = standing(planned.size(), solved);
         var shortfalls = new PlanShortfalls();
         shortfalls.missed(standing, target.minutesADay());
         Set<String> touched = new HashSet<>();
-        planned.forEach(exercise -> touched.addAll(exercise.topics()));
+        coding.stream().filter(each -> met.contains(each.id())).forEach(exercise -> touched.addAll(exercise.topics()));
         shortfalls.topics(coding, touched);
         shortfalls.list(
                 (int) catalog.list().stream().filter(id -> !met.contains(id)).count());

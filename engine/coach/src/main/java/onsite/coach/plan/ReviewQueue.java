@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -40,7 +41,8 @@ final class ReviewQueue {
 
     /// @param place the exercise's index, which breaks ties
     /// @param on the epoch day of the last attempt
-    private record Done(ExerciseInfo exercise, int place, boolean coding, long on, int times, boolean failed) {
+    private record Done(
+            ExerciseInfo exercise, int place, boolean coding, long on, int times, boolean failed, boolean imported) {
         boolean isFirst() {
             return times == 1;
         }
@@ -99,7 +101,13 @@ final class ReviewQueue {
 
     private Done add(ExerciseInfo exercise, int place, Past last) {
         var each = new Done(
-                exercise, place, TimeEstimates.isCoding(exercise), last.on().toEpochDay(), last.times(), last.failed());
+                exercise,
+                place,
+                TimeEstimates.isCoding(exercise),
+                last.on().toEpochDay(),
+                last.times(),
+                last.failed(),
+                last.imported());
         if (each.failed()) {
             insert(failed, each, BY_PLACE);
         } else {
@@ -122,11 +130,15 @@ final class ReviewQueue {
         sorted.add(-Collections.binarySearch(sorted, one, order) - 1, one);
     }
 
-    /// Problems that the candidate couldn't solve, and last tried on that day or earlier.
+    /// Problems that the candidate couldn't solve, and last tried on that day or earlier. Has at most one from
+    /// another site, because an import may bring dozens.
     List<ExerciseInfo> failed(LocalDate until) {
         long day = until.toEpochDay();
-        return failed.stream()
-                .filter(each -> each.on() <= day)
+        return Stream.concat(
+                        failed.stream().filter(each -> !each.imported() && each.on() <= day),
+                        failed.stream()
+                                .filter(each -> each.imported() && each.on() <= day)
+                                .limit(1))
                 .map(Done::exercise)
                 .toList();
     }
@@ -171,7 +183,7 @@ final class ReviewQueue {
     boolean keepsUp(LocalDate date) {
         long day = date.toEpochDay();
         long missed = waiting.stream()
-                .filter(each -> !each.isFirst() && each.on() + 21 <= day)
+                .filter(each -> !each.isFirst() && !each.imported() && each.on() + 21 <= day)
                 .count();
         return missed
                 <= solved.stream()

@@ -19,12 +19,27 @@ public record StudyHistory(
     /// @param on the day of the last attempt
     /// @param times how often they finished it
     /// @param failed whether they couldn't solve it the last time, or only with the editorial
-    public record Past(LocalDate on, int times, boolean failed) {}
+    /// @param imported whether the last attempt was on another site
+    public record Past(LocalDate on, int times, boolean failed, boolean imported) {
+        public Past(LocalDate on, int times, boolean failed) {
+            this(on, times, failed, false);
+        }
+
+        /// A copy for an attempt on another site. It's too late for a first review, so that counts as done.
+        public Past elsewhere() {
+            return new Past(on, failed ? times : 2, failed, true);
+        }
+    }
 
     public StudyHistory {
         past = Map.copyOf(past);
         minutesDone = Map.copyOf(minutesDone);
         mastery = Map.copyOf(mastery);
+    }
+
+    boolean isImported(ExerciseId id) {
+        Past last = past.get(id);
+        return last != null && last.imported();
     }
 
     int minutesOn(LocalDate day) {

@@ -54,6 +54,20 @@ class ReviewQueueTest {
         }
     }
 
+    @Test
+    void anImportBringsOneRetryADayAndNoBacklog() {
+        List<ExerciseInfo> all = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            all.add(exercise(i));
+            past.put(all.get(i).id(), new Past(START.minusDays(100), 1, i % 7 == 0).elsewhere());
+        }
+        var reviews = new ReviewQueue(all, past);
+
+        assertThat(reviews.failed(START)).hasSize(1);
+        assertThat(reviews.keepsUp(START)).isTrue();
+        assertThat(reviews.due(START)).isNotEmpty().noneMatch(reviews::isFirst).noneMatch(TimeEstimates::isEasy);
+    }
+
     private static ExerciseInfo exercise(int i) {
         return new ExerciseInfo(
                 ExerciseId.own("e" + i),

@@ -1,0 +1,80 @@
+package onsite.app.leetcode;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import onsite.app.command.InputFile;
+import onsite.app.terminal.BadInputException;
+import onsite.exercise.Submission;
+
+/// Reads a folder's solutions and their commit dates. Follows no links inside it.
+final class SolutionFolderReader {
+    private static final int FILES_MAX = 50_000;
+    private static final int BYTES_MAX = 100_000_000;
+
+    /// A larger commit copied or moved files, so its date says nothing about when they were solved.
+    private static final int COMMIT_FILES_MAX = 20;
+
+    /// A repository's config can name programs, which these options keep git from running.
+    private static final String LOG = "git --no-pager -c core.fsmonitor=false log --no-show-signature --no-ext-diff"
+            + " --no-textconv --no-renames --no-follow --no-color --relative --name-only -z --format=%x01%as -- .";
+
+    private final Map<String, String> files = new HashMap<>();
+    private int seen;
+    private long bytes;
+
+    static void read(Path folder, SolveParser parser) {
+        try {
+            Path root = folder.toRealPath();
+            var reader = new SolutionFolderReader();
+            reader.walk(root, root.getFileName() + "/"); // the folder's own name may be a problem's
+            parser.addFiles(reader.files, commits(root));
+        } catch (IOException e) {
+            throw InputFile.unreadable(folder, e);
+        }
+    }
+
+    private void walk(Path folder, String prefix) throws IOException {
+        try (var children = Files.newDirectoryStream(folder, it -> Files.isReadable(it) && !Files.isSymbolicLink(it))) {
+            for (Path path : children) {
+                String name = String.valueOf(path.getFileName());
+                boolean isWanted = name.matches(SolveParser.FILES) && Files.isRegularFile(path);
+                if (++seen > FILES_MAX || bytes > BYTES_MAX) {
+                    throw new BadInputException("That folder is too large. Choose the one that has your solutions.");
+                } else if (Files.isDirectory(path) && !name.matches(SolveParser.IGNORED)) {
+                    walk(path, prefix + name + "/");
+                } else if (isWanted && Files.size(path) <= Submission.SOURCE_BYTES_MAX) {
+                    bytes += Files.size(path);
+                    files.put(prefix + name, new String(Files.readAllBytes(path), StandardCharsets.UTF_8));
+                }
+            }
+        }
+    }
+
+    /// The author date of each file's latest commit; none without git or a repository.
+    private static Map<String, String> commits(Path root) {
+        var git = new ProcessBuilder(LOG.split(" ")).directory(root.toFile());
+        // A partial clone would fetch what it lacks, with a command from its config.
+        git.environment().putAll(Map.of("GIT_ALLOW_PROTOCOL", "", "GIT_NO_LAZY_FETCH", "1"));
+        Map<String, String> dates = new HashMap<>();
+        try {
+            Process process = git.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(process::destroyForcibly);
+            String log = new String(process.getInputStream().readNBytes(BYTES_MAX), StandardCharsets.UTF_8);
+            for (String commit : log.split("\1", -1)) {
+                String[] parts = commit.split("\0\n?", -1);
+                for (int i = 1; i < parts.length && parts.length <= COMMIT_FILES_MAX + 2; i++) {
+                    dates.putIfAbsent(root.getFileName() + "/" + parts[i], parts[0]);
+                }
+            }
+            return dates;
+        } catch (IOException _) {
+            return Map.of();
+        }
+    }
+}
