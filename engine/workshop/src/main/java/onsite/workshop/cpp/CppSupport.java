@@ -85,6 +85,11 @@ record CppSupport(LanguageHost host, SandboxedCompiler confined, Lazy<Optional<C
         SandboxedCompiler.Outcome outcome =
                 confined.compile(new SandboxedCompiler.Call(files, script, tools, environment, 1L << 30, 30));
         if (outcome.folder().isEmpty()) {
+            Submission rewritten =
+                    ClangHabits.REFUSAL.matcher(outcome.said()).find() ? ClangHabits.rewritten(submission) : submission;
+            if (!rewritten.equals(submission)) {
+                return compile(rewritten, signature, isChecked);
+            }
             return new Compilation.Rejected<>(
                     CppCompilerMessages.of(outcome, compiler.isClang(), source, call.changes));
         }

@@ -3,6 +3,8 @@ package onsite.workshop.language;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.exercise.BannedTechnique;
 
 /// Enough of a language's syntax to find functions and banned calls without a parser.
@@ -24,8 +26,11 @@ public record SourceSyntax(
         banned = Map.copyOf(banned);
     }
 
-    /// Replaces the pattern's matches with spaces, preserving line numbers.
+    /// Replaces the pattern's matches with spaces, preserving lines and offsets.
     public static String blanked(Pattern pattern, String code) {
-        return pattern.matcher(code).replaceAll(found -> found.group().replaceAll("[^\\n]", " "));
+        return pattern.matcher(code)
+                .replaceAll(found -> Stream.of(found.group().split("\n", -1))
+                        .map(line -> " ".repeat(line.length()))
+                        .collect(Collectors.joining("\n")));
     }
 }

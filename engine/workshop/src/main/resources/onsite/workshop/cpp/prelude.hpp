@@ -205,3 +205,12 @@ template <class Wire, class T> void write(const T& value) {
     ONSITE_USUAL(prefix, List<List<String>>, std::vector<std::vector<std::string>>)
 ONSITE_USUAL_TYPES(extern)
 }  // namespace onsite
+
+// Stands in for `int table[rows][columns]` where g++ can't capture that in a lambda.
+template <class T> struct OnsiteTable {
+    size_t columns, bytes;
+    std::unique_ptr<T[]> cells;
+    OnsiteTable(size_t rows, size_t width) : columns(width), bytes(rows * width * sizeof(T)), cells(new T[rows * width]) {}
+    T* operator[](long row) const { return cells.get() + row * columns; }
+    operator void*() const { return cells.get(); }
+};

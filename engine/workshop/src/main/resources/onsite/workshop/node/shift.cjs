@@ -52,7 +52,7 @@ function withQueues({ text, bare }) {
     (name) => !new RegExp(`\\b${name}!?\\[(?!\\s*(0|[\\w.]+\\.length\\s*-\\s*1)\\s*](?!\\s*=[^=]))`).test(bare),
   );
   if (names.length === 0 || bare.length !== text.length) return text;
-  const assignment = new RegExp(`(\\b(?:${names.join("|")})\\s*(?::[^=;\\n]+)?=\\s*)(?:\\[|[\\w.]+\\.split\\()`, "g");
+  const assignment = new RegExp(`(\\b(?:${names.join("|")})\\s*(?::[^=;\\n]+)?=\\s*)(?:\\[|(?:new Array|Array\\.from|[\\w.]+\\.split)\\()`, "g");
   let wrapped = "";
   let done = 0;
   for (const { 0: all, 1: target, index = 0 } of bare.matchAll(assignment)) {
