@@ -1,0 +1,28 @@
+function countIslands(grid: string[]): number {
+  // Failed machines that aren't counted yet.
+  const failed = grid.map((row) => [...row].map((cell) => cell === "#"));
+  const waiting: [number, number][] = [];
+
+  function reach(row: number, column: number): void {
+    if (failed[row]?.[column]) {
+      failed[row][column] = false; // now, so that it's pushed only once
+      waiting.push([row, column]);
+    }
+  }
+
+  let islands = 0;
+  for (let row = 0; row < grid.length; row++) {
+    for (let column = 0; column < grid[row].length; column++) {
+      if (failed[row][column]) islands++;
+      reach(row, column);
+      while (waiting.length > 0) {
+        const [r, c] = waiting.pop()!;
+        reach(r - 1, c);
+        reach(r + 1, c);
+        reach(r, c - 1);
+        reach(r, c + 1);
+      }
+    }
+  }
+  return islands;
+}

@@ -1,0 +1,10 @@
+function groupAnagrams(words: string[]): string[][] {
+  const groups = new Map<string, string[]>();
+  for (const word of words) {
+    // Two words are anagrams exactly if their sorted letters are equal.
+    const letters = [...word].sort().join("");
+    if (!groups.has(letters)) groups.set(letters, []);
+    groups.get(letters)!.push(word);
+  }
+  return [...groups.values()];
+}

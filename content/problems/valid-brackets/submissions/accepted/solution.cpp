@@ -1,0 +1,19 @@
+class Solution {
+public:
+    bool validBrackets(string text) {
+        const string opening = "([{";
+        const string closing = ")]}";
+        string expected; // the closing brackets that we expect, innermost last
+        for (char c : text) {
+            if (size_t kind = opening.find(c); kind != string::npos) {
+                expected.push_back(closing[kind]);
+            } else if (closing.find(c) != string::npos) {
+                if (expected.empty() || expected.back() != c) {
+                    return false;
+                }
+                expected.pop_back();
+            }
+        }
+        return expected.empty();
+    }
+};
