@@ -104,7 +104,8 @@ class LeetCodeHistoryTest {
 
     @Test
     void thePageJudgesAnUploadInTheBackground() throws Exception {
-        try (Server server = Server.start(ServerTest.surroundings(directory.resolve("a"), System.err), 0)) {
+        var context = ServerTest.surroundings(directory.resolve("a"), System.err);
+        try (Server server = Server.start(context, 0)) {
             upload(new ApiClient(server.address()));
         }
         assertImported("a");

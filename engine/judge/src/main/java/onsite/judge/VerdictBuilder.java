@@ -217,7 +217,7 @@ final class VerdictBuilder {
                 Finding.of(
                         Verdict.TIME_LIMIT_EXCEEDED,
                         exceeded(log.cpuMicrosOfUnanswered())
-                                + (running.input().length() <= SMALL_INPUT_CHARACTERS
+                                + (isSmall(running)
                                         ? "; the input is small, so the code either never ends or tries far too many options"
                                         : "; Onsite stopped it there"));
             case WALL -> Finding.of(Verdict.TIME_LIMIT_EXCEEDED, unfinished(log));
@@ -235,6 +235,13 @@ final class VerdictBuilder {
             case MEMORY -> Finding.of(Verdict.MEMORY_LIMIT_EXCEEDED, ExceptionMessages.outOfMemory(problem.limits()));
             case DIED -> died(log, test);
         };
+    }
+
+    /// A short input can still stand for a large one, such as 100,000 jobs without dependencies.
+    private static boolean isSmall(TestCase test) {
+        return test.input().length() <= SMALL_INPUT_CHARACTERS
+                && !test.isSized()
+                && test.kind() != TestCase.Kind.EXTREME;
     }
 
     private Finding died(RunLog log, int test) {

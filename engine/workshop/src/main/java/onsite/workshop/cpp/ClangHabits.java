@@ -16,9 +16,9 @@ final class ClangHabits {
     private static final Pattern RECURSIVE =
             Pattern.compile("\\bauto\\s+(\\w+)\\s*=\\s*\\[[^\\]]*]\\s*\\(\\s*(this)\\s+[^,()]*?(\\w+)\\s*(?=[,)])");
 
-    /// A table whose width is a variable. g++ can't capture one in a lambda.
+    /// An array or a table whose width is a variable. g++ can't capture one in a recursive lambda.
     private static final Pattern TABLE = Pattern.compile(
-            "\\b(int|bool|char|double|long long|long) +(\\w+)\\[([^\\[\\]\\n]+)]\\[([^\\[\\]\\n]*[a-z][^\\[\\]\\n]*)] *;");
+            "\\b(int|bool|char|double|long long|long|vector<int>) +(\\w+)(?:\\[([^\\[\\]\\n]+)])?\\[([^\\[\\]\\n]*[a-z][^\\[\\]\\n]*)] *;");
 
     private final String bare;
 
@@ -47,14 +47,16 @@ final class ClangHabits {
         }
         for (MatchResult table : TABLE.matcher(bare).results().toList()) {
             String name = table.group(2);
+            String declaration = "OnsiteTable<%1$s> onsite_%2$s = {size_t(%3$s), size_t(%4$s)}; "
+                    + (table.group(3) == null
+                            ? "%1$s* %2$s = onsite_%2$s[0];"
+                            : "OnsiteTable<%1$s>& %2$s = onsite_%2$s;");
+            String rows = table.group(3) == null ? "1" : table.group(3);
             edits.put(
                     table.start(),
-                    new Edit(
-                            table.end(),
-                            "OnsiteTable<%s> %s(%s, %s);"
-                                    .formatted(table.group(1), name, table.group(3), table.group(4))));
+                    new Edit(table.end(), declaration.formatted(table.group(1), name, rows, table.group(4))));
             inScope(table, "\\bsizeof *(?:\\( *" + name + " *\\)|" + name + "\\b(?!\\[))")
-                    .forEach(size -> edits.put(size.start(), new Edit(size.end(), name + ".bytes")));
+                    .forEach(size -> edits.put(size.start(), new Edit(size.end(), "onsite_" + name + ".bytes")));
         }
         var text = new StringBuilder(source);
         edits.reversed().forEach((start, edit) -> text.replace(start, edit.end(), edit.text()));
