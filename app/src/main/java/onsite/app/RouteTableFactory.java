@@ -13,6 +13,7 @@ import onsite.app.career.ApplicationPages;
 import onsite.app.career.EmailPages;
 import onsite.app.career.InterviewDayPages;
 import onsite.app.coding.CatalogRoutes;
+import onsite.app.coding.DebuggerRoutes;
 import onsite.app.coding.DraftRoutes;
 import onsite.app.coding.RemoteCommandRoutes;
 import onsite.app.coding.SubmissionHistoryPages;
@@ -73,6 +74,7 @@ import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.DraftChecker;
 import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.SideTaskQueue;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.system.CachePatternPages;
 import onsite.app.system.LiveSystemRegistry;
@@ -170,6 +172,7 @@ record RouteTableFactory(
                 new SubmissionRoutes(app),
                 new DraftRoutes(app),
                 new DraftCheckRoutes(app, new DraftChecker(shared, submissions)),
+                new DebuggerRoutes(app, shared, new SideTaskQueue("recording-drafts")),
                 new LibraryRoutes(shared::toolchain),
                 new MonitoringRoutes(registry, submissions),
                 new OnboardingPages(app, plans, assigned),

@@ -157,6 +157,7 @@ export function makeFiles({ exercise, language, text, keys, onChange, onDelete, 
   return {
     text: () => join(files),
     join,
+    view: editor.view,
     focus: editor.focus,
     /** The text of each file, by its name. */
     all: () => files,

@@ -238,12 +238,13 @@ export function tabs(list, onChoose = () => {}) {
     if (tab) choose(tab, false);
   });
   list.addEventListener("keydown", (event) => {
-    const at = all.indexOf(document.activeElement);
+    const shown = all.filter((tab) => !tab.hidden);
+    const at = shown.indexOf(document.activeElement);
     if (at < 0) return;
-    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: all.length - 1 }[event.key];
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: shown.length - 1 }[event.key];
     if (to === undefined) return;
     event.preventDefault();
-    choose(all[(to + all.length) % all.length], true);
+    choose(shown[(to + shown.length) % shown.length], true);
   });
   return (id) => {
     const tab = all.find((each) => each.id === id);

@@ -2,9 +2,11 @@
 import { fetchPage } from "./page.js";
 import { colorAll } from "./highlight.js";
 import { addEvidence, announce, follow, takeEvidence } from "./judging.js";
+import { offerSteps } from "./step-buttons.js";
 import "./story.js";
 
 colorAll();
+if (document.querySelector("[data-steps]")) offerSteps();
 
 const { id, pending } = document.getElementById("result").dataset;
 const tell = (words) => (document.querySelector("#result .gist").textContent = words);
@@ -21,6 +23,8 @@ if (pending) {
 }
 
 document.addEventListener("click", (event) => {
+  const input = event.target.closest?.("[data-step]")?.dataset.step;
+  if (input) location.assign(`${document.getElementById("load").href}&step=${input}`);
   const at = event.target.closest?.("[data-line]");
   if (!at) return;
   const files = [...document.querySelectorAll(".numbered")];

@@ -8,6 +8,7 @@ import { makeDrafts } from "./drafts.js";
 import { makeVersions } from "./versions.js";
 import { makePanes } from "./panes.js";
 import { makeSubmitting } from "./submitting.js";
+import { makeStepping } from "./stepping.js";
 import { colorAll } from "./highlight.js";
 import "./story.js";
 
@@ -54,7 +55,7 @@ async function refresh() {
 makePanes(byId("bench"));
 const nameOf = (tab) => tab.id.slice(tab.id.indexOf("-") + 1);
 const showAbout = tabs(byId("about-tabs"), (tab) => {
-  readdress((url) => (url.hash = nameOf(tab) === "statement" ? "" : nameOf(tab)));
+  readdress((url) => (url.hash = ["statement", "steps"].includes(nameOf(tab)) ? "" : nameOf(tab)));
   byId("panel-statement").parentElement.scrollTop = 0;
   // Reading the solution counts against a mock round that starts soon after.
   const reread = nameOf(tab) === "solution" && byId("solution-text")?.dataset.reread;
@@ -71,7 +72,7 @@ function open(name) {
   if (byId("result-tabs").contains(byId("tab-" + name))) {
     showPane("show-result");
     showBelow("tab-" + name);
-  } else if (byId("show-" + name)?.role === "tab") showPane("show-" + name);
+  } else if (byId("show-" + name)?.matches("[role=tab]:not([hidden])")) showPane("show-" + name);
   else return false;
   return true;
 }
@@ -125,8 +126,11 @@ const checkSoon = makeChecks({
   onClean: () => document.querySelector("#result .verdict-line .v-ce") && files.mark([]),
 });
 
+const stepping = makeStepping({ exercise, files, open }, (words) => (showTrouble(words), open("result")));
+
 function save() {
   checkSoon();
+  stepping.follow();
   drafts.save(language, files.text(), stating.value);
   searchAgain();
   redraw(REDRAW_MILLIS);
@@ -135,6 +139,7 @@ function save() {
 function showDraft() {
   stating.value = drafts.statedBy(language);
   files.follow(language, drafts.of(language));
+  stepping.follow();
   searchAgain();
 }
 
@@ -232,7 +237,7 @@ document.addEventListener("keydown", (event) => {
 });
 
 async function loadSubmission(id) {
-  readdress((url) => url.searchParams.delete("load"));
+  readdress((url) => ["load", "step"].forEach((name) => url.searchParams.delete(name)));
   try {
     const response = await fetch(`/api/v1/submissions/${encodeURIComponent(id)}`, { headers: { Accept: "application/json" } });
     const answer = await response.json();
@@ -240,6 +245,7 @@ async function loadSubmission(id) {
     const text = files.join(answer.files);
     if (text !== files.text()) replace(text, answer.stated ?? "", "An earlier submission is in the editor now.");
     open("editor");
+    if (asked.has("step")) stepping.recordFrom(id, asked.get("step"));
   } catch (error) {
     showTrouble(error.message);
     open("result");

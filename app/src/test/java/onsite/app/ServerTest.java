@@ -215,6 +215,39 @@ class ServerTest {
     }
 
     @Test
+    void aRecordingTakesOneValidInputAndStoresNothing() throws Exception {
+        String recordings = "/api/v1/recordings";
+        var request = JSON.createObjectNode()
+                .put("problem", "two-sum")
+                .put("language", "python")
+                .put("source", SOLUTION + "# only recorded\n")
+                .put("inputs", "nums = [5,5]\ntarget = 10");
+
+        JsonNode recording = json(api.post(recordings, request.toString()));
+
+        assertThat(recording.get("steps")).isNotEmpty();
+        assertThat(recording.get("answer").textValue()).isEqualTo("[0,1]");
+        assertThat(recording.get("expected").textValue()).isEqualTo("[0,1]");
+        assertThat(api.get("/problems/two-sum").body()).doesNotContain("only recorded");
+        assertProblem(
+                api.post(
+                        recordings,
+                        request.deepCopy().put("problem", "kata:hit-counter").toString()),
+                422,
+                "coding problems");
+        assertThat(api.post(
+                                recordings,
+                                request.deepCopy().put("language", "cpp").toString())
+                        .body())
+                .containsAnyOf("can't step through", "C++")
+                .doesNotContain("steps");
+        request.put("inputs", "nums = [5,5]\ntarget = 10\n\nnums = [1,2]\ntarget = 3");
+        assertProblem(api.post(recordings, request.toString()), 422, "one input at a time");
+        request.put("inputs", "nums = [1,2]\ntarget = 90");
+        assertThat(api.post(recordings, request.toString()).statusCode()).isEqualTo(422);
+    }
+
+    @Test
     void anEarlierVersionShowsTheVerdictThatItGot() throws Exception {
         api.post("/api/v1/submissions", body("two-sum", "python", WRONG));
         var draft = JSON.createObjectNode()

@@ -44,6 +44,11 @@ final class SubmissionContractTest extends ExerciseContract {
 
         assertThat(page(exercise)).doesNotContain("my old").contains(HIDDEN, address(round));
         assertHiddenByARound(draft, draft + "/earlier", "/api/v1/submissions/" + old, "/submissions/" + old);
+        if (type == ContractType.PROBLEM) {
+            String code = ApiClient.body(exercise.shortText(), "python", "pass");
+            ApiClient.assertProblem(api.post("/api/v1/recordings", code), 409, "off until you end the mock round");
+            assertThat(page(exercise)).doesNotContain("step-bar");
+        }
         assertThat(save(draft + inRound, "my first try")).doesNotContain("my old");
         save(draft + inRound, "my new draft");
         assertThat(page(exercise)).contains("my new draft");

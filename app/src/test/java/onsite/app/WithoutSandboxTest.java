@@ -46,6 +46,8 @@ class WithoutSandboxTest {
                 assertThat(refused.body()).contains("ONSITE_WITHOUT_SANDBOX=yes");
             }
             assertThat(api.post("/api/v1/checks", code).body()).isEqualToIgnoringWhitespace("{}");
+            String withInput = code.replaceFirst("\\{", "{\"inputs\": \"nums = [5,5], target = 10\",");
+            assertThat(api.post("/api/v1/recordings", withInput).statusCode()).isEqualTo(403);
             assertThat(api.get("/problems/two-sum").body()).contains(QUESTION);
             assertThat(api.get("/setup").body()).contains(QUESTION, "Permission denied");
             assertThat(trace).doesNotExist();

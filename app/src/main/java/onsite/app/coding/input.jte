@@ -8,6 +8,7 @@
   <p class="complaint" id="input-trouble" role="alert" hidden></p>
   <div class="row">
     <button data-starts>${Icons.of("play")}Run this input</button>
+    <button type="button" data-step="input">${Icons.of("arrow-right")}Step through</button>
     @for(var sample : view.samples())<button type="button" class="small plain" data-take="${sample.id()}">Example ${sample.number()}</button>@endfor
   </div>
 </form>

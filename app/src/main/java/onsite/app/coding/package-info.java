@@ -6,6 +6,7 @@
 /// verdict and writes the sentence below it; `onsite.app.submissions` shows both on a page.
 ///
 /// A command line becomes a [CliJudgeRequest], which the server ([RemoteCommandRoutes]) or [InProcessJudge] runs.
+/// [DebuggerRoutes] records a run for the Steps tab, which `debugger.js` draws.
 /// [IdeProject] has the files that `start` writes for VS Code and IntelliJ.
 @NullMarked
 package onsite.app.coding;

@@ -4,9 +4,11 @@
 @import onsite.app.submissions.SubmissionHistoryView
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
+@import onsite.exercise.ExerciseId
 @param PageLayout chrome
 @param EditorPage view
 !{var editor = view.editor(); var code = editor.code(); boolean several = !(code.files() instanceof EditorView.Files.One); boolean project = code.files() instanceof EditorView.Files.Project;}
+!{boolean hasSteps = editor.id().is(ExerciseId.PROBLEM) && view.round().isEmpty();}
 @template.web.layout(chrome = chrome, script = "workbench.js", bench = true, content = @`
 <script type="application/json" id="code">${view.json()}</script>
 <h1 class="unseen">${view.exercise().name()}</h1>
@@ -14,6 +16,7 @@
   @template.editor.tab(row = "show", id = "statement", label = "Problem", controls = "pane-statement", first = true)
   @if(editor.interview().isPresent())@template.editor.tab(row = "show", id = "interview", label = "Interview", controls = "pane-statement")@endif
   @template.editor.tab(row = "show", id = "solution", label = "Solution", controls = "pane-statement")
+  @if(hasSteps)@template.editor.tab(row = "show", id = "steps", label = "Steps", controls = "pane-statement", hidden = true)@endif
   @template.editor.tab(row = "show", id = "editor", label = "Code", controls = "pane-editor")
   @template.editor.tab(row = "show", id = "result", label = "Result", controls = "pane-result")
 </div>
@@ -24,6 +27,7 @@
         @template.editor.tab(id = "statement", label = "Problem", first = true)
         @if(editor.interview().isPresent())@template.editor.tab(id = "interview", label = "Interview")@endif
         @template.editor.tab(id = "solution", label = "Solution")
+        @if(hasSteps)@template.editor.tab(id = "steps", label = "Steps", hidden = true)@endif
       </div>
     </div>
     <div class="pane-body">
@@ -55,6 +59,12 @@
           @endif
         </div>
       </div>
+      @if(hasSteps)
+      <div role="tabpanel" id="panel-steps" aria-labelledby="tab-steps" tabindex="0" hidden>
+        <p class="notice" id="step-notice" hidden><span id="step-words"></span><button type="button" id="step-again" hidden></button></p>
+        <div id="step"></div>
+      </div>
+      @endif
     </div>
   </section>
   <div class="splitter upright" role="separator" tabindex="0" aria-orientation="vertical" aria-label="Width of the problem" aria-controls="pane-statement" data-pane="statement" aria-valuemin="20" aria-valuemax="70" aria-valuenow="42"></div>
@@ -97,6 +107,7 @@
           <button type="button" class="primary" id="submit" title="Ctrl+Shift+Enter" data-starts>${Icons.of("send")}Submit</button>
         </span>
       </div>
+      @if(hasSteps)@template.editor.debugger()@endif
     </section>
     <div class="splitter flat" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the result" aria-controls="pane-result" data-pane="result-below" aria-valuemin="10" aria-valuemax="80" aria-valuenow="40"></div>
     <section class="pane pane-result" id="pane-result" aria-label="Result">

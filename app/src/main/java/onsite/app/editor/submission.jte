@@ -1,10 +1,12 @@
 @import onsite.app.editor.SubmissionView
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
+@import onsite.workshop.language.LanguageRegistry
 @param PageLayout chrome
 @param SubmissionView view
 @template.web.layout(chrome = chrome, script = "submission.js", content = @`
-<div class="page submitted">
+!{boolean hasSteps = view.history().isPresent() && view.exercise().address().startsWith("/problems/");}
+<div class="page submitted" data-steps="${!hasSteps ? null : LanguageRegistry.of(view.language()).hasRecorder() ? "on" : "missing"}">
   <p class="trail"><a href="${view.history().orElse("/submissions")}">All submissions</a></p>
   <h1 class="problem-name">${view.title()}</h1>
   <div class="problem-facts">
@@ -18,7 +20,7 @@
   <div class="list-head last">
     <h2>${file.name()}</h2>
     <span class="row"><button type="button" class="small" data-copy="code-${file.name()}">${Icons.of("copy")}<span class="words">Copy</span></button>
-    @if(view.history().isPresent() && file == view.files().getFirst())<a class="button small" href="${view.load()}">${Icons.of("upload")}Load into editor</a>@endif</span>
+    @if(view.history().isPresent() && file == view.files().getFirst())<a class="button small" id="load" href="${view.load()}">${Icons.of("upload")}Load into editor</a>@endif</span>
   </div>
   <div class="framed numbered" data-name="${file.name()}"><pre class="numbers" aria-hidden="true">${file.numbers()}</pre><pre class="text" role="region" tabindex="0" aria-label="${file.name()}"><code id="code-${file.name()}" class="language-${file.name().matches(".*[.](txt|md)") ? "text" : view.language().id()}">${file.text()}</code></pre></div>
   @endfor

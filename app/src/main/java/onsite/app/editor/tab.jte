@@ -3,4 +3,5 @@
 @param boolean first = false
 @param String row = "tab"
 @param String controls = null
-<button type="button" role="tab" id="${row}-${id}" aria-selected="${String.valueOf(first)}" tabindex="${first ? null : "-1"}" aria-controls="${controls == null ? "panel-" + id : controls}">${label}</button>
+@param boolean hidden = false
+<button type="button" role="tab" id="${row}-${id}" aria-selected="${String.valueOf(first)}" tabindex="${first ? null : "-1"}" aria-controls="${controls == null ? "panel-" + id : controls}" hidden="${hidden}">${label}</button>

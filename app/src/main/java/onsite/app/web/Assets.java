@@ -66,6 +66,21 @@ public final class Assets {
             "outline.js",
             "marks.js",
             "checks.js",
+            "stepping.js",
+            "debugger.js",
+            "step-buttons.js",
+            "step-collections.js",
+            "step-dom.js",
+            "step-indexes.js",
+            "step-lists.js",
+            "step-marks.js",
+            "step-nodes.js",
+            "step-replay.js",
+            "step-scene.js",
+            "step-trees.js",
+            "step-values.js",
+            "step-view.js",
+            "step-words.js",
             "typing.js",
             "drafts.js",
             "versions.js",
@@ -97,7 +112,7 @@ public final class Assets {
             "aloud.js",
             "heard.js",
             "rehearse.js");
-    private static final List<String> FILES = Stream.of(STYLES, SCRIPTS, List.of("mark.svg"))
+    private static final List<String> FILES = Stream.of(STYLES, SCRIPTS, List.of("debugger.css", "mark.svg"))
             .flatMap(List::stream)
             .toList();
     private static final Map<String, String> TYPES = Map.of(

@@ -105,6 +105,8 @@ ${content}
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>F</kbd></th><td>With several files: search all of them</td></tr>
       <tr><th scope="row"><kbd>Esc</kbd> then <kbd>Tab</kbd></th><td>Leave the editor</td></tr>
       <tr><th scope="row"><kbd>Alt</kbd> <kbd>1</kbd> <kbd>2</kbd> <kbd>3</kbd></th><td>Go to the problem, the code or the result</td></tr>
+      <tr><th scope="row"><kbd>←</kbd> <kbd>→</kbd> <kbd>Home</kbd> <kbd>End</kbd></th><td>In Steps: move through the run. With Shift, the arrows step over calls.</td></tr>
+      <tr><th scope="row"><kbd>Shift</kbd> <kbd>↑</kbd></th><td>In Steps: step out of the call</td></tr>
     </tbody>
   </table>
 </dialog>

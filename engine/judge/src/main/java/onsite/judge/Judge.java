@@ -62,6 +62,7 @@ public final class Judge implements AutoCloseable {
     private final String sandbox;
     private final FunctionSubmissionRunner runner;
     private final TestSuitePool suites;
+    private final ReferenceSolutionRunner reference;
     private final JudgingPipeline pipeline;
     private final ProblemWarmup warmup;
     private final PackageCheck packages;
@@ -89,7 +90,7 @@ public final class Judge implements AutoCloseable {
         programRunner.languages().forEach(each -> languages.put(each.language(), each));
         this.runner = new FunctionSubmissionRunner(sandbox.contains("cgroup"));
         var checker = new AnswerChecker(suites);
-        var reference = new ReferenceSolutionRunner(languages, runner, checker);
+        this.reference = new ReferenceSolutionRunner(languages, runner, checker);
         String harness = programRunner.jdk().harnessVersion();
         var tests = new TestCaseCache(generated, harness, suites, reference::answer);
         reference.use(tests);
@@ -239,6 +240,14 @@ public final class Judge implements AutoCloseable {
     public Optional<String> validate(Problem problem, String input)
             throws IOException, InterruptedException, BrokenPackageException {
         return suites.ask(problem, suite -> suite.valid(input));
+    }
+
+    /// Waits for a free slot, then returns the reference solution's answer to a valid input. Both are canonical JSON.
+    public String expected(Problem problem, String input)
+            throws IOException, InterruptedException, BrokenPackageException {
+        try (var _ = programRunner.acquire(JudgingListener.NONE)) {
+            return reference.answer(problem, List.of(input)).getFirst();
+        }
     }
 
     /// The follow-up question that a valid input raises; empty if it's within the problem's standard version.

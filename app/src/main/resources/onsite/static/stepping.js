@@ -1,0 +1,47 @@
+// Answers the "Step through" buttons. The first click loads the debugger.
+import { fetchPage } from "./page.js";
+import { offerSteps } from "./step-buttons.js";
+
+/**
+ * @param {import("./debugger.js").Workbench} workbench
+ * @param {(words: string) => void} onTrouble
+ */
+export function makeStepping(workbench, onTrouble) {
+  /** The languages that have a recorder; undefined on a page without a debugger. */
+  const languages = document.getElementById("step-bar")?.dataset.languages?.split(" ");
+  /** @type {ReturnType<import("./debugger.js").makeDebugger> | undefined} */
+  let loaded;
+
+  /** @param {HTMLElement | null} holder of the input's text */
+  async function record(holder) {
+    if (!holder) return;
+    const input = holder instanceof HTMLTextAreaElement ? holder.value : (holder.textContent ?? "");
+    const module = await import("./debugger.js").catch(() => onTrouble("Onsite can't load the debugger. Reload the page and try again."));
+    if (!module) return;
+    await module.styled;
+    await (loaded ??= module.makeDebugger(workbench)).record(input);
+  }
+
+  if (languages) offerSteps();
+  document.addEventListener("click", ({ target }) => {
+    const id = target instanceof Element && target.closest("[data-step]")?.getAttribute("data-step");
+    if (id) record(document.getElementById(id));
+  });
+
+  return {
+    /** To be called when the code or its language may have changed. */
+    follow() {
+      if (languages) document.getElementById("bench")?.setAttribute("data-steps", languages.includes(workbench.files.language()) ? "on" : "missing");
+      loaded?.check();
+    },
+    /**
+     * Steps through an input of a stored submission's result.
+     * @param {string} submission
+     * @param {string} id of the element with the input
+     */
+    async recordFrom(submission, id) {
+      const result = await fetchPage(`/submissions/${encodeURIComponent(submission)}/result`).catch(() => "");
+      if (languages) await record(new DOMParser().parseFromString(result, "text/html").getElementById(id));
+    },
+  };
+}
