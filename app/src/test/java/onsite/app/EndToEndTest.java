@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Onsite's main job, over HTTP and with the real content: for one exercise of every type, in each
 /// language that is installed, a wrong attempt fails and a right one passes.
@@ -100,7 +101,7 @@ class EndToEndTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aCodingProblemIsJudged(Language language) throws Exception {
         String right = read("problems/two-sum/submissions/accepted/" + language.fileName());
         String wrong = switch (language) {
@@ -124,7 +125,7 @@ class EndToEndTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GO")
+    @EnumSource(names = {"JAVA", "PYTHON"})
     void aThreadingKataIsJudged(Language language) throws Exception {
         String folder = "threads/hit-counter/" + (language == Language.JAVA ? "" : language.id());
         String extension = "." + language.extension();
@@ -134,7 +135,7 @@ class EndToEndTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void anObjectDesignIsJudged(Language language) throws Exception {
         DesignStage stage = Objects.requireNonNull(
                         ObjectDesignCatalog.read(CONTENT).designs().get(new Slug("parking-lot")))
@@ -152,7 +153,7 @@ class EndToEndTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aLabIsJudged(Language language) throws Exception {
         String file = language == Language.JAVA ? "IdGenerator.java" : "id_generator." + language.extension();
         String stage = "lab:unique-ids-stage-1";
@@ -162,7 +163,7 @@ class EndToEndTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aBugSquashIsJudged(Language language) throws Exception {
         BugSquash squash = SquashCatalog.read(CONTENT).all().stream()
                 .filter(each -> each.about().language() == language)
@@ -184,7 +185,7 @@ class EndToEndTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVA")
+    @EnumSource(names = {"PYTHON", "GO"})
     void anAssistedRoundIsJudged(Language language) throws Exception {
         AssistedExercise round = AssistedCatalog.read(CONTENT).all().stream()
                 .filter(each -> each.about().language() == language)

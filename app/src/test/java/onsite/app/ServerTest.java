@@ -305,7 +305,8 @@ class ServerTest {
         JsonNode all = json(api.get("/api/v1/problems"));
         assertThat(all).isNotEmpty();
         assertThat(all.findValuesAsText("slug")).contains("two-sum");
-        assertThat(all.get(0).get("languages")).hasToString("[\"java\",\"python\",\"go\"]");
+        assertThat(all.get(0).get("languages"))
+                .hasToString("[\"java\",\"python\",\"go\",\"cpp\",\"javascript\",\"typescript\"]");
         assertThat(json(api.get("/api/v1/problems?topic=no-such-topic"))).isEmpty();
 
         JsonNode twoSum = json(api.get("/api/v1/problems/two-sum"));

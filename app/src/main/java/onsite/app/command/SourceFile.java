@@ -22,8 +22,9 @@ import onsite.exercise.Submission;
 /// @param bytes raw; not yet validated as text
 public record SourceFile(Path path, ByteBuffer bytes) {
     private static final Pattern CODE_START =
-            Pattern.compile("\\W*(?:@lc code=(?:start|begin)|leetcode submit region begin).*");
-    private static final Pattern CODE_END = Pattern.compile("\\W*(?:@lc code=end|leetcode submit region end).*");
+            Pattern.compile("\\W*(?:@lc code=(?:start|begin)|leetcode submit region begin|@leet start).*");
+    private static final Pattern CODE_END =
+            Pattern.compile("\\W*(?:@lc code=end|leetcode submit region end|@leet end).*");
 
     /// @throws BadInputException when it is missing, too large or unreadable
     public static SourceFile read(Path path) {
@@ -68,8 +69,8 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         }
     }
 
-    /// The code that a LeetCode plugin for VS Code or IntelliJ would submit: all other lines become empty, so line
-    /// numbers stay the same. Without a pair of markers, it's the whole text.
+    /// The code that a LeetCode plugin for VS Code, IntelliJ or Neovim would submit: all other lines become empty,
+    /// so line numbers stay the same. Without a pair of markers, it's the whole text.
     public static String markedCode(String text) {
         var code = new StringBuilder();
         boolean isInside = false;

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import onsite.app.coding.LeetCodeNumberParser;
+import onsite.app.command.SourceFile;
 import onsite.app.leetcode.ProblemMatcher.Origin;
 import onsite.app.leetcode.ProblemMatcher.Task;
 import onsite.app.terminal.BadInputException;
@@ -43,10 +44,6 @@ public final class SolveParser {
 
     /// Bullets, and the other columns of LeetCode's table.
     private static final String NOISE = "(?i)^[-*• ]+|\\[x]|#|\\b(easy|medium|med|hard)\\b\\.?|\\b[\\d.]{1,5}%";
-
-    /// The part of a file that vscode-leetcode, the IntelliJ plugin or leetcode.nvim submits.
-    private static final Pattern REGION = Pattern.compile("(?s)(?:@lc code=start|submit region begin|@leet start)"
-            + "[^\\n]*+\\n(.*?)\\n[^\\n]{0,40}(?:@lc code=end|submit region end|@leet end)");
 
     final List<Solve> solves = new ArrayList<>();
     final List<String> skipped = new ArrayList<>();
@@ -102,7 +99,7 @@ public final class SolveParser {
             String parent = path.substring(0, path.lastIndexOf('/') + 1);
             String folder = parent.replaceAll("^.*/(?=.)|/", "");
             String stem = path.substring(parent.length(), path.lastIndexOf('.'));
-            String source = find(REGION, text).orElse(text).replace("\uFEFF", "");
+            String source = SourceFile.markedCode(text.replace("\uFEFF", ""));
             Optional<Task> task = task(folder, stem, text);
             if (task.isEmpty() || source.isBlank() || text.contains("\0")) {
                 skipped.add(TextLayout.cut(path, 160));

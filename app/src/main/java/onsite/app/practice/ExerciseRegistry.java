@@ -80,7 +80,8 @@ public final class ExerciseRegistry {
     /// @param known empty to keep everything
     /// @param kept exercises to keep regardless
     public ExerciseRegistry in(Collection<Language> known, Predicate<ExerciseId> kept) {
-        return known.isEmpty()
+        // Somebody who only named C++ or JavaScript still needs the other types of exercise.
+        return known.stream().noneMatch(Language::isCore)
                 ? this
                 : new ExerciseRegistry(shelves.stream()
                         .map(collection -> collection.in(known, kept))

@@ -79,7 +79,7 @@ class SolveParserTest {
                         "stone-game/README.md", "<h2>877. Stone Game</h2><h3>Hard</h3>"),
                 Map.of());
 
-        assertThat(parser.solves.getFirst().code().orElseThrow().files()).containsValue("inside");
+        assertThat(parser.solves.getFirst().code().orElseThrow().files()).containsValue("\n\ninside\n\n\n");
         assertThat(parser.solves.getLast().difficulty()).isEqualTo(Difficulty.HARD);
         assertThat(parser.solves.getLast().task().link()).isEqualTo("https://leetcode.com/problems/stone-game/");
     }

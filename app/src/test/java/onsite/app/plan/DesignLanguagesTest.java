@@ -53,6 +53,7 @@ class DesignLanguagesTest {
             assertThat(designs(planning, Set.of(Language.PYTHON, Language.JAVA)))
                     .contains("chess");
             assertThat(designs(planning, Set.of())).contains("chess");
+            assertThat(designs(planning, Set.of(Language.CPP))).contains("chess");
         }
     }
 

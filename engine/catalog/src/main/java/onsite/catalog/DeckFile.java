@@ -76,6 +76,11 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
     }
 
     private static void checkCode(Code code, YamlLocations lines) {
+        if (!code.language().isCore()) {
+            lines.of(code, "language")
+                    .mistake("a card's program must be in Java, Python or Go, not "
+                            + code.language().label());
+        }
         long length = code.source().lines().count();
         if (length > SOURCE_LINES_MAX) {
             lines.of(code, "source")

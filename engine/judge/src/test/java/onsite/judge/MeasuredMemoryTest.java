@@ -17,7 +17,7 @@ import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Memory of real submissions in the sandbox. Bytes are counted, so they are the same on a machine
 /// of any speed; only looks at what is live may come too late, which makes nothing but "not clear".
@@ -40,7 +40,7 @@ class MeasuredMemoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void reversingInPlaceNeedsNoExtraMemory(Language language) throws IOException {
         String file = language == Language.JAVA ? "Solution." : "solution.";
         Path accepted = Fixture.problem("reverse-list").directory().resolve("submissions/accepted");
@@ -53,7 +53,7 @@ class MeasuredMemoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aCopyOfTheListIsExtraMemory(Language language) {
         String source = switch (language) {
             case JAVA -> """

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Solutions in the habits of public repositories run as they are: with their own names, without
@@ -62,7 +62,7 @@ class PastedSolutionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void theFirstOfEachLanguageRunsUnchanged(Language language) throws Exception {
         runsUnchanged(solutions().stream()
                 .filter(file -> language(file) == language)

@@ -188,6 +188,21 @@ class SubmissionRecorderTest {
                 .isTrue();
     }
 
+    @Tag("long")
+    @Test
+    void aConstantInALoopIsGoneBeforeItsNextDeclaration() throws Exception {
+        JsonNode recording = twoSum(
+                Language.JAVASCRIPT,
+                "",
+                "",
+                "",
+                "while (nums.length > 1) {\nconst length = nums.pop();\ntarget = length;\n}");
+
+        assertThat(variables(recording))
+                .map(state -> state.path("length").asInt(-1))
+                .containsExactly(-1, -1, 1, -1, -1, 7, -1, -1);
+    }
+
     @Test
     void codeThatDoesNotCompileSaysWhere() throws Exception {
         JsonNode recording = twoSum(Language.PYTHON, "", "return [1, 2", "", "");

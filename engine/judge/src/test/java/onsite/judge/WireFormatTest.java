@@ -24,7 +24,7 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Sends values to a real process in each language, and checks what comes back.
 @Tag("slow")
@@ -39,7 +39,7 @@ class WireFormatTest {
     private final Random random = new Random(1);
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void randomValuesOfEveryTypeComeBackUnchanged(Language language) throws Exception {
         List<Method> echoes = new ArrayList<>();
         for (String type : TYPES.strip().split("\\s+")) {
@@ -75,7 +75,7 @@ class WireFormatTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aTreeReachesEachNodeOnce(Language language) throws Exception {
         String source = switch (language) {
             case JAVA -> "class Solution { TreeNode f(TreeNode t) { t.right = t.val > 0 ? t.left : t; return t; } }";
@@ -93,7 +93,7 @@ class WireFormatTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aCopyIsANewListThatEndsAndLeavesTheOriginalAlone(Language language) throws Exception {
         String source = switch (language) {
             case JAVA -> """
@@ -141,7 +141,7 @@ class WireFormatTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aNodeIsTheTreesOwnIfTheTreeHasItsValue(Language language) throws Exception {
         String source = switch (language) {
             case JAVA -> "class Solution { TreeNode f(TreeNode t, TreeNode p) { return p == t.left ? t : p; } }";
@@ -159,7 +159,7 @@ class WireFormatTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aPrefixFitsIntoItsArray(Language language) throws Exception {
         String source = switch (language) {
             case JAVA -> "class Solution { int f(int[] a) { return a[0]; } }";
@@ -179,7 +179,7 @@ class WireFormatTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aRoundTripPassesOnMoreThanStrings(Language language) throws Exception {
         String source = switch (language) {
             case JAVA ->

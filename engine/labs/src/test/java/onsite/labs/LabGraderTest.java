@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
@@ -146,7 +146,7 @@ class LabGraderTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void aReplayShowsWhatAServerKnewAndPrinted(Language language) throws InterruptedException {
         String source = switch (language) {
             case JAVA -> counter(language, "", "seen = 4; System.out.println(\"é\"); world.reply(client);");

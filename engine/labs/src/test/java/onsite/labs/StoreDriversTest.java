@@ -17,7 +17,7 @@ import onsite.labs.world.Story;
 import onsite.workshop.ExecutionSlot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// The same disk in each language. `put` uses all of it, `remove` overfills it, and `get` reads.
 @Tag("slow")
@@ -72,7 +72,7 @@ class StoreDriversTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#CORE")
     void filesChangeInPlaceFillTheDiskAndCountWhatIsRead(Language language) throws Exception {
         String code = switch (language) {
             case JAVA -> JAVA;

@@ -81,6 +81,11 @@ class Snapshot {
   }
 }
 
+/** The identifiers that aren't properties. @param {string[]} lines @returns {string[]} */
+function namesIn(lines) {
+  return lines.join("\n").match(/(?<![\w$]|[^.]\.)[\w$]+/g) ?? [];
+}
+
 /** @param {object} object @returns {string} */
 function typeOf(object) {
   const constructor = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(object) ?? {}, "constructor")?.value;
@@ -129,10 +134,14 @@ function record({ file, bare }, run, send) {
     const handles = [returnValue ?? {}, receiver, ...scopes.map((/** @type {any} */ scope) => scope.object)];
     const [value, self, ...objects] = resolved(handles);
     const variables = new Map(typeof self === "object" && self && self !== globalThis ? [["this", self]] : []);
-    // A variable that's declared further down looks undefined, too.
-    const above = lines.slice(functionLocation.lineNumber, now.line - 1).flatMap((line) => line.split(/[^\w$]+/));
-    for (const [name, each] of objects.flatMap(fields))
-      if (each !== undefined || above.includes(name)) variables.set(name, each);
+    // Before its declaration, a variable looks undefined, or still has its value from the previous iteration.
+    const isHead = now.line === functionLocation.lineNumber + 1 || /\bfor\b/.test(lines[now.line - 1] ?? "");
+    const above = namesIn(lines.slice(functionLocation.lineNumber, now.line - 1));
+    objects.forEach((object, i) => {
+      const isOwn = i >= scopes.findIndex((/** @type {any} */ scope) => scope.type === "local");
+      for (const [name, each] of fields(object))
+        if (above.includes(name) || (each !== undefined && (!isOwn || isHead))) variables.set(name, each);
+    });
     variables.delete("arguments");
     stack.length = Math.min(stack.length, depth - 1);
     stack.push({ name: functionName || "function", line: now.line, variables });
