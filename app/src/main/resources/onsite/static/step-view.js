@@ -38,7 +38,7 @@ function drawFrame(scene, index) {
     const was = changed && html("small", {}, old ? `was ${scene.write(old, 20)}` : "new");
     return html("div", { class: classes({ changed }) }, html("dt", {}, variable), html("dd", {}, scene.write(value, 80), was));
   });
-  const title = html("h3", {}, html("code", {}, name), waits && html("span", {}, `waiting in line ${line}`));
+  const title = html("h3", {}, html("code", {}, name), waits && html("span", {}, `waiting on line ${line}`));
   return html("section", { class: classes({ "stack-frame": true, waits }) }, title, variables.length > 0 && html("dl", {}, ...variables));
 }
 
@@ -49,7 +49,7 @@ function keepingScroll(host, draw) {
   draw();
   for (const { viewport, key } of viewports()) {
     if (viewport.scrollWidth <= viewport.clientWidth && viewport.scrollHeight <= viewport.clientHeight) continue;
-    Object.assign(viewport, { tabIndex: 0, role: "group", ariaLabel: "Picture that scrolls" });
+    Object.assign(viewport, { tabIndex: 0, role: "group", ariaLabel: "Scrollable diagram" });
     const [left, top] = kept.get(key) ?? [0, 0];
     viewport.scrollTo(left, top);
     const frame = viewport.getBoundingClientRect();

@@ -96,9 +96,9 @@ export function describe(scene) {
   const all = [...eventOf(scene), ...changes(scene)];
   const sentences = all.length > SENTENCES_MAX ? [...all.slice(0, SENTENCES_MAX - 1), [`${all.length - SENTENCES_MAX + 1} more changes`]] : all;
   if (step.printed) sentences.push(sentence`Printed ${shortened(step.printed.trim() || JSON.stringify(step.printed), 60)}`);
-  if (!sentences.length) sentences.push(before?.event === "return" ? sentence`Back in ${callName(scene, step.frames.length - 1)}` : [ran === step.line ? `Still in line ${ran}` : `Line ${step.line} is next`]);
+  if (!sentences.length) sentences.push(before?.event === "return" ? sentence`Back in ${callName(scene, step.frames.length - 1)}` : [ran === step.line ? `Still on line ${ran}` : `Line ${step.line} is next`]);
   const isCall = step.continued < step.frames.length;
   const caller = step.frames.at(-2);
-  const place = step.event !== "line" ? `In line ${step.line}` : !isCall ? `After line ${ran}` : caller ? `In line ${caller.line}` : `Before line ${step.line}`;
+  const place = step.event !== "line" ? `On line ${step.line}` : !isCall ? `After line ${ran}` : caller ? `On line ${caller.line}` : `Before line ${step.line}`;
   return { place, sentences };
 }

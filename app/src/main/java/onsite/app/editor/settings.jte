@@ -17,7 +17,7 @@
       <select id="editor-size" data-preference="size">@for(int size : new int[] {11, 12, 13, 14, 16, 18, 20, 24})<option>${size}</option>@endfor</select>
     </div>
     @if(interview)
-    <p class="hint-line">Suggestions and errors while typing are off in a mock interview.</p>
+    <p class="hint-line">Suggestions and live error checking are off in mock interviews.</p>
     @else
     <label class="switch"><input type="checkbox" data-preference="suggestions">Suggest names as I type</label>
     @if(checks)<label class="switch"><input type="checkbox" data-preference="errors">Show compile errors as I type</label>@endif

@@ -9,7 +9,7 @@
   <header>
     <p class="trail">@if(inGroup)<a href="/account">Your account</a>@else<a href="/setup">Setup</a>@endif</p>
     <h1>Bring your LeetCode history</h1>
-    <p class="lead">Your plan skips what you've solved, and starts at your gaps. You'll see what Onsite found before it changes anything.</p>
+    <p class="lead">Your plan skips what you've solved, and starts with the topics you haven't covered. You'll see what Onsite found before it changes anything.</p>
   </header>
   <form id="history" class="stack">
     <div class="field">
@@ -31,7 +31,7 @@
     <div class="field">
       <label for="date">If a problem has no date, when did you solve it?</label>
       <input type="date" id="date" name="date" aria-describedby="assumed">
-      <p class="hint-line" id="assumed">Leave this empty, and Onsite assumes six months ago.</p>
+      <p class="hint-line" id="assumed">If you leave this empty, Onsite assumes six months ago.</p>
     </div>
     <div class="row"><button class="big">Preview</button></div>
     <noscript><p class="notice warn">This page needs JavaScript. You can also run <code>./onsite import FOLDER</code>.</p></noscript>

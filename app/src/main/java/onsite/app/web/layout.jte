@@ -101,7 +101,7 @@ ${content}
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>F</kbd></th><td>Find in the code</td></tr>
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>/</kbd></th><td>Comment or uncomment lines</td></tr>
       <tr><th scope="row"><kbd>F8</kbd></th><td>Next compiler message</td></tr>
-      <tr><th scope="row"><kbd>F12</kbd></th><td>With several files: go to the definition. Or click with Ctrl.</td></tr>
+      <tr><th scope="row"><kbd>F12</kbd></th><td>With several files: go to the definition (or Ctrl+click)</td></tr>
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>F</kbd></th><td>With several files: search all of them</td></tr>
       <tr><th scope="row"><kbd>Esc</kbd> then <kbd>Tab</kbd></th><td>Leave the editor</td></tr>
       <tr><th scope="row"><kbd>Alt</kbd> <kbd>1</kbd> <kbd>2</kbd> <kbd>3</kbd></th><td>Go to the problem, the code or the result</td></tr>

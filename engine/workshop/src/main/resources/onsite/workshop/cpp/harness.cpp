@@ -140,7 +140,7 @@ void onSignal(int signal, siginfo_t* info, void*) {
         fail("undefined behavior: a null pointer, an index out of bounds, a division by zero or a missing return");
     }
     if (stack && address < stack && address >= stack - STACK_GUARD_BYTES) fail(STACK_OVERFLOW);
-    fail("segmentation fault: the code used memory that isn't its own");
+    fail("segmentation fault: the code accessed invalid memory");
 }
 
 // Nothing catches exceptions, so the call stack still shows where this one was thrown.
@@ -412,7 +412,7 @@ void std::__glibcxx_assert_fail(const char*, int, const char*, const char* condi
     if (!condition) abort();
     if (strstr(condition, "empty()")) onsite::fail("the code reads or removes an element of an empty container");
     if (strstr(condition, "size()")) onsite::fail("an index is out of bounds");
-    onsite::fail("a call of the standard library breaks its precondition", condition);
+    onsite::fail("a standard library call violates its precondition", condition);
 }
 #endif
 
