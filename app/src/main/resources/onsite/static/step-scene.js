@@ -96,10 +96,10 @@ export function makeScene(step, before, { language, lines, indexes }) {
   const visible = variables.filter(({ frame, owner }) => owner || step.frames.findLastIndex(({ name }) => name === step.frames[frame].name) === frame);
   /** @type {(variable: Variable) => Pointer} */
   const pointer = ({ name, frame, changed }) => ({ name, outer: frame < top, changed });
-  /** Evaluates `i` or `i-1`. @type {(name: string) => (Pointer & {at: number}) | undefined} */
-  function indexNamed(name) {
+  /** Evaluates `i` or `i-1`. @type {(name: string, among?: Variable[]) => (Pointer & {at: number}) | undefined} */
+  function indexNamed(name, among = visible) {
     const [base, offset = 0] = name.split(/(?=[-+])/);
-    const variable = visible.find((each) => each.name === base);
+    const variable = among.find((each) => each.name === base);
     return variable && Number.isInteger(variable.value.scalar) ? { ...pointer(variable), name, at: Number(variable.value.scalar) + Number(offset) } : undefined;
   }
 
@@ -116,8 +116,13 @@ export function makeScene(step, before, { language, lines, indexes }) {
     /** The indexes into a collection, under any of its names. @param {Subject} subject */
     indexesInto(subject) {
       const aliases = visible.filter(({ value }) => value.ref !== undefined && value.ref === subject.value.ref);
-      const names = [subject.indexes, ...aliases.map(({ name }) => indexes.get(name))].flatMap((each) => [...(each?.names ?? [])]);
-      return [...new Set(names)].flatMap((name) => indexNamed(name) ?? []).sort((one, other) => Number(one.outer) - Number(other.outer));
+      const holders = [{ ...subject, owner: variables.find(({ name }) => name === subject.name)?.owner }, ...aliases.map((alias) => ({ ...alias, indexes: indexes.get(alias.name) }))];
+      // Another function's `i` is a different variable.
+      const found = holders.flatMap(({ indexes: guessed, frame, owner }) => {
+        const among = visible.filter((each) => owner || each.owner || each.frame === frame);
+        return [...(guessed?.names ?? [])].flatMap((name) => indexNamed(name, among) ?? []);
+      });
+      return found.sort((one, other) => Number(one.outer) - Number(other.outer)).filter(({ name }, i) => found.findIndex((each) => each.name === name) === i);
     },
     /** @type {(node: HeapObject) => Pointer[]} */
     pointersAt: (node) => visible.filter(({ value }) => value.ref === node.id).map(pointer).filter(({ name }, i, all) => all.findIndex((each) => each.name === name) === i),

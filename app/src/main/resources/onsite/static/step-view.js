@@ -15,7 +15,7 @@ const FRAMES_SHOWN = 5;
 const PRINTED_MAX = 2_000;
 const PICTURE_PADDING = 32;
 const CUTS = new Map([
-  ["steps", "The recording ends here, because the run has too many steps. Look for a loop that never ends, or try a smaller input."],
+  ["steps", "The recording ends here, because the run has too many steps. Either a loop never ends, or this input is too large to step through."],
   ["depth", "The recording ends here, because the calls are more than 100 deep. Check your base case, or try a smaller input."],
   ["size", "The recording ends here, because the run has too much data. Try a smaller input."],
   ["time", "The recording ends here, because the run took too long."],

@@ -84,7 +84,12 @@ class LeetCodeHistoryTest {
         Ran.assertRefused(run("a", "import", folder.toString(), "--date", "2099-01-01"), "Use a date");
 
         assertThat(run("a", "import", folder.toString()).out())
-                .contains("Found 4 problems.", "solution for 2 problems", "no date for 2 problems", "add --yes");
+                .contains(
+                        "Found 4 problems.",
+                        "Two Sum",
+                        "solution for 2 problems",
+                        "no date for 2 problems",
+                        "add --yes");
         String[] plan = {"plan", "--weeks", "8", "--hours", "3", "--json"};
         assertThat(run("a", plan).out()).contains("Two Sum");
         assertThat(run("a", "import", folder.toString(), "--yes").out()).contains("Climbing Stairs: Wrong Answer");

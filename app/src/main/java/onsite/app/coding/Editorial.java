@@ -38,7 +38,9 @@ public record Editorial(List<Block> blocks) {
                 return each.stream()
                         .filter(solution -> solution.language.equals(language))
                         .findFirst()
-                        .orElse(each.getFirst());
+                        .orElseGet(() -> language.equals(Language.JAVASCRIPT.id())
+                                ? first(Language.TYPESCRIPT.id())
+                                : each.getFirst());
             }
         }
 

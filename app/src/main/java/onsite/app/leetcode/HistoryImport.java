@@ -33,6 +33,8 @@ public final class HistoryImport {
     public static final String REFUSED = "These solutions didn't pass here, where tests and limits differ from"
             + " LeetCode's. Your plan brings back one a day:";
 
+    private static final int NAMES_MAX = 10;
+
     private final Journal journal;
     private final SolveParser parsed;
     private final LocalDate assumed;
@@ -84,9 +86,22 @@ public final class HistoryImport {
         say(all, best.size(), "Found %s.");
         say(all, best.size() - size(), fresh.isEmpty() ? "Nothing is new." : "Onsite already knows about %s.");
         say(all, toJudge.size(), "Onsite will judge your newest solution for %s.");
-        say(all, size() - toJudge.size() - others, "It takes your word for %s without code that it can run.");
-        say(all, others, "It doesn't have %s, which it keeps with your exercises from other sites.");
-        String range = days.isEmpty() ? "" : days.getFirst() + " to " + days.getLast();
+        say(all, size() - toJudge.size() - others, "It has no runnable code for %s, so it takes your word for it.");
+        say(all, others, "It will add %s that it doesn't have to your exercises from other sites.");
+        List<String> names = fresh.stream()
+                .map(Solve::task)
+                .filter(it -> !it.id().is(ExerciseId.OWN))
+                .map(Task::name)
+                .toList();
+        String more = names.size() > NAMES_MAX ? ", and " + (names.size() - NAMES_MAX) + " more" : "";
+        say(
+                all,
+                names.size(),
+                "It recognized %s: "
+                        + String.join(", ", names.stream().limit(NAMES_MAX).toList()) + more + ".");
+        String range = days.isEmpty()
+                ? ""
+                : days.getFirst() + (days.getFirst().equals(days.getLast()) ? "" : " to " + days.getLast());
         say(all, days.size(), "It found dates for %s, from " + range + ".");
         say(all, size() - days.size(), "It found no date for %s, so it assumes " + assumed + ", unless you give one.");
         return all;

@@ -73,7 +73,7 @@ final class NodeRuntime {
         try {
             return installation
                     .get()
-                    .map(node -> Toolchain.found(language, node.version(), node.program()))
+                    .map(node -> Toolchain.found(language, "Node " + node.version(), node.program()))
                     .orElseGet(() -> Toolchain.missing(
                             language, InstallAdvice.NODE.install("Node.js " + OLDEST_MAJOR + " or newer")));
         } catch (IOException e) {

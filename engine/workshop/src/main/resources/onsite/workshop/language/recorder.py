@@ -22,6 +22,8 @@ SEQUENCES: tuple[tuple[Any, str], ...] = (
 )
 # These have frames of their own before Python 3.12, and none since.
 COMPREHENSIONS = ("<listcomp>", "<setcomp>", "<dictcomp>", "<genexpr>")
+# The harness imports these for a submission.
+LIBRARY_CONSTANTS = ("inf", "nan", "pi", "maxsize", "ascii_letters", "ascii_lowercase", "ascii_uppercase")
 
 
 def is_data(value: object) -> bool:
@@ -72,7 +74,8 @@ class Recorder:
 
     def frame(self, frame: types.FrameType) -> dict[str, object]:
         code = frame.f_code
-        used = {name: frame.f_globals[name] for name in code.co_names if name in frame.f_globals}
+        names = [name for name in code.co_names if name in frame.f_globals and name not in LIBRARY_CONSTANTS]
+        used = {name: frame.f_globals[name] for name in names}
         return {"name": code.co_name, "line": frame.f_lineno, "vars": self.variables(dict(frame.f_locals) | used)}
 
     def variables(self, named: dict[str, object]) -> dict[str, object]:
