@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import onsite.exercise.Language;
 
 /// Compares JSON with what an older version returned. New fields are fine.
 final class RecordedJson {
@@ -59,13 +60,22 @@ final class RecordedJson {
             recorded.properties()
                     .forEach(
                             field -> compare(place + "/" + field.getKey(), field.getValue(), now.path(field.getKey())));
-        } else if (recorded.isArray() && now.isArray() && recorded.size() == now.size()) {
+        } else if (recorded.isArray()
+                && now.isArray()
+                && (recorded.size() == now.size() || hasMoreLanguages(place, recorded, now))) {
             for (int i = 0; i < recorded.size(); i++) {
                 compare(place + "/" + i, recorded.get(i), now.get(i));
             }
         } else if (!isSame(recorded, now)) {
             differences.add(place + " was " + recorded + (now.isMissingNode() ? "" : " and is " + now));
         }
+    }
+
+    /// A problem's languages may be followed by new ones.
+    private static boolean hasMoreLanguages(String place, JsonNode recorded, JsonNode now) {
+        return place.matches("(/\\d+)?/languages")
+                && recorded.size() == Language.CORE.size()
+                && now.size() > recorded.size();
     }
 
     private static boolean isSame(JsonNode recorded, JsonNode now) {
