@@ -65,7 +65,8 @@ public final class CompletionCommand implements Runnable {
 
     private static void describe(CommandSpec command, List<String> cases) {
         String name = command.qualifiedName();
-        List<OptionSpec> options = command.options().stream().filter(each -> !each.hidden()).toList();
+        List<OptionSpec> options =
+                command.options().stream().filter(each -> !each.hidden()).toList();
         List<CommandSpec> below = command.subcommands().values().stream()
                 .map(each -> each.getCommandSpec())
                 .filter(each -> !each.usageMessage().hidden())
@@ -90,7 +91,8 @@ public final class CompletionCommand implements Runnable {
             return Stream.of("\"${problems[@]}\"");
         }
         var known = new ArrayList<String>();
-        Objects.requireNonNullElse(argument.completionCandidates(), List.<String>of()).forEach(known::add);
+        Objects.requireNonNullElse(argument.completionCandidates(), List.<String>of())
+                .forEach(known::add);
         return known.stream().map(ShellQuoting::quote);
     }
 

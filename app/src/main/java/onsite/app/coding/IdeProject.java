@@ -93,7 +93,10 @@ final class IdeProject {
             case "cppMethods" ->
                 methods(
                         method -> "METHOD(\"%s\", %s%s)"
-                                .formatted(method.name(), CppSignatures.name(method.name()), cppTypes(method.parameters())),
+                                .formatted(
+                                        method.name(),
+                                        CppSignatures.name(method.name()),
+                                        cppTypes(method.parameters())),
                         "\n        ");
             default -> resource(name).stripTrailing();
         };
@@ -104,7 +107,9 @@ final class IdeProject {
     }
 
     private static String cppTypes(List<Parameter> parameters) {
-        return parameters.stream().map(each -> ", " + CppSignatures.type(each.type())).collect(joining());
+        return parameters.stream()
+                .map(each -> ", " + CppSignatures.type(each.type()))
+                .collect(joining());
     }
 
     private static String resource(String name) {
@@ -121,7 +126,8 @@ final class IdeProject {
             Optional<String> argument = switch (function.answer()) {
                 case Answer.Copy(String name) -> Optional.of(name);
                 case Answer.NodeOf(String name) -> Optional.of(name);
-                case Answer.Returned _, Answer.Argument _, Answer.Prefix _, Answer.RoundTrip _ -> function.answer().argument();
+                case Answer.Returned _, Answer.Argument _, Answer.Prefix _, Answer.RoundTrip _ ->
+                    function.answer().argument();
             };
             argument.ifPresent(name -> json.put("argument", function.position(name)));
             if (function.answer() instanceof Answer.RoundTrip(Method back)) {
@@ -139,8 +145,8 @@ final class IdeProject {
         json.put("exact", problem.checker() instanceof AnswerCheckerType.Exact && !hasDoubles);
         json.put("note", note() + "For a verdict on all tests, run onsite judge.");
         return problem.examples().stream()
-                .map(each -> "    {\"input\": %s, \"expected\": %s}".formatted(each.input(), each.answer()))
-                .collect(joining(",\n", "{\n  \"examples\": [\n", "\n  ],"))
+                        .map(each -> "    {\"input\": %s, \"expected\": %s}".formatted(each.input(), each.answer()))
+                        .collect(joining(",\n", "{\n  \"examples\": [\n", "\n  ],"))
                 + json.toPrettyString().substring(1) + "\n";
     }
 
