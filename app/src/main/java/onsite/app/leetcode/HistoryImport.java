@@ -86,7 +86,7 @@ public final class HistoryImport {
         say(all, best.size(), "Found %s.");
         say(all, best.size() - size(), fresh.isEmpty() ? "Nothing is new." : "Onsite already knows about %s.");
         say(all, toJudge.size(), "Onsite will judge your newest solution for %s.");
-        say(all, size() - toJudge.size() - others, "It has no runnable code for %s, so it takes your word for it.");
+        say(all, size() - toJudge.size() - others, "It takes your word for %s, because it has no code to run.");
         say(all, others, "It will add %s that it doesn't have to your exercises from other sites.");
         List<String> names = fresh.stream()
                 .map(Solve::task)
