@@ -26,11 +26,12 @@ class StylesheetsTest {
     private static final Pattern SELECTORS = Pattern.compile("([^{};]++)\\{");
     private static final Pattern CLASS = Pattern.compile("\\.([a-zA-Z][\\w-]*)");
 
-    /// Where code names classes: in an attribute, in a string of nothing but names, or as the
-    /// constant of an enum, whose id is its name in lower case.
+    /// Where code names classes: in an attribute, in a string of nothing but names, as a key in
+    /// `classes({…})`, or as the constant of an enum, whose id is its name in lower case.
     private static final List<Pattern> USES = List.of(
             Pattern.compile("class=\\\\?[\"']((?:\\$\\{[^}]*}|[^\"'])*+)"),
             Pattern.compile("(?<!\\w=)[\"`]( ?[a-z][a-z0-9 -]{0,40})(?=[\"`$])"),
+            Pattern.compile("\\bclasses\\(\\{([^}]*+)"),
             Pattern.compile("(?m)(?:^ +|, )([A-Z][A-Z_]+)(?=[(,;]|$)"));
 
     private static List<Path> files(String... endings) throws IOException {
