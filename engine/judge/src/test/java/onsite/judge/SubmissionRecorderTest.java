@@ -214,12 +214,14 @@ class SubmissionRecorderTest {
     /// The instrumented code passes the JVM's verifier, and recording changes no answer.
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("recorded")
+    @EnumSource(names = {"JAVA", "PYTHON", "GO", "TYPESCRIPT"})
     void everyReferenceGivesItsUsualAnswer(Language language) throws Exception {
         var faults = new ArrayList<String>();
+        int recorded = 0;
         for (Problem problem : Fixture.problems()) {
             Path file = problem.directory().resolve("submissions/accepted").resolve(language.fileName());
             if (Files.exists(file)) {
+                recorded++;
                 var example = problem.examples().getFirst();
                 JsonNode recording = record(problem.slug().text(), language, Files.readString(file), example.input());
                 boolean answered = recording.has("answer")
@@ -237,5 +239,6 @@ class SubmissionRecorderTest {
             }
         }
         assertThat(faults).isEmpty();
+        assertThat(recorded).isGreaterThanOrEqualTo(75);
     }
 }

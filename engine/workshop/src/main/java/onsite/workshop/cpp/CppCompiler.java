@@ -1,7 +1,6 @@
 package onsite.workshop.cpp;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import onsite.workshop.language.Jars;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
@@ -83,8 +83,8 @@ record CppCompiler(Path program, String version, boolean isClang) {
     ///
     /// @return their folder
     Path prepare(boolean isChecked, Path toolchains) throws IOException, InterruptedException {
-        String prelude = resource("prelude.hpp");
-        String harness = resource("harness.cpp");
+        String prelude = Jars.resource("/onsite/workshop/cpp/prelude.hpp");
+        String harness = Jars.resource("/onsite/workshop/cpp/harness.cpp");
         // A precompiled header fits only the compiler's very binary, and clang's only its own path.
         int key = Objects.hash(
                 command(isChecked),
@@ -128,12 +128,6 @@ record CppCompiler(Path program, String version, boolean isClang) {
             Stream.concat(Stream.of(process.toHandle()), process.descendants())
                     .toList()
                     .forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    private static String resource(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(CppCompiler.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

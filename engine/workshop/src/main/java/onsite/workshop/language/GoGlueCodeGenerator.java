@@ -1,9 +1,5 @@
 package onsite.workshop.language;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -102,7 +98,7 @@ final class GoGlueCodeGenerator {
 
     /// Declares the node type under our name, and under its well-known name if the submission uses that.
     private static String declaration(Type.Linked node, GoDeclarationParser declared) {
-        String ours = resource(SnakeCase.of(node.toString()) + ".go.txt");
+        String ours = Jars.resource(SnakeCase.of(node.toString()) + ".go.txt");
         String usual = node.knownAs();
         if (usual.equals(node.toString()) || !declared.mentions(usual)) {
             return ours;
@@ -324,16 +320,5 @@ final class GoGlueCodeGenerator {
         return IntStream.range(0, count)
                 .mapToObj(i -> prefix + i + "[" + index + "]")
                 .collect(Collectors.joining(", "));
-    }
-
-    static String resource(String name) {
-        try (InputStream in = GoGlueCodeGenerator.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException(name + " is missing from the judge's jar");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -38,7 +38,7 @@ final class GoGodsCollections {
         static final Map<String, SortedMap<String, String>> FILES_BY_PACKAGE = read();
 
         private static Map<String, SortedMap<String, String>> read() {
-            String text = GoGlueCodeGenerator.resource("gods.txt");
+            String text = Jars.resource("gods.txt");
             List<MatchResult> heads = FILE.matcher(text).results().toList();
             var packages = new TreeMap<String, SortedMap<String, String>>();
             for (int i = 0; i < heads.size(); i++) {

@@ -43,14 +43,13 @@ final class GoRecorder implements AutoCloseable {
                     .text();
             file.setValue(instrumented.isEmpty() ? file.getValue() : instrumented);
         }
-        files.put("onsite_recorder.go", GoGlueCodeGenerator.resource(FOLDER + "recorder/recorder.go"));
+        files.put("onsite_recorder.go", Jars.resource(FOLDER + "recorder/recorder.go"));
         files.put("onsite_wiring.go", WIRING);
     }
 
     private synchronized StdioProgram instrumenter() throws IOException, InterruptedException {
         if (instrumenter == null) {
-            var source =
-                    new TreeMap<>(Map.of("main.go", GoGlueCodeGenerator.resource(FOLDER + "instrumenter/main.go")));
+            var source = new TreeMap<>(Map.of("main.go", Jars.resource(FOLDER + "instrumenter/main.go")));
             instrumenter = switch (go.build(source, Optional.empty(), LIMITS.memoryBytes())) {
                 case Compilation.Done(StdioProgram program) -> program;
                 case Compilation.Rejected(var messages) ->

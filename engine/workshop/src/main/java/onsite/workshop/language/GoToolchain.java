@@ -94,7 +94,7 @@ final class GoToolchain implements AutoCloseable {
     /// @param cache the judge's folder
     GoToolchain(GoRelease release, Path cache) {
         this.release = release;
-        int contents = (GoGlueCodeGenerator.resource("harness.go") + COMMON).hashCode();
+        int contents = (Jars.resource("harness.go") + COMMON).hashCode();
         this.folder = cache.toAbsolutePath().resolve("go-" + release.version() + "-" + Integer.toHexString(contents));
     }
 
@@ -245,7 +245,7 @@ final class GoToolchain implements AutoCloseable {
         Path importcfg = Files.write(
                 folder.resolve("importcfg.std"),
                 lines.stream().map(line -> "packagefile " + line).toList());
-        Path source = Files.writeString(folder.resolve("harness.go"), GoGlueCodeGenerator.resource("harness.go"));
+        Path source = Files.writeString(folder.resolve("harness.go"), Jars.resource("harness.go"));
         compilePackage("onsite/harness", importcfg, List.of(source), folder.resolve("harness.a"));
         lines.add("onsite/harness=harness.a");
         CacheFile.write(folder.resolve(PACKAGES), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));

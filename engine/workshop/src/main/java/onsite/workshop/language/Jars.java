@@ -2,9 +2,12 @@ package onsite.workshop.language;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -19,12 +22,23 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
-/// Packs the jars that run in the sandbox, from compiled classes or from Onsite's own.
+/// Packs the jars that run in the sandbox, from compiled classes or from Onsite's own, and reads files from jars.
 public final class Jars {
     /// 1980, so that the same entries make the same jar.
     private static final long ENTRY_MILLIS = 315_532_800_000L;
 
     private Jars() {}
+
+    /// Reads a text file from this module's own jar.
+    ///
+    /// @param name relative to this package, unless it starts with a slash
+    public static String resource(String name) {
+        try (InputStream in = Objects.requireNonNull(Jars.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /// @param entries contents by path
     public static byte[] pack(Map<String, byte[]> entries) throws IOException {

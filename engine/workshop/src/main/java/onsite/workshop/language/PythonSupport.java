@@ -55,8 +55,8 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     private static Path installHarness(Path cache) throws IOException {
-        String harness = GoGlueCodeGenerator.resource("harness.py");
-        String recorder = GoGlueCodeGenerator.resource(RECORDER);
+        String harness = Jars.resource("harness.py");
+        String recorder = Jars.resource(RECORDER);
         Path folder = cache.resolve("python-" + Integer.toHexString((harness + recorder).hashCode()));
         CacheFile.write(folder.resolve(RECORDER), recorder.getBytes(StandardCharsets.UTF_8));
         return CacheFile.write(folder.resolve("harness.py"), harness.getBytes(StandardCharsets.UTF_8));
