@@ -55,9 +55,9 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
         InterviewLoop loop = company.map(InterviewLoop::of).orElse(InterviewLoop.TYPICAL);
         Map<ExerciseId, Integer> planned = new HashMap<>();
         planned().forEach(id -> planned.putIfAbsent(id, planned.size()));
-        Set<Integer> covered = planning.covered();
-        boolean proved = planning.hasProvedBasics(
-                target().map(StoredInterviewTarget::level).orElse(Level.SENIOR));
+        Set<Integer> covered = planning.selection().covered();
+        boolean proved = planning.selection()
+                .hasProvedBasics(target().map(StoredInterviewTarget::level).orElse(Level.SENIOR));
         record Ranked(ExerciseInfo exercise, boolean typical, boolean aside, int place) {}
         return practice.exercises()
                 .all()
@@ -66,10 +66,10 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
                 .map(each -> new Ranked(
                         each,
                         company.filter(there -> asks(there, each.id())).isPresent(),
-                        planning.isAside(each)
-                                || planning.isOutgrown(each, covered, proved)
+                        planning.prominence().isAside(each)
+                                || planning.selection().isOutgrown(each, covered, proved)
                                 || !loop.rounds().containsKey(InterviewSkillArea.of(each)),
-                        planning.place(each)))
+                        planning.prominence().place(each)))
                 .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
                         .thenComparing(
                                 each -> planned.getOrDefault(each.exercise().id(), planned.size()))
@@ -78,7 +78,7 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
                         .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
                         .thenComparing(each -> each.exercise().difficulty())
                         .thenComparingInt(Ranked::place)
-                        .thenComparingInt(each -> StudyPlanService.age(each.exercise())))
+                        .thenComparingInt(each -> ExerciseProminence.age(each.exercise())))
                 .map(Ranked::exercise)
                 .toList();
     }

@@ -61,7 +61,7 @@ public final class RecommendationReasons {
                         principle(exercise),
                         laterRound(exercise),
                         exercise.id().is(ExerciseId.PROBLEM)
-                                ? planning.topic(exercise).flatMap(RecommendationReasons::topic)
+                                ? planning.prominence().topic(exercise).flatMap(RecommendationReasons::topic)
                                 : theme(exercise))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
