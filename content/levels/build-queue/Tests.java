@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.*;
+import java.util.function.IntFunction;
 import onsite.tests.*;
 
 /// A few jobs, two workers and short leases, so that jobs come back and old workers report.
@@ -28,6 +29,34 @@ public final class Tests implements TestSuite {
                 calls(
                         "submit 1 a; finish 2 X a; take 3 X; finish 4 Y a; finish 5 X a; "
                                 + "finish 6 X a; submit 7 a; statusOf 8 a"));
+        suite.edge(
+                "a worker with several jobs",
+                calls(
+                        "submit 1 c; submit 2 a; submit 3 b; take 4 X; take 5 X; take 6 XY; "
+                                + "finish 7 X b; finish 8 XY a; finish 9 X a; statusOf 10 c; finish 11 X c; "
+                                + "statusOf 12 b"));
+        suite.edge(
+                "a name is submitted again",
+                calls(
+                        "submit 1 b; submit 2 a; submit 3 b; take 4 X; submit 5 b; statusOf 6 b; "
+                                + "take 7 Y; take 8 Y; finish 9 X b; submit 10 b; take 11 X"));
+        suite.edge(
+                "refused calls leave nothing behind",
+                calls(
+                        "take 1 X; finish 2 X a; statusOf 3 a; submit 4 a; statusOf 5 a; take 6 Y; "
+                                + "finish 7 X a; finish 8 X a; statusOf 9 a"));
+        suite.edge(
+                "long names and the last time",
+                calls(
+                        "submit 1 abcdefghij; submit 2 abcdefghiz; take 3 ABCDEFGHIJ; "
+                                + "finish 4 ABCDEFGHIZ abcdefghij; statusOf 5 abcdefghiz; "
+                                + "statusOf 999999 abcdefghij; finish 1000000 ABCDEFGHIJ abcdefghij"));
+        suite.edge(
+                "a long queue",
+                calls(
+                        repeat(110, i -> "submit %s %s".formatted(i, name(i)))
+                                + repeat(85, i -> "take %s X".formatted(110 + i))
+                                + "finish 200 X ha; submit 201 ha"));
         suite.random("random jobs", 20, r -> random(r, 1));
     }
 
@@ -40,6 +69,47 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the limit applies after the search",
                 calls("submit 1 a; submit 2 abc; submit 3 b; findWaiting 4 b 1"));
+        suite.edge(
+                "priorities of jobs that aren't waiting",
+                calls(
+                        "setPriority 1 a 5; submit 2 b; submit 3 a; take 4 X; setPriority 5 b 9; "
+                                + "statusOf 6 b; findWaiting 7 _ 5; finish 8 X b; setPriority 9 b 9; "
+                                + "take 10 X; take 11 X"));
+        suite.edge(
+                "a priority is replaced",
+                calls(
+                        "submit 1 a; submit 2 b; setPriority 3 a 3; setPriority 4 b 5; "
+                                + "setPriority 5 b 2; findWaiting 6 _ 5; take 7 X; take 8 X; take 9 X"));
+        suite.edge(
+                "the same priority again",
+                calls(
+                        "submit 1 b; submit 2 a; setPriority 3 a 1; setPriority 4 b 1; "
+                                + "setPriority 5 b 1; submit 6 b; findWaiting 7 _ 5; take 8 X; take 9 X; "
+                                + "take 10 X"));
+        suite.edge(
+                "the highest and lowest priorities",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; setPriority 4 a -1000; "
+                                + "setPriority 5 b -999; setPriority 6 c 999; submit 999990 d; "
+                                + "setPriority 999991 d 1000; findWaiting 999992 _ 5; take 999993 X; "
+                                + "take 999994 X; take 999995 X; take 999996 X"));
+        suite.edge(
+                "where the text can be",
+                calls(
+                        "submit 1 abx; submit 2 axb; submit 3 xaabx; submit 4 ba; submit 5 abab; "
+                                + "submit 6 xxxxxxxxab; submit 7 ab; submit 8 a; findWaiting 9 ab 9; "
+                                + "findWaiting 10 xxxxxxxxab 9; take 11 X"));
+        suite.edge(
+                "the limit applies after sorting",
+                calls(
+                        "submit 1 a; submit 2 ab; submit 3 ac; setPriority 4 ab 9; "
+                                + "setPriority 5 ac 10; findWaiting 6 a 1; take 7 X; findWaiting 8 a 1"));
+        suite.edge(
+                "a long list of jobs",
+                calls(
+                        repeat(120, i -> "submit %s %s".formatted(i, name(i)))
+                                + repeat(70, i -> "setPriority %s %s %s".formatted(120 + i, name(i), i % 3 - 1))
+                                + "findWaiting 200 _ 1000; findWaiting 201 b 11"));
         suite.random("random priorities", 40, r -> random(r, 2));
     }
 
@@ -68,6 +138,66 @@ public final class Tests implements TestSuite {
                 calls(
                         "submit 1 a; submit 2 b; lease 3 X 5; setPriority 4 a -1; "
                                 + "findWaiting 5 _ 5"));
+        suite.edge(
+                "nothing to lease",
+                calls(
+                        "lease 1 X 4; submit 2 a; renew 3 X a 9; renew 4 X b 9; take 5 Y; finish 6 X a"));
+        suite.edge(
+                "a lease follows priorities",
+                calls(
+                        "submit 1 a; submit 2 b; setPriority 3 b 1; lease 4 X 6; findWaiting 5 _ 5; "
+                                + "lease 6 Y 9; take 9 X"));
+        suite.edge(
+                "leases end in another order",
+                calls(
+                        "submit 1 c; submit 2 b; submit 3 a; submit 4 d; lease 5 X 20; lease 6 X 10; "
+                                + "lease 7 Y 10; findWaiting 10 _ 5; findWaiting 20 _ 5"));
+        suite.edge(
+                "done before the lease ends",
+                calls(
+                        "submit 1 a; lease 2 X 5; finish 3 X a; renew 4 X a 9; take 5 Y; statusOf 9 a"));
+        suite.edge(
+                "a renewal moves only one lease",
+                calls(
+                        "submit 1 a; submit 2 b; lease 3 X 8; lease 4 X 8; renew 5 X b 20; "
+                                + "renew 6 Y a 20; finish 7 Y a; findWaiting 8 _ 5; findWaiting 20 _ 5"));
+        suite.edge(
+                "renewed to the same end",
+                calls(
+                        "submit 1 a; lease 2 X 9; renew 3 X a 9; renew 4 X a 20; renew 5 X a 9; "
+                                + "findWaiting 9 _ 5; take 10 Y; take 11 Y; statusOf 20 a"));
+        suite.edge(
+                "an old end meets a new lease",
+                calls(
+                        "submit 1 a; lease 2 X 9; renew 3 X a 4; lease 4 X 20; statusOf 9 a; "
+                                + "renew 10 X a 11; take 11 X; statusOf 20 a; renew 21 X a 30"));
+        suite.edge(
+                "the first of many workers reports",
+                calls(
+                        "submit 1 a; "
+                                + repeat(12, i -> "lease %s %s %s".formatted(1 + i, capitalName(i), 2 + i))
+                                + "take 20 X; finish 21 H a; finish 22 HA a; finish 23 X a"));
+        suite.edge(
+                "a worker in the middle reports",
+                calls(
+                        "submit 1 a; lease 2 X 3; lease 3 Y 4; lease 4 Z 9; finish 5 Y a; "
+                                + "finish 6 X a; take 9 X"));
+        suite.edge(
+                "a worker of another job reports",
+                calls(
+                        "submit 1 a; submit 2 b; lease 3 X 5; lease 4 Y 5; finish 5 X b; finish 6 Y a; "
+                                + "findWaiting 7 _ 5"));
+        suite.edge(
+                "a lease until the last time",
+                calls(
+                        "submit 1 a; submit 2 b; lease 3 X 1000000; lease 4 X 1000000; "
+                                + "renew 5 X a 1000000; findWaiting 999999 _ 5; findWaiting 1000000 _ 5"));
+        suite.edge(
+                "many leases end at once",
+                calls(
+                        repeat(60, i -> "submit %s %s".formatted(i, name(i)))
+                                + repeat(60, i -> "lease %s X %s".formatted(60 + i, 300 - i))
+                                + "findWaiting 300 _ 1000"));
         suite.random("random leases", 80, r -> random(r, 3));
         suite.random("workers compete for one job", 30, Tests::oneJob);
     }
@@ -117,6 +247,83 @@ public final class Tests implements TestSuite {
                         "submit 1 d; submit 2 c; submit 3 b; submit 4 a; addDependency 5 a b; "
                                 + "addDependency 6 a c; addDependency 7 b d; addDependency 8 c d; "
                                 + "cancel 9 d"));
+        suite.edge(
+                "unknown jobs have no dependencies",
+                calls(
+                        "submit 1 a; addDependency 2 a b; addDependency 3 b a; cancel 4 b; submit 5 b; "
+                                + "findWaiting 6 _ 5; cancel 7 a"));
+        suite.edge(
+                "too late for a dependency",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; take 4 X; addDependency 5 a c; "
+                                + "finish 6 X a; addDependency 7 a c; cancel 8 b; addDependency 9 b c; "
+                                + "addDependency 10 c b; statusOf 11 c; cancel 12 c"));
+        suite.edge(
+                "a prerequisite's lease ends",
+                calls(
+                        "submit 1 a; submit 2 b; lease 3 X 6; addDependency 4 b a; statusOf 5 b; "
+                                + "findWaiting 6 _ 5; finish 7 Y a; statusOf 8 b; finish 9 X a; take 10 Y"));
+        suite.edge(
+                "a blocked job is skipped",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; addDependency 4 a c; setPriority 5 a 1; "
+                                + "findWaiting 6 _ 1; lease 7 X 12; take 8 X; lease 9 X 20; submit 10 a; "
+                                + "finish 11 X c; findWaiting 12 _ 5"));
+        suite.edge(
+                "a blocked job's priority changes",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; addDependency 4 c a; setPriority 5 c 1; "
+                                + "statusOf 6 c; take 7 X; finish 8 X a; take 9 X"));
+        suite.edge(
+                "blocked jobs keep their places",
+                calls(
+                        "submit 1 d; submit 2 c; submit 3 b; submit 4 a; take 5 X; "
+                                + "addDependency 6 b d; addDependency 7 c d; finish 8 X d; findWaiting 9 _ 5"));
+        suite.edge(
+                "blocked a second time",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; addDependency 4 c a; take 5 X; "
+                                + "finish 6 X a; addDependency 7 c a; statusOf 8 c; addDependency 9 c b; "
+                                + "addDependency 10 c a; statusOf 11 c; take 12 X; finish 13 X b; take 14 X; "
+                                + "addDependency 15 c a; take 16 X"));
+        suite.edge(
+                "a refused cycle leaves nothing behind",
+                calls(
+                        "submit 1 a; submit 2 b; addDependency 3 a b; addDependency 4 b a; "
+                                + "addDependency 5 b a; addDependency 6 b b; statusOf 7 b; cancel 8 a; take 9 X"));
+        suite.edge(
+                "a cycle through a second prerequisite",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; submit 4 d; submit 5 e; "
+                                + "addDependency 6 a b; addDependency 7 a c; addDependency 8 a d; "
+                                + "addDependency 9 c e; addDependency 10 e a; addDependency 11 b e; "
+                                + "addDependency 12 d c; cancel 13 e"));
+        suite.edge(
+                "canceled twice",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; take 4 X; addDependency 5 b a; "
+                                + "cancel 6 a; cancel 7 a; cancel 8 b; finish 9 X a; setPriority 10 b 1; "
+                                + "submit 11 b; addDependency 12 c b; findWaiting 13 _ 5"));
+        suite.edge(
+                "canceled after its lease has ended",
+                calls(
+                        "submit 1 a; lease 2 X 3; cancel 3 a; finish 4 X a; lease 5 Y 9; statusOf 6 a"));
+        suite.edge(
+                "only one of two prerequisites is canceled",
+                calls(
+                        "submit 1 a; submit 2 b; submit 3 c; addDependency 4 c a; addDependency 5 c b; "
+                                + "cancel 6 b; take 7 X; finish 8 X a; statusOf 9 c; take 10 X"));
+        suite.edge(
+                "a done job cancels nothing",
+                calls(
+                        "submit 1 a; submit 2 b; addDependency 3 b a; take 4 X; finish 5 X a; "
+                                + "cancel 6 a; statusOf 7 a; cancel 8 b; statusOf 9 a"));
+        suite.edge(
+                "a long chain of dependencies",
+                calls(
+                        repeat(60, i -> "submit %s %s".formatted(i, name(i)))
+                                + repeat(59, i -> "addDependency %s %s %s".formatted(60 + i, name(i + 1), name(i)))
+                                + "addDependency 200 ha ec; addDependency 201 ec ha; cancel 202 ha"));
         suite.random("random dependencies", 120, r -> random(r, 4));
         suite.random("a graph of jobs is built", 30, Tests::graph);
     }
@@ -134,6 +341,24 @@ public final class Tests implements TestSuite {
             calls.call(words[0], arguments);
         }
         return calls.build();
+    }
+
+    /// The calls that `text` gives for 1 to `count`, each followed by a separator.
+    private static String repeat(int count, IntFunction<String> text) {
+        var all = new StringBuilder();
+        for (int i = 1; i <= count; i++) {
+            all.append(text.apply(i)).append("; ");
+        }
+        return all.toString();
+    }
+
+    /// A different name for each number, out of order: `ha`, `oa`, `va`, `ca`, and so on.
+    private static String name(int number) {
+        return "" + (char) ('a' + number * 7 % 26) + (char) ('a' + number / 26);
+    }
+
+    private static String capitalName(int number) {
+        return name(number).toUpperCase(Locale.ROOT);
     }
 
     /// The methods up to a level.
