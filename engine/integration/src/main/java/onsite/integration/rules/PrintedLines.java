@@ -15,13 +15,14 @@ import onsite.integration.scenario.Thing;
 /// @param prefix of every id, such as `ct_`; other lines are ignored
 /// @param proofs the exchange to point at if a thing's line is wrong
 record PrintedLines<T>(Books<T> books, String prefix, Map<Thing<T>, Exchange> proofs) {
+    private static final String EXTRA = "Your output has one line too many: “%s”.";
 
     /// @param expected what follows a thing's id; empty if it has no line
     void check(List<String> printed, Function<Thing<T>, Optional<String>> expected) {
         check(printed, expected, _ -> "");
     }
 
-    /// @param reason follows the message about a wrong line, and begins with a space
+    /// @param reason follows each message about a thing, and begins with a space
     void check(List<String> printed, Function<Thing<T>, Optional<String>> expected, Function<Thing<T>, String> reason) {
         var rest = new ArrayList<>(printed);
         rest.removeIf(line -> !line.startsWith(prefix));
@@ -36,11 +37,12 @@ record PrintedLines<T>(Books<T> books, String prefix, Map<Thing<T>, Exchange> pr
                 String message = "You printed “%s” instead of “%s”.".formatted(other.get(), right.get());
                 books.fail("wrong-line", thing, message + reason.apply(thing), proof);
             } else if (missing) {
-                books.fail("missing-line", thing, "Your output is missing this line: " + right.get(), proof);
+                String message = "Your output is missing the line “%s”.".formatted(right.get());
+                books.fail("missing-line", thing, message + reason.apply(thing), proof);
             } else if (other.isPresent()) {
-                books.fail("extra-line", thing, "Your output has one line too many: " + other.get(), proof);
+                books.fail("extra-line", thing, EXTRA.formatted(other.get()) + reason.apply(thing), proof);
             }
         }
-        rest.forEach(line -> books.fail("extra-line", "Your output has one line too many: " + line));
+        rest.forEach(line -> books.fail("extra-line", EXTRA.formatted(line)));
     }
 }

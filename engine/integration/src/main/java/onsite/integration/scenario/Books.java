@@ -55,6 +55,11 @@ public final class Books<T> {
                 <= Collections.frequency(thing.troubles(), trouble);
     }
 
+    /// Whether the trouble of one of these things strikes now.
+    public boolean strikes(List<Thing<T>> things, Trouble trouble) {
+        return things.stream().anyMatch(thing -> strikes(thing, trouble));
+    }
+
     public Instant now() {
         return Instant.ofEpochMilli(clock.now());
     }
