@@ -25,7 +25,7 @@ final class MarigoldApi {
     private static final int PAGE_SIZE = 4;
     private static final int TOKEN_SECONDS = 300;
     private static final int OUTAGE_REQUESTS_MAX = 15;
-    private static final Response BROKEN = Response.error(500, "server_error", "Something went wrong.");
+    private static final String SIGN_IN = "POST /v1/tokens";
 
     final Map<Thing<Invoice>, Exchange> listed = new HashMap<>();
     final Map<Thing<Invoice>, Exchange> charged = new HashMap<>();
@@ -82,23 +82,52 @@ final class MarigoldApi {
                 key.isEmpty() ? "" : "key=" + HumanFormat.truncate(key, 16)));
         if (books.now().isBefore(waitUntil)) {
             return tooEarly(exchange);
-        } else if (books.now().isBefore(downUntil)) {
-            return down(exchange);
-        } else if (request.route().equals("POST /v1/tokens")) {
-            return signIn(exchange);
         }
-        Optional<Thing<Invoice>> invoice = books.thing("in_", request.field("invoice"));
-        if (invoice.isPresent() && books.strikes(invoice.get(), Mishap.TOKEN_ENDS)) {
+        return books.now().isBefore(downUntil) ? down(exchange) : admit(exchange, troubled(request));
+    }
+
+    /// The things whose trouble can stop this request.
+    private List<Thing<Invoice>> troubled(Request request) {
+        List<Thing<Invoice>> page = pageNumber(request) < 0 ? List.of() : pages.get(pageNumber(request));
+        return books.things().stream()
+                .filter(thing -> switch (request.route()) {
+                    case SIGN_IN -> thing.has(Mishap.AT_SIGN_IN);
+                    case "GET /v1/invoices" -> thing.has(Mishap.ON_ITS_PAGE) && page.contains(thing);
+                    case "POST /v1/charges" -> request.field("invoice").equals("in_" + thing.number());
+                    default -> request.field("charge").equals("ch_" + thing.number());
+                })
+                .toList();
+    }
+
+    private Response admit(Exchange exchange, List<Thing<Invoice>> troubled) {
+        Request request = exchange.request();
+        if (books.strikes(troubled, Mishap.TOKEN_ENDS) && !tokens.isEmpty()) {
             tokens.replaceAll((_, _) -> Instant.EPOCH);
             exchange.note("the token was ended early");
         }
-        if (!tokens.getOrDefault(request.header("Authorization"), Instant.EPOCH).isAfter(books.now())) {
+        Instant tokenEnds = tokens.getOrDefault(request.header("Authorization"), Instant.EPOCH);
+        if (!request.route().equals(SIGN_IN) && !tokenEnds.isAfter(books.now())) {
             return Response.error(401, "no_token", "Get a token from POST /v1/tokens.");
+        } else if (books.strikes(troubled, Mishap.BUSY)) {
+            toldToWait = Optional.of(exchange);
+            waitUntil = exchange.at().plusSeconds(61 + troubled.getFirst().number() % 10);
+            return busy(exchange);
+        } else if (books.strikes(troubled, Mishap.OUTAGE)) {
+            downUntil = books.now().plusSeconds(120);
+            duringOutage.clear();
+            return down(exchange.note("an outage of two minutes begins"));
+        }
+        boolean error = books.strikes(troubled, Mishap.ERROR_BEFORE);
+        if (error || books.strikes(troubled, Mishap.CLOSED_BEFORE)) {
+            exchange.note("nothing happened");
+            return error ? Response.SERVER_ERROR : Response.CLOSED;
         }
         return switch (request.route()) {
-            case "GET /v1/invoices" -> page(exchange);
+            case SIGN_IN -> signIn(exchange);
+            case "GET /v1/invoices" -> page(exchange, pageNumber(request));
             case "POST /v1/charges" ->
-                invoice.map(thing -> charge(exchange, thing))
+                books.thing("in_", request.field("invoice"))
+                        .map(thing -> charge(exchange, thing))
                         .orElse(Response.error(400, "unknown_invoice", "There is no such invoice."));
             case "POST /v1/shipments" ->
                 books.thing("ch_", request.field("charge"))
@@ -108,7 +137,7 @@ final class MarigoldApi {
                 books.thing("GET /v1/charges/ch_", request.route())
                         .filter(thing -> books.part() == 4 || charged.containsKey(thing))
                         .map(thing -> Response.of(200, "id", "ch_" + thing.number(), "status", status(thing)))
-                        .orElse(Response.error(404, "not_found", "There is nothing at this address."));
+                        .orElse(Response.NOT_FOUND);
         };
     }
 
@@ -122,12 +151,6 @@ final class MarigoldApi {
         return Response.of(201, "token", token, "expires_in", TOKEN_SECONDS);
     }
 
-    private Response askToWait(Exchange exchange, Thing<Invoice> thing) {
-        toldToWait = Optional.of(exchange);
-        waitUntil = exchange.at().plusSeconds(20 + thing.number() * 7L % 40);
-        return busy(exchange);
-    }
-
     private Response busy(Exchange exchange) {
         long seconds = Math.ceilDiv(Duration.between(exchange.at(), waitUntil).toMillis(), 1_000);
         return Response.error(429, "too_many_requests", "Please wait.")
@@ -136,10 +159,9 @@ final class MarigoldApi {
 
     private Response tooEarly(Exchange exchange) {
         Exchange told = toldToWait.orElseThrow();
+        long waited = Duration.between(told.at(), exchange.at()).toSeconds();
         String message = "You were told to wait %s seconds, but waited only %s."
-                .formatted(
-                        told.response().header("Retry-After"),
-                        Duration.between(told.at(), exchange.at()).toSeconds());
+                .formatted(told.response().header("Retry-After"), waited);
         books.fail("too-early", message, told, exchange);
         return busy(exchange);
     }
@@ -147,8 +169,7 @@ final class MarigoldApi {
     private Response down(Exchange exchange) {
         duringOutage.add(exchange);
         if (duringOutage.size() > OUTAGE_REQUESTS_MAX) {
-            books.fail(
-                    "outage", "You sent more than 15 requests during one outage.", duringOutage.getFirst(), exchange);
+            books.fail("outage", "You sent over 15 requests during one outage.", duringOutage.getFirst(), exchange);
         }
         return Response.error(503, "unavailable", "We are down.");
     }
@@ -157,27 +178,21 @@ final class MarigoldApi {
         return "c" + Integer.toHexString(page * 127);
     }
 
-    private Response page(Exchange exchange) {
-        String asked = exchange.request().query("cursor").orElse(cursor(0));
-        int number = IntStream.range(0, pages.size())
-                .mapToObj(MarigoldApi::cursor)
-                .toList()
-                .indexOf(asked);
+    /// -1 for an unknown cursor.
+    private int pageNumber(Request request) {
+        var cursors = IntStream.range(0, pages.size()).mapToObj(MarigoldApi::cursor);
+        return cursors.toList().indexOf(request.query("cursor").orElse(cursor(0)));
+    }
+
+    private Response page(Exchange exchange, int number) {
         if (number < 0) {
             return Response.error(400, "unknown_cursor", "Use the next_cursor of the previous page.");
         }
-        for (Thing<Invoice> thing : pages.get(number)) {
-            if (books.strikes(thing, Mishap.PAGE_BUSY)) {
-                return askToWait(exchange, thing);
-            } else if (books.strikes(thing, Mishap.PAGE_ERROR)) {
-                return BROKEN;
-            }
-        }
         boolean last = number == pages.size() - 1;
+        String memo = last ? "Call first" : "";
         var data = new ArrayList<Listed>();
         for (Thing<Invoice> thing : pages.get(number)) {
             Invoice invoice = thing.data();
-            String memo = last && thing.has(Mishap.EDITED) ? "Call first" : "";
             data.add(new Listed("in_" + thing.number(), invoice.amount(), invoice.currency(), invoice.status(), memo));
             listed.put(thing, exchange);
         }
@@ -197,14 +212,6 @@ final class MarigoldApi {
         } else if (knownDeclined.contains(thing)) {
             String message = "You tried in_" + thing.number() + " again after its card was declined.";
             books.fail("declined", thing, message, declined.getOrDefault(thing, exchange), exchange);
-        } else if (books.strikes(thing, Mishap.BUSY)) {
-            return askToWait(exchange, thing);
-        } else if (books.strikes(thing, Mishap.OUTAGE)) {
-            downUntil = books.now().plusSeconds(120);
-            return down(exchange.note("an outage of two minutes begins"));
-        } else if (books.strikes(thing, Mishap.ERROR_BEFORE)) {
-            exchange.note("nothing was charged");
-            return BROKEN;
         }
         String money = request.field("amount") + " " + request.field("currency");
         String key = request.header("Idempotency-Key");
@@ -218,11 +225,14 @@ final class MarigoldApi {
             return Response.error(409, "key_in_use", "This key was used for a different charge.");
         }
         if (books.strikes(thing, Mishap.ERROR_AFTER)) {
-            return BROKEN;
+            return Response.SERVER_ERROR;
         } else if (books.strikes(thing, Mishap.CLOSED_AFTER)) {
             return Response.CLOSED;
         } else if (books.strikes(thing, Mishap.KILLED)) {
             knownDeclined.clear();
+            pages.forEach(page -> page.remove(thing));
+            pages.add(new ArrayList<>(List.of(thing)));
+            exchange.note("then someone edited its memo");
             return Response.KILL;
         } else if (!result.response().succeeded()) {
             knownDeclined.add(thing);
@@ -254,11 +264,12 @@ final class MarigoldApi {
         return Response.of(201, "id", "ch_" + thing.number(), "status", "succeeded");
     }
 
-    private static String status(Thing<Invoice> charge) {
-        if (charge.has(Mishap.FORGED) || charge.has(Mishap.UNSIGNED)) {
+    private String status(Thing<Invoice> charge) {
+        if (charge.has(Mishap.FORGED)) {
             return "failed";
         }
-        return charge.has(Mishap.REFUND_FIRST) || charge.has(Mishap.REPLAYED) ? "refunded" : "succeeded";
+        boolean refunded = charge.has(Mishap.REFUND_FIRST) || charge.has(Mishap.REPLAYED);
+        return refunded || refunds.containsKey(charge) ? "refunded" : "succeeded";
     }
 
     private Response ship(Exchange exchange, Thing<Invoice> charge) {

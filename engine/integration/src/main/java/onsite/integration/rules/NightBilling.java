@@ -8,10 +8,11 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Currency;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import onsite.integration.scenario.Books;
@@ -26,6 +27,7 @@ import onsite.integration.scenario.Trouble;
 /// Night billing: list invoices, charge them through a bad night, and ship on webhooks. [MarigoldApi] answers.
 final class NightBilling implements Rules {
     private static final String WEBHOOK_SECRET = "whsec_practice";
+    private static final String SIGNATURE = "Marigold-Signature";
     private static final int DELIVERIES_MAX = 5;
 
     /// The first three lose a unit as floating-point numbers.
@@ -38,34 +40,31 @@ final class NightBilling implements Rules {
     private final Books<Invoice> books;
     private final MarigoldApi api;
 
+    /// In the order of the parts that bring them.
     enum Mishap implements Trouble {
-        EMPTY_PAGE(1),
-        EDITED(1),
-        ADDED_LATE(1),
-        DECLINED(2),
-        PAGE_BUSY(3),
-        PAGE_ERROR(3),
-        BUSY(3),
-        ERROR_BEFORE(3),
-        ERROR_AFTER(3),
-        CLOSED_AFTER(3),
-        TOKEN_ENDS(3),
-        OUTAGE(3),
-        KILLED(3),
-        SENT_TWICE(4),
-        SENT_AT_ONCE(4),
-        REFUND_FIRST(4),
-        FORGED(4),
-        UNSIGNED(4),
-        REPLAYED(4),
-        DELAYED(4),
-        WAREHOUSE_CLOSED(4);
-
-        private final int part;
-
-        Mishap(int part) {
-            this.part = part;
-        }
+        EMPTY_PAGE,
+        EDITED,
+        ADDED_LATE,
+        DECLINED,
+        BUSY,
+        ERROR_BEFORE,
+        ERROR_AFTER,
+        CLOSED_BEFORE,
+        CLOSED_AFTER,
+        TOKEN_ENDS,
+        OUTAGE,
+        KILLED,
+        SENT_TWICE,
+        SENT_AT_ONCE,
+        REFUND_FIRST,
+        FORGED,
+        FORGED_FIRST,
+        REPLAYED,
+        DELAYED,
+        WAREHOUSE_CLOSED,
+        // These move a thing's other trouble from its charge to another request.
+        AT_SIGN_IN,
+        ON_ITS_PAGE
     }
 
     /// @param units of the currency's smallest unit
@@ -86,21 +85,28 @@ final class NightBilling implements Rules {
     }
 
     static List<Thing<Invoice>> things(int part, int seed, Random random) {
-        List<Mishap> all = Stream.of(Mishap.values())
-                .filter(each -> part == 4 ? each.part == 4 : each.part <= part)
-                // A restart gives a second chance, which would hide a program that gives up.
-                .filter(each -> each != Mishap.KILLED || seed % 2 == 0)
-                .toList();
-        List<Mishap> mixable =
-                all.stream().filter(each -> part < 4 && each != Mishap.OUTAGE).toList();
-        var things = new ArrayList<Thing<Invoice>>();
-        for (List<Trouble> troubles : Trouble.spread(all, mixable, 3, random)) {
-            things.add(new Thing<>(things.size() + 1, USUAL.get((things.size() + seed) % USUAL.size()), troubles));
-        }
+        boolean even = seed % 2 == 0;
+        // A restart gives a second chance, which would hide a program that gives up.
+        Mishap lastAtNight = even ? Mishap.KILLED : Mishap.OUTAGE;
+        List<Mishap> lastOfPart = List.of(Mishap.ADDED_LATE, Mishap.DECLINED, lastAtNight, Mishap.WAREHOUSE_CLOSED);
+        var all =
+                List.copyOf(EnumSet.range(part < 4 ? Mishap.EMPTY_PAGE : Mishap.SENT_TWICE, lastOfPart.get(part - 1)));
+        var mixable = all.stream().filter(each -> each.compareTo(Mishap.OUTAGE) < 0);
+        var sets = new ArrayList<>(Trouble.spread(all, mixable.toList(), 3, random));
         if (part == 3) {
-            List<Trouble> fourInARow =
-                    List.of(Mishap.ERROR_BEFORE, Mishap.ERROR_BEFORE, Mishap.ERROR_AFTER, Mishap.CLOSED_AFTER);
-            things.add(new Thing<>(things.size() + 1, USUAL.getFirst(), fourInARow));
+            Mishap before = even ? Mishap.ERROR_BEFORE : Mishap.CLOSED_BEFORE;
+            Mishap after = even ? Mishap.ERROR_AFTER : Mishap.CLOSED_AFTER;
+            sets.add(List.of(Mishap.BUSY, Mishap.BUSY, before, before, before, after));
+            for (Mishap place : List.of(Mishap.AT_SIGN_IN, Mishap.ON_ITS_PAGE)) {
+                sets.add(List.of(place, Mishap.TOKEN_ENDS, Mishap.BUSY, before, before, before, before));
+            }
+            sets.addFirst(List.of(Mishap.ON_ITS_PAGE, Mishap.OUTAGE));
+        } else if (part == 4) {
+            sets.add(List.of(Mishap.TOKEN_ENDS));
+        }
+        var things = new ArrayList<Thing<Invoice>>();
+        for (List<Trouble> troubles : sets) {
+            things.add(new Thing<>(things.size() + 1, USUAL.get((things.size() + seed) % USUAL.size()), troubles));
         }
         for (String status : part < 4 ? List.of("paid", "void", "open") : List.of("open")) {
             things.add(new Thing<>(things.size() + 1, new Invoice(1200, "USD", status), List.of()));
@@ -129,57 +135,52 @@ final class NightBilling implements Rules {
     }
 
     private void checkInvoices(List<String> printed) {
-        var lines = new ArrayList<>(
-                printed.stream().filter(line -> line.startsWith("in_")).toList());
         for (Thing<Invoice> thing : books.things()) {
-            if (!thing.data().isOpen()) {
-                continue;
-            }
             String id = "in_" + thing.number();
             Exchange listing = api.listed.get(thing);
-            String outcome = api.charged.containsKey(thing) ? "charged" : "declined";
-            String line = id + " "
-                    + (books.part() == 1
-                            ? thing.data().amount() + " " + thing.data().currency()
-                            : outcome);
-            if (listing == null) {
+            boolean settled = books.part() == 1 || api.charged.containsKey(thing) || api.declined.containsKey(thing);
+            if (thing.data().isOpen() && listing == null) {
+                String message = "You never got " + id + ", because you stopped before the end of the list.";
                 api.lastPage.ifPresentOrElse(
-                        page -> books.fail(
-                                "unread",
-                                thing,
-                                "You never got " + id + ", because you stopped before the end of the list.",
-                                page),
+                        page -> books.fail("unread", thing, message, page),
                         () -> books.fail("unread", thing, "You never read the list of invoices."));
-            } else if (books.part() > 1 && !api.charged.containsKey(thing) && !api.declined.containsKey(thing)) {
-                books.fail(
-                        "not-charged",
-                        thing,
-                        id + " is open, but was never charged.",
-                        listing,
-                        books.exchanges().getLast());
-            } else if (!lines.remove(line)) {
-                books.fail("missing-line", thing, "Your output is missing this line: " + line, listing);
+            } else if (thing.data().isOpen() && listing != null && !settled) {
+                Exchange last = books.exchanges().getLast();
+                books.fail("not-charged", thing, id + " is open, but was never charged.", listing, last);
             }
         }
-        for (String line : lines) {
-            String message = "Your output has one line too many: " + line;
-            books.thing("in_", line.split(" ", 2)[0])
-                    .ifPresentOrElse(
-                            thing -> books.fail("extra-line", thing, message), () -> books.fail("extra-line", message));
-        }
+        new PrintedLines<>(books, "in_", api.listed).check(printed, this::line);
+    }
+
+    private Optional<String> line(Thing<Invoice> thing) {
+        Invoice invoice = thing.data();
+        String outcome = api.charged.containsKey(thing) ? "charged" : "declined";
+        return Optional.of(books.part() == 1 ? invoice.amount() + " " + invoice.currency() : outcome)
+                .filter(_ -> invoice.isOpen());
     }
 
     private void sendEvents(Program program, Thing<Invoice> charge) throws IOException, InterruptedException {
+        if (charge.has(Mishap.FORGED_FIRST)) {
+            for (String type : List.of("refunded", "succeeded")) {
+                forge(program, charge, event(charge, type, books.now(), "guess"), "signed with the wrong key");
+            }
+        }
         if (charge.has(Mishap.FORGED)) {
             forge(program, charge, event(charge, "succeeded", books.now(), "guess"), "signed with the wrong key");
-        } else if (charge.has(Mishap.UNSIGNED)) {
-            forge(program, charge, Request.withText("POST /events", body(charge, "succeeded")), "not signed");
+            Request unsigned = Request.withText("POST /events", body(charge, "succeeded"));
+            forge(program, charge, unsigned, "not signed");
+            String time = "t=" + books.now().getEpochSecond();
+            for (String header : List.of("nonsense", time, time + ",v1=", "t=soon,v1=5f1c")) {
+                forge(program, charge, unsigned.withHeader(SIGNATURE, header), "signed with “" + header + "”");
+            }
         } else if (charge.has(Mishap.REPLAYED)) {
-            Instant earlier = books.now().minusSeconds(320);
-            forge(program, charge, event(charge, "succeeded", earlier, WEBHOOK_SECRET), "signed 320 seconds ago");
+            // No clock that a program can read is behind the real one.
+            Instant earlier = Instant.now().minusSeconds(305);
+            forge(program, charge, event(charge, "succeeded", earlier, WEBHOOK_SECRET), "signed 305 seconds ago");
         } else if (charge.has(Mishap.REFUND_FIRST)) {
-            api.refunds.put(charge, untilAccepted(program, charge, "refunded", post(program, charge, "refunded")));
-            untilAccepted(program, charge, "succeeded", post(program, charge, "succeeded"));
+            api.refunds.put(charge, deliver(program, charge, "refunded"));
+            deliver(program, charge, "succeeded");
+            deliver(program, charge, "succeeded");
         } else {
             var copies = new ArrayList<Exchange>();
             if (charge.has(Mishap.SENT_AT_ONCE)) {
@@ -193,14 +194,20 @@ final class NightBilling implements Rules {
             for (Exchange copy : copies) {
                 Exchange accepted = untilAccepted(program, charge, "succeeded", copy);
                 if (!api.shipped.containsKey(charge)) {
-                    books.fail(
-                            "not-shipped",
-                            charge,
-                            "You accepted the event, but never shipped ch_" + charge.number() + ".",
-                            accepted);
+                    String message = "You accepted the event, but never shipped ch_" + charge.number() + ".";
+                    books.fail("not-shipped", charge, message, accepted);
                 }
             }
+            if (charge.has(Mishap.SENT_TWICE)) {
+                api.refunds.put(charge, deliver(program, charge, "refunded"));
+                deliver(program, charge, "succeeded");
+            }
         }
+    }
+
+    private Exchange deliver(Program program, Thing<Invoice> charge, String type)
+            throws IOException, InterruptedException {
+        return untilAccepted(program, charge, type, post(program, charge, type));
     }
 
     /// "Busy, try later" is a right answer, too.
@@ -218,7 +225,7 @@ final class NightBilling implements Rules {
 
     private Exchange post(Program program, Thing<Invoice> charge, String type)
             throws IOException, InterruptedException {
-        int age = charge.has(Mishap.DELAYED) ? 260 : 0;
+        int age = charge.has(Mishap.DELAYED) ? 295 : 0;
         return program.send(
                 event(charge, type, books.now().minusSeconds(age), WEBHOOK_SECRET),
                 sent -> sent.showRequest("charge." + type + " ch_" + charge.number())
@@ -229,7 +236,7 @@ final class NightBilling implements Rules {
             throws IOException, InterruptedException {
         Exchange forgery = program.send(
                 event,
-                sent -> sent.showRequest("charge.succeeded ch_" + charge.number())
+                sent -> sent.showRequest(event.field("type") + " ch_" + charge.number())
                         .note(flaw));
         if (forgery.response().status() != 400) {
             books.fail("forged", charge, "An event that was " + flaw + " has to get 400.", forgery);
@@ -250,7 +257,7 @@ final class NightBilling implements Rules {
             String signature =
                     HexFormat.of().formatHex(mac.doFinal((time.getEpochSecond() + "." + body).getBytes(UTF_8)));
             return Request.withText("POST /events", body)
-                    .withHeader("Marigold-Signature", "t=" + time.getEpochSecond() + ",v1=" + signature);
+                    .withHeader(SIGNATURE, "t=" + time.getEpochSecond() + ",v1=" + signature);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
