@@ -27,13 +27,16 @@ final class Refunds implements Rules {
     private static final String ROUTE = "POST /refunds";
     private static final String KEY = "Idempotency-Key";
     private static final int CONFLICTS_MAX = 10;
+    private static final long PAYMENT_MAX = 1_000_000_000_000L;
+    private static final List<String> NOT_REFUNDS =
+            List.of("", "{\"payment\":", "[]", "null", "7", "{\"amount\":5}", "{\"payment\":7}", "{\"payment\":null}");
     private static final Expectation INVALID_BODY = Expectation.error("An invalid body", 400, "invalid_request");
     private static final Expectation BANK_REFUSED = Expectation.error("A refund that the bank refuses", 402, "refused");
     private static final Expectation UNKNOWN = Expectation.error("An unknown ID", 404, "not_found");
     private static final Expectation TOO_LARGE = Expectation.error("A refund beyond the balance", 422, "too_much");
     private static final Expectation REUSED = Expectation.error("Another refund with a used key", 422, "key_reused");
 
-    private final Books<Integer> books;
+    private final Books<Long> books;
     private final Map<String, Long> paidOut = new HashMap<>();
     private final Map<String, Long> refunded = new HashMap<>();
     private final Map<String, Exchange> refunds = new LinkedHashMap<>();
@@ -49,20 +52,24 @@ final class Refunds implements Rules {
         RACE_KEY,
         RACE_TOO_MUCH,
         RACE_FITS,
-        SLOW
+        RACE_REST,
+        SLOW,
+        SLOW_WITH_RETRY
     }
 
-    Refunds(Books<Integer> books) {
+    Refunds(Books<Long> books) {
         this.books = books;
     }
 
-    static List<Thing<Integer>> things(int part, int seed, Random random) {
+    static List<Thing<Long>> things(int part, int seed, Random random) {
         List<Trial> all = List.of(Trial.values());
         List<Trial> own = all.subList(Math.max(0, 2 * part - 4), part == 4 ? all.size() : 2 * part - 2);
         var trials = new ArrayList<>(Trouble.spread(own, List.of(), 0, random));
-        trials.addAll(List.of(List.of(), part == 4 ? List.of(Trial.RACE_FITS, Trial.REFUSED) : List.of()));
-        var things = new ArrayList<Thing<Integer>>();
-        trials.forEach(each -> things.add(new Thing<>(things.size() + 1, 1000 * random.nextInt(1, 5 + seed), each)));
+        trials.add(part == 4 ? List.of(Trial.RACE_FITS, Trial.REFUSED) : List.of());
+        trials.add(part == 4 ? List.of(Trial.RACE_RETRY, Trial.REFUSED) : List.of());
+        var things = new ArrayList<Thing<Long>>();
+        trials.forEach(each -> things.add(new Thing<>(things.size() + 1, 1000L * random.nextInt(1, 5 + seed), each)));
+        things.add(new Thing<>(things.size() + 1, PAYMENT_MAX, List.of()));
         return things;
     }
 
@@ -70,7 +77,7 @@ final class Refunds implements Rules {
     public Response answer(Exchange exchange) {
         Request request = exchange.request();
         String payment = request.field("payment");
-        Thing<Integer> thing =
+        Thing<Long> thing =
                 books.thing("pay_", payment.replaceFirst("[ab]$", "")).orElse(null);
         if (!request.route().equals("POST /payouts")) {
             return Response.error(404, "not_found", "The bank has only POST /payouts.");
@@ -83,11 +90,8 @@ final class Refunds implements Rules {
         long total = paidOut.merge(payment, request.json().path("amount").asLong(), Long::sum);
         exchange.note("the bank has paid out %s of %s".formatted(total, thing.data()));
         if (total > thing.data()) {
-            books.fail(
-                    "overpaid",
-                    thing,
-                    "You paid out %s for %s, but the customer paid only %s.".formatted(total, payment, thing.data()),
-                    exchange);
+            String message = "You paid out %s for %s, but the customer paid only %s.";
+            books.fail("overpaid", thing, message.formatted(total, payment, thing.data()), exchange);
         }
         return Response.of(201, "status", "paid");
     }
@@ -98,7 +102,7 @@ final class Refunds implements Rules {
                 .flatMap(it -> Stream.of("a", "b").map(end -> Message.object("id", id(it, end), "amount", it.data())));
         program.folder().write("payments.json", payments.toList().toString().getBytes(UTF_8));
         program.listen("serve");
-        for (Thing<Integer> thing : books.things()) {
+        for (Thing<Long> thing : books.things()) {
             var client = new Client(program, thing);
             client.runTrial();
             client.audit(id(thing, "a"));
@@ -106,7 +110,7 @@ final class Refunds implements Rules {
         }
     }
 
-    private static String id(Thing<Integer> thing, String letter) {
+    private static String id(Thing<Long> thing, String letter) {
         return "pay_" + thing.number() + letter;
     }
 
@@ -117,9 +121,9 @@ final class Refunds implements Rules {
     /// Sends the requests about one thing.
     private final class Client {
         private final Program program;
-        private final Thing<Integer> thing;
+        private final Thing<Long> thing;
 
-        Client(Program program, Thing<Integer> thing) {
+        Client(Program program, Thing<Long> thing) {
             this.program = program;
             this.thing = thing;
         }
@@ -127,7 +131,7 @@ final class Refunds implements Rules {
         void runTrial() throws IOException, InterruptedException {
             String payment = id(thing, "a");
             String key = "key-" + thing.number();
-            int quarter = thing.data() / 4;
+            long quarter = thing.data() / 4;
             Request small = refund(payment, quarter);
             Request large = refund(payment, 3 * quarter);
             Request rest = Request.of(ROUTE, "payment", payment);
@@ -137,24 +141,27 @@ final class Refunds implements Rules {
                 case null -> {
                     created(send(small));
                     created(send(large));
+                    created(send(refund(id(thing, "b"), 1)));
                     check(UNKNOWN, get("/refunds/none"));
                     check(UNKNOWN, get("/payments/none"));
                 }
                 case INVALID -> {
-                    for (String amount : List.of("0", "-5", "12.5", "\"500\"", "true", "null")) {
+                    for (String amount : List.of("0", "-5", "12.5", "\"500\"", "true", "false", "null", "[5]")) {
                         check(INVALID_BODY, send(refund(payment, amount)));
                     }
-                    for (String body : List.of("{\"payment\":", "[]", "{\"amount\":5}", "{\"payment\":7}")) {
+                    for (String body : NOT_REFUNDS) {
                         check(INVALID_BODY, send(Request.withText(ROUTE, body)));
                     }
                     check(INVALID_BODY, send(refund("none", 0)));
                     check(UNKNOWN, send(refund("none", 5)));
+                    check(UNKNOWN, send(Request.of(ROUTE, "payment", "")));
                 }
                 case TOO_MUCH -> {
                     check(TOO_LARGE, send(refund(payment, (1L << 32) + 1)));
                     check(TOO_LARGE, created(send(small)), send(refund(payment, 3 * quarter + 1)));
                     check(TOO_LARGE, send(refund(payment, Long.MAX_VALUE)));
                     check(TOO_LARGE, created(send(rest)), send(rest));
+                    check(TOO_LARGE, send(refund(payment, 1)));
                 }
                 case RETRY -> {
                     Exchange first = created(send(keyed));
@@ -170,39 +177,60 @@ final class Refunds implements Rules {
                     Exchange whole = created(send(rest.withHeader(KEY, key + "b")));
                     replayed(whole, send(rest.withHeader(KEY, key + "b")));
                     check(REUSED, whole, send(large.withHeader(KEY, key + "b")));
+                    Request restElsewhere = Request.of(ROUTE, "payment", id(thing, "b"));
+                    check(REUSED, whole, send(restElsewhere.withHeader(KEY, key + "b")));
                     Request reordered = Request.of(ROUTE, "amount", quarter, "payment", payment);
                     replayed(first, send(reordered.withHeader(KEY, key)));
                 }
                 case SAME_BODY -> {
                     check(TOO_LARGE, send(refund(payment, 5 * quarter).withHeader(KEY, key)));
-                    for (Request request : List.of(keyed, small.withHeader(KEY, key + "b"), small, small)) {
+                    check(UNKNOWN, send(refund("none", quarter).withHeader(KEY, key)));
+                    check(INVALID_BODY, send(refund(payment, 0).withHeader(KEY, key)));
+                    for (Request request : List.of(keyed, small.withHeader(KEY, key.replace('k', 'K')), small, small)) {
                         created(send(request));
                     }
                 }
                 case REFUSED -> {
-                    check(BANK_REFUSED, send(large.withHeader(KEY, key)));
+                    check(BANK_REFUSED, send(rest.withHeader(KEY, key)));
                     created(send(large.withHeader(KEY, key)));
                 }
-                case RACE_RETRY -> replayed(race(keyed, keyed));
+                case RACE_RETRY -> {
+                    Exchange[] both = race(keyed, keyed);
+                    boolean refused = thing.has(Trial.REFUSED);
+                    replayed(refused ? created(both[1]) : both[0], refused ? send(keyed) : both[1]);
+                }
                 case RACE_KEY -> check(REUSED, race(keyed, elsewhere.withHeader(KEY, key)));
-                case RACE_TOO_MUCH -> check(TOO_LARGE, race(large, refund(payment, 2 * quarter)));
+                case RACE_TOO_MUCH -> check(TOO_LARGE, race(large, refund(payment, quarter + 1)));
                 case RACE_FITS -> created(race(small, large)[1]);
+                case RACE_REST -> created(race(small, rest)[1]);
                 case SLOW -> created(race(small, elsewhere)[1]);
+                case SLOW_WITH_RETRY -> {
+                    Exchange[] all = race(keyed, keyed, elsewhere.withHeader(KEY, key + "b"));
+                    replayed(all[0], all[1]);
+                    created(all[2]);
+                }
             }
         }
 
-        /// Sends the second request while the first waits for the bank, and checks the first.
-        private Exchange[] race(Request first, Request second) throws IOException, InterruptedException {
+        /// Sends the other requests while the first waits for the bank, and checks the first.
+        private Exchange[] race(Request first, Request... others) throws IOException, InterruptedException {
             program.hold(payout -> payout.field("payment").equals(id(thing, "a")));
-            Exchange waiting = sendOnce(first);
-            Exchange racing = sendOnce(second).note("sent while the bank's answer was on its way");
-            if (thing.has(Trial.SLOW)
-                    && (program.isStuck(racing) || racing.response().status() == 409)) {
-                books.fail("blocked", thing, "A refund had to wait for another payment's payout.", waiting, racing);
+            var calls = new Exchange[others.length + 1];
+            calls[0] = sendOnce(first);
+            for (int i = 1; i < calls.length; i++) {
+                calls[i] = sendOnce(others[i - 1]).note("sent while the bank's answer was on its way");
+            }
+            Exchange last = calls[others.length];
+            if ((thing.has(Trial.SLOW) || thing.has(Trial.SLOW_WITH_RETRY))
+                    && (program.isStuck(last) || last.response().status() == 409)) {
+                books.fail("blocked", thing, "A refund had to wait for another payment's payout.", calls);
             }
             program.release();
-            Exchange ended = thing.has(Trial.REFUSED) ? check(BANK_REFUSED, waiting) : created(waiting);
-            return new Exchange[] {ended, racing.response().status() == 409 ? send(second) : racing};
+            calls[0] = thing.has(Trial.REFUSED) ? check(BANK_REFUSED, calls[0]) : created(calls[0]);
+            for (int i = 1; i < calls.length; i++) {
+                calls[i] = calls[i].response().status() == 409 ? send(others[i - 1]) : calls[i];
+            }
+            return calls;
         }
 
         /// Pauses after a 409, because a program may release its lock a moment after it has answered.
@@ -230,8 +258,9 @@ final class Refunds implements Rules {
             String id = call.response().field("id");
             check(Expectation.of("create", "A valid, new refund", 201, "payment", payment, "amount", amount), call);
             refunded.merge(payment, amount, Long::sum);
-            if (refunds.put(id, call) != null || !id.matches(Expectation.ID)) {
-                books.fail("id", thing, "A separate refund needs its own ID, of letters, digits, _ and -.", call);
+            boolean isString = call.response().json().path("id").isTextual();
+            if (refunds.put(id, call) != null || !isString || !id.matches(Expectation.ID)) {
+                books.fail("id", thing, "Each refund needs its own ID: a string of letters, digits, _ and -.", call);
             }
             return call;
         }
@@ -245,11 +274,8 @@ final class Refunds implements Rules {
             long sum = refunded.getOrDefault(payment, 0L);
             long paid = paidOut.getOrDefault(payment, 0L);
             if (paid != sum) {
-                books.fail(
-                        "payouts",
-                        thing,
-                        "The refunds of %s add up to %s, but you had the bank pay out %s."
-                                .formatted(payment, sum, paid));
+                String message = "The refunds of %s add up to %s, but you had the bank pay out %s.";
+                books.fail("payouts", thing, message.formatted(payment, sum, paid));
             }
             var balance = Message.object("id", payment, "amount", thing.data(), "refunded", sum);
             check(new Expectation("balance", "Reading " + payment, 200, balance), get("/payments/" + payment));
