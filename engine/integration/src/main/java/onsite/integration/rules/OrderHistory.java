@@ -29,11 +29,17 @@ import onsite.integration.scenario.Trouble;
 /// Order history: the program serves the API, and Onsite changes orders while it reads the pages of their list.
 final class OrderHistory implements Rules {
     private static final int NOON = 1_767_268_800;
+    private static final String RESTARTED = "then your program was killed and restarted";
+    private static final String AWKWARD = "Ash & Zoë, \"100%\" oak + elm";
     private static final int UNLIMITED = Integer.MAX_VALUE;
-    private static final Expectation UNKNOWN = Expectation.error("A deleted order", 404, "not_found");
+    private static final Expectation UNKNOWN = Expectation.error("A deleted or unknown order", 404, "not_found");
     private static final Expectation INVALID = Expectation.error("An invalid parameter", 400, "invalid_request");
     private static final Expectation UNTAGGED = Expectation.error("An update without If-Match", 428, "etag_required");
     private static final Expectation STALE = Expectation.error("An update with an old ETag", 412, "etag_mismatch");
+
+    /// Has every change from one status to another, and one to the same status.
+    private static final List<String> STATUSES =
+            List.of("shipped", "canceled", "paid", "shipped", "paid", "canceled", "shipped", "shipped");
 
     private final Books<Order> books;
     private final Map<String, Stored> issued = new HashMap<>();
@@ -44,7 +50,8 @@ final class OrderHistory implements Rules {
         ADDED_LATE,
         DELETED_ONCE_SEEN,
         DELETED_AFTER_A_PAGE,
-        UPDATED
+        UPDATED,
+        PLACED_AGAIN
     }
 
     record Order(String customer, int total, int placedAt) {}
@@ -71,17 +78,18 @@ final class OrderHistory implements Rules {
     }
 
     static List<Thing<Order>> things(int part, int seed, Random random) {
-        var changes = new ArrayList<List<Trouble>>(Collections.nCopies(part < 3 ? 10 : 5, List.of()));
+        var changes = new ArrayList<List<Trouble>>(Collections.nCopies(part < 3 ? 9 : 4, List.of()));
         for (Change change : List.of(Change.values()).subList(0, part < 3 ? 1 : part + 1)) {
             changes.addAll(Collections.nCopies(2, List.of(change)));
         }
+        changes.add(part >= 3 && seed % 2 == 0 ? List.of(Change.PLACED_AGAIN) : List.of());
         Collections.shuffle(changes, random);
         // A program that saves everything at once loses only a change that comes last.
         changes.add(List.of(part == 4 && seed % 2 == 0 ? Change.UPDATED : Change.DELETED));
         var things = new ArrayList<Thing<Order>>();
         for (int n = 1; n <= changes.size(); n++) {
-            int total = List.of(900, 2500, 12000).get(random.nextInt(3));
-            var order = new Order(n % 2 == 0 ? "Ash & Elm" : "Ash", total, NOON + 60 * ((2 * n + seed) % 3));
+            int total = List.of(0, 900, 2500, 12000).get((n + seed) / 2 % 4);
+            var order = new Order(n % 2 == 0 ? AWKWARD : "Ash", total, NOON + 60 * ((2 * n + seed) % 3));
             things.add(new Thing<>(n, order, changes.get(n - 1)));
         }
         return things;
@@ -100,18 +108,20 @@ final class OrderHistory implements Rules {
             if (thing.has(Change.DELETED) || thing.has(Change.ADDED_LATE)) {
                 delete(program, thing);
             } else if (thing.has(Change.UPDATED)) {
-                update(program, order, "shipped");
+                update(program, order, STATUSES.get(thing.number() % 3));
             }
         }
         if (books.part() >= 3) {
             list(program, "", _ -> true, 2);
         }
         list(program, "", _ -> true, UNLIMITED);
-        if (books.part() == 3) {
-            list(program, "", _ -> true, 100);
-        }
         if (books.part() == 2 || books.part() == 3) {
             search(program, books.part() == 2 ? UNLIMITED : 1);
+        }
+        for (Thing<Order> thing : books.things()) {
+            if (thing.has(Change.PLACED_AGAIN)) {
+                placeAgain(program, thing);
+            }
         }
         for (Stored order : List.copyOf(live.values())) {
             Exchange read = program.send(order.request("GET"));
@@ -119,21 +129,38 @@ final class OrderHistory implements Rules {
             if (books.part() == 4 && !read.response().header("ETag").equals(order.etag())) {
                 fail("etag", order, "has another ETag, although it hasn't changed", read);
             } else if (order.thing.has(Change.UPDATED)) {
-                repeatStatus(program, update(program, update(program, order, "canceled"), "paid"));
+                for (String status : STATUSES) {
+                    order = update(program, order, status);
+                }
             }
+        }
+    }
+
+    /// Part 3 needs more orders than the largest page holds, and part 4 a new order as the last change before a kill.
+    private void placeAgain(Program program, Thing<Order> thing) throws IOException, InterruptedException {
+        for (int total = 1; total <= (books.part() == 3 ? 100 : 1); total++) {
+            create(program, new Thing<>(thing.number(), new Order("Elm", total, NOON), List.of()));
+        }
+        if (books.part() == 3) {
+            list(program, "", _ -> true, 100);
+            list(program, "", _ -> true, UNLIMITED);
+        } else {
+            books.exchanges().getLast().note(RESTARTED);
+            program.restart();
         }
     }
 
     private void search(Program program, int limit) throws IOException, InterruptedException {
         list(program, "sort=total", _ -> true, limit);
         list(program, "customer=Ash&sort=placed_at", it -> it.customer.equals("Ash"), limit);
-        Predicate<Order> early = it -> it.customer.equals("Ash & Elm") && it.placedAt < NOON + 120;
-        list(program, "customer=Ash%20%26%20Elm&before=" + (NOON + 120), early, limit);
+        Predicate<Order> early = it -> it.customer.equals(AWKWARD) && it.placedAt < NOON + 120;
+        list(program, "customer=" + encode(AWKWARD) + "&before=" + (NOON + 120) + "&sort=-placed_at", early, limit);
         list(program, "from=" + (NOON + 60) + "&sort=-total", it -> it.placedAt >= NOON + 60, Math.max(limit, 3));
         list(program, "from=" + (NOON + 60) + "&before=" + (NOON + 120), it -> it.placedAt == NOON + 60, limit);
-        list(program, "customer=ash&sort=-placed_at", _ -> false, limit);
+        list(program, "customer=ash", _ -> false, limit);
+        list(program, "before=0", _ -> false, limit);
         for (String query : limit == UNLIMITED
-                ? List.of("sort=name", "from=noon", "before=1.5")
+                ? List.of("sort=customer", "sort=-id", "sort=--total", "from=x", "from=1.5", "before=x", "before=1.5")
                 : List.of("limit=0", "limit=-1", "limit=101", "limit=two", "limit=1.5", "limit=2&cursor=nonsense")) {
             INVALID.check(books, books.things().getFirst(), program.send(Request.of("GET /orders?" + query)));
         }
@@ -161,8 +188,10 @@ final class OrderHistory implements Rules {
             Exchange call = program.send(order.request("DELETE"));
             Expectation.of("delete", "Deleting an order", 204).check(books, thing, call);
             if (books.part() == 1) {
-                UNKNOWN.check(books, thing, call, program.send(order.request("GET")));
-                UNKNOWN.check(books, thing, call, program.send(order.request("DELETE")));
+                for (String method : List.of("GET", "DELETE")) {
+                    UNKNOWN.check(books, thing, call, program.send(order.request(method)));
+                    UNKNOWN.check(books, thing, program.send(Request.of(method + " /orders/none")));
+                }
             } else if (books.part() == 4 && thing.has(Change.DELETED)) {
                 Request patch = order.request("PATCH", "status", "paid").withHeader("If-Match", order.etag());
                 UNKNOWN.check(books, thing, call, program.send(patch));
@@ -175,24 +204,20 @@ final class OrderHistory implements Rules {
         UNTAGGED.check(books, old.thing, program.send(cancel));
         Exchange call = program.send(old.request("PATCH", "status", status).withHeader("If-Match", old.etag()));
         var order = new Stored(old.thing, old.id, old.sequence, status, call);
-        if (old.etag().isEmpty()
-                || (call.response().succeeded() && List.of("", old.etag()).contains(order.etag()))) {
+        boolean changes = !status.equals(old.status);
+        boolean retagged = !List.of("", old.etag()).contains(order.etag());
+        if (old.etag().isEmpty() || (changes && call.response().succeeded() && !retagged)) {
             fail("etag", old, "needs a different ETag header for each of its versions", call);
         }
         new Expectation("update", "An update with the current ETag", 200, order.json()).check(books, old.thing, call);
-        STALE.check(books, old.thing, call, program.send(cancel.withHeader("If-Match", old.etag())));
+        if (changes) {
+            STALE.check(books, old.thing, call, program.send(cancel.withHeader("If-Match", old.etag())));
+        } else if (!order.etag().equals(old.etag())) {
+            fail("etag", old, "has to keep its ETag, because it already had this status", call);
+        }
         live.put(old.thing, order);
         issued.put(order.id, order);
         return order;
-    }
-
-    private void repeatStatus(Program program, Stored order) throws IOException, InterruptedException {
-        Exchange call =
-                program.send(order.request("PATCH", "status", order.status).withHeader("If-Match", order.etag()));
-        new Expectation("update", "An update to the same status", 200, order.json()).check(books, order.thing, call);
-        if (!call.response().header("ETag").equals(order.etag())) {
-            fail("etag", order, "has to keep its ETag, because it already had this status", call);
-        }
     }
 
     /// Reads every page, and changes orders in between.
@@ -221,8 +246,11 @@ final class OrderHistory implements Rules {
             String cursor = page.response().field("next_cursor");
             if (page.response().status() != 200 || !data.isArray()) {
                 books.fail("list", "A valid request for the list has to get status 200, and a list in \"data\".", page);
+            } else if (!page.response().json().path("next_cursor").toString().matches("(?s)|null|\".+\"")) {
+                books.fail("cursor", "\"next_cursor\" has to be a nonempty string, or null on the last page.", page);
             } else if (data.size() > limit || (data.size() < limit && !cursor.isEmpty())) {
-                books.fail("page-size", "A page can't exceed the limit, and only the last one can be shorter.", page);
+                String size = limit == UNLIMITED ? "all the orders" : limit + " orders, or fewer if it's the last one";
+                books.fail("page-size", "This page has to have " + size + ".", page);
             }
             page.showResponse(data.findValuesAsText("id") + (cursor.isEmpty() ? "" : " next=" + cursor));
             data.forEach(item -> seen.add(checkListed(page, item, seen, filter, sort)));
@@ -231,13 +259,16 @@ final class OrderHistory implements Rules {
                 fail("skipped", due.getFirst(), "is missing from the list", page);
             }
             if (books.part() == 4 && route.equals(first) && limit != UNLIMITED) {
-                page.note("then your program was killed and restarted");
+                page.note(RESTARTED);
                 program.restart();
             }
             changeOrders(program, seen);
-            String encoded = URLEncoder.encode(cursor, UTF_8).replace("+", "%20");
-            route = cursor.isEmpty() ? "" : first + "&cursor=" + encoded;
+            route = cursor.isEmpty() ? "" : first + "&cursor=" + encode(cursor);
         }
+    }
+
+    private static String encode(String value) {
+        return URLEncoder.encode(value, UTF_8).replace("+", "%20");
     }
 
     private Stored checkListed(
