@@ -2,15 +2,16 @@ package onsite.integration.rules;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program;
@@ -20,11 +21,12 @@ import onsite.integration.scenario.Rules;
 import onsite.integration.scenario.Thing;
 import onsite.integration.scenario.Trouble;
 
-/// Mirror the contacts: the Juniper API, and two syncs with changes in between. A thing is the time at which a contact
-/// last changed before the first sync.
+/// Mirror the contacts: the Juniper API, and several syncs with changes in between. A thing is the time at which a
+/// contact last changed before the first sync.
 final class MirrorContacts implements Rules {
     private static final int PAGE_SIZE = 4;
     private static final long HOUR = 3_600;
+    private static final Response EXPIRED = Response.error(410, "cursor_expired", "Start again without a cursor.");
     private static final List<String> MAILBOXES = List.of("sales", "office", "info", "orders", "hello");
 
     private final Books<Long> books;
@@ -32,37 +34,31 @@ final class MirrorContacts implements Rules {
     private final Map<Thing<Long>, Exchange> latest = new HashMap<>();
     private final Map<Entry, Exchange> downloads = new HashMap<>();
     private final Map<String, Position> cursors = new HashMap<>();
+    private final Set<Entry> listed = new HashSet<>();
     private long oldestAllowed;
     private int repeatsAllowed;
 
+    /// In the order of the parts that bring them.
     enum Mishap implements Trouble {
-        SHORT_PAGE(1),
-        EDITED(2),
-        ADDED(2),
-        EDITED_IN_SAME_SECOND(2),
-        DELETED(3),
-        RESTORED(3),
-        ADDED_AND_DELETED(3),
-        DELETED_AFTER_LISTING(3),
-        ERROR(4),
-        PAGE_ERROR(4),
-        DELETED_AND_CURSOR_EXPIRES(4),
-        KILLED_IN_SECOND_SYNC(4),
-        CURSOR_EXPIRES(4),
-        KILLED(4);
-
-        private final int part;
-
-        Mishap(int part) {
-            this.part = part;
-        }
+        EMPTY_PAGE,
+        EDITED_IN_SAME_SECOND,
+        EDITED_AFTER_LISTING,
+        EDITED,
+        ADDED,
+        EDITED_BEFORE_DOWNLOAD,
+        DELETED,
+        RESTORED,
+        ADDED_AND_DELETED,
+        DELETED_AFTER_LISTING,
+        DELETED_AND_CURSOR_EXPIRES,
+        ERROR,
+        PAGE_ERROR,
+        CURSOR_EXPIRES,
+        KILLED_IN_SECOND_SYNC,
+        KILLED
     }
 
-    private record Entry(String id, int version, long updatedAt, boolean deleted) {
-        Entry changed(long time, boolean gone) {
-            return new Entry(id, version + 1, time, gone);
-        }
-    }
+    private record Entry(String id, int version, long updatedAt, boolean deleted) {}
 
     /// A page begins after this time and id.
     private record Position(long time, String id, boolean withDeleted) {
@@ -82,20 +78,25 @@ final class MirrorContacts implements Rules {
     }
 
     static List<Thing<Long>> things(int part, int seed, Random random) {
-        boolean kills = part == 4 && seed % 2 == 0;
-        List<Mishap> anywhere = Stream.of(Mishap.values())
-                .filter(each -> each.part <= part && each != Mishap.CURSOR_EXPIRES && each != Mishap.KILLED)
-                .filter(each -> kills || each != Mishap.KILLED_IN_SECOND_SYNC)
-                .toList();
-        var troubles = new ArrayList<>(Trouble.spread(anywhere, List.of(), 0, random));
-        troubles.add(part == 4 ? List.of(Mishap.ERROR, Mishap.ERROR) : List.of());
-        troubles.addAll(Collections.nCopies(15 - troubles.size(), List.of()));
-        Collections.shuffle(troubles, random);
-        // These need some pages before them, and some after.
-        troubles.add(8, part == 4 ? List.of(Mishap.CURSOR_EXPIRES) : List.of());
-        troubles.add(11, kills ? List.of(Mishap.KILLED) : List.of());
-        return IntStream.range(0, troubles.size())
-                .mapToObj(i -> new Thing<>(10 + i, 1_700_000_000 + (HOUR + 1) * (i / 6), troubles.get(i)))
+        boolean even = seed % 2 == 0;
+        var firstOfNext = List.of(Mishap.EDITED_IN_SAME_SECOND, Mishap.DELETED, Mishap.DELETED_AND_CURSOR_EXPIRES);
+        // An expired cursor starts a new list, which would hide what a kill made the program skip.
+        var absent = even ? EnumSet.of(Mishap.CURSOR_EXPIRES) : EnumSet.of(Mishap.KILLED, Mishap.KILLED_IN_SECOND_SYNC);
+        absent.addAll(part < 4 ? EnumSet.range(firstOfNext.get(part - 1), Mishap.KILLED) : List.of());
+        var allowed = EnumSet.complementOf(absent);
+        var singles = List.copyOf(EnumSet.range(Mishap.EDITED, Mishap.DELETED_AND_CURSOR_EXPIRES));
+        var sets = new ArrayList<>(Trouble.spread(singles, List.of(), 0, random));
+        sets.add(even ? List.of(Mishap.ADDED, Mishap.DELETED_AFTER_LISTING) : List.of());
+        sets.add(List.of(Mishap.ERROR, Mishap.ERROR, Mishap.PAGE_ERROR, Mishap.PAGE_ERROR));
+        sets.addAll(List.of(List.of(Mishap.KILLED_IN_SECOND_SYNC), List.of(), List.of(Mishap.EMPTY_PAGE)));
+        // These have to be on the first page, in the middle of the list, and in its last second.
+        sets.addFirst(List.of(part < 4 ? Mishap.EDITED_AFTER_LISTING : Mishap.KILLED));
+        sets.addFirst(List.of(Mishap.EDITED_IN_SAME_SECOND));
+        sets.add(10, List.of(Mishap.CURSOR_EXPIRES));
+        sets.add(List.of(Mishap.EDITED_IN_SAME_SECOND, Mishap.CURSOR_EXPIRES));
+        sets.replaceAll(set -> set.stream().filter(allowed::contains).toList());
+        return IntStream.range(0, sets.size())
+                .mapToObj(i -> new Thing<>(10 + i, 1_700_000_000 + (HOUR + 1) * (i / 6), sets.get(i)))
                 .toList();
     }
 
@@ -118,16 +119,17 @@ final class MirrorContacts implements Rules {
         } else if (!cursor.get().matches("pg\\+\\d+")) {
             return Response.error(400, "bad_cursor", "Send the next_cursor of the previous page, URL-encoded.");
         }
-        return Optional.ofNullable(cursors.get(cursor.get()))
-                .map(from -> page(exchange, from))
-                .orElseGet(this::expired);
-    }
-
-    private Response expired() {
-        return Response.error(410, "cursor_expired", "Start again without a cursor.");
+        Position from = cursors.get(cursor.get());
+        return from == null ? EXPIRED : page(exchange, from);
     }
 
     private Response page(Exchange exchange, Position from) {
+        for (Thing<Long> thing : books.things()) {
+            latest.putIfAbsent(thing, exchange);
+            if (listed.contains(entry(thing)) && from.time < newest(false)) {
+                editIfStruck(exchange, thing, Mishap.EDITED_AFTER_LISTING);
+            }
+        }
         List<Thing<Long>> rest = contacts.keySet().stream()
                 .filter(thing -> from.admits(entry(thing)))
                 .sorted(Comparator.comparingLong((Thing<Long> thing) -> entry(thing).updatedAt)
@@ -139,61 +141,63 @@ final class MirrorContacts implements Rules {
             Mishap expiry = entry.deleted ? Mishap.DELETED_AND_CURSOR_EXPIRES : Mishap.CURSOR_EXPIRES;
             if (exchange.request().query("cursor").isPresent() && books.strikes(thing, expiry)) {
                 cursors.clear();
-                return expired();
+                return EXPIRED;
             } else if (books.strikes(thing, Mishap.PAGE_ERROR)) {
                 return Response.SERVER_ERROR;
+            } else if (data.isEmpty() ? books.strikes(thing, Mishap.EMPTY_PAGE) : thing.has(Mishap.EMPTY_PAGE)) {
+                break;
             } else if (entry.updatedAt < oldestAllowed) {
-                books.fail(
-                        "listed-again",
-                        thing,
-                        "You listed %s again, but it's over an hour older than your last sync's latest change."
-                                .formatted(entry.id),
-                        exchange);
+                String message =
+                        "You listed %s again, but it's over an hour older than your last sync's latest change.";
+                books.fail("listed-again", thing, message.formatted(entry.id), exchange);
             }
             data.add(entry);
             latest.put(thing, exchange);
-            if (data.size() == PAGE_SIZE || thing.has(Mishap.SHORT_PAGE)) {
+            if (data.size() == PAGE_SIZE) {
                 break;
             }
         }
-        String next =
-                data.size() == rest.size() ? null : "pg+" + books.exchanges().size();
+        listed.addAll(data);
+        String next = data.size() < rest.size() ? "pg+" + books.exchanges().size() : null;
         if (next != null) {
-            cursors.put(next, new Position(data.getLast().updatedAt, data.getLast().id, from.withDeleted));
+            Entry last = data.isEmpty() ? null : data.getLast();
+            cursors.put(next, last == null ? from : new Position(last.updatedAt, last.id, from.withDeleted));
         }
-        exchange.showResponse(
-                data.stream()
-                                .map(each -> each.id + (each.deleted ? " deleted" : " v" + each.version))
-                                .toList() + " next=" + next);
+        var shown = data.stream().map(each -> each.id + (each.deleted ? " deleted" : " v" + each.version));
+        exchange.showResponse(shown.toList() + " next=" + next);
         return Response.of(200, "data", data, "next_cursor", next);
     }
 
+    private void editIfStruck(Exchange exchange, Thing<Long> thing, Mishap edit) {
+        if (books.strikes(thing, edit)) {
+            write(thing, newest(false), false);
+            exchange.note(entry(thing).id + " was edited a moment ago");
+        }
+    }
+
     private Response download(Exchange exchange, Thing<Long> thing) {
-        Entry entry = entry(thing);
+        editIfStruck(exchange, thing, Mishap.EDITED_BEFORE_DOWNLOAD);
         latest.put(thing, exchange);
-        if (entry.version > 1 && books.strikes(thing, Mishap.DELETED_AFTER_LISTING)) {
-            entry = entry.changed(entry.updatedAt + 1, true);
-            contacts.put(thing, entry);
+        if (entry(thing).version > 1 && books.strikes(thing, Mishap.DELETED_AFTER_LISTING)) {
+            write(thing, entry(thing).updatedAt + 1, true);
             exchange.note("deleted a moment ago");
         }
+        Entry entry = entry(thing);
         if (entry.deleted) {
             return Response.error(404, "not_found", "This contact was deleted.");
         } else if (books.strikes(thing, Mishap.ERROR)) {
             return Response.SERVER_ERROR;
-        } else if (books.strikes(thing, Mishap.KILLED)
+        } else if ((downloads.size() > PAGE_SIZE && books.strikes(books.things(), Mishap.KILLED))
                 || (entry.version > 1 && books.strikes(thing, Mishap.KILLED_IN_SECOND_SYNC))) {
+            // After five downloads, a program that has saved nothing has to repeat one too many.
             repeatsAllowed += PAGE_SIZE;
             return Response.KILL;
         }
         Exchange before = downloads.put(entry, exchange);
         if (before != null && --repeatsAllowed < 0) {
-            books.fail(
-                    "downloaded-again",
-                    thing,
-                    "You downloaded version %s of %s again, which breaks the rules for fair use."
-                            .formatted(entry.version, entry.id),
-                    before,
-                    exchange);
+            String message = "You downloaded version %s of %s again, which breaks the rules for fair use."
+                    .formatted(entry.version, entry.id);
+            books.fail("downloaded-again", thing, message, before, exchange);
         }
         exchange.showResponse("v" + entry.version + " " + email(thing));
         return Response.of(200, "id", entry.id, "version", entry.version, "email", email(thing));
@@ -201,6 +205,10 @@ final class MirrorContacts implements Rules {
 
     private Entry entry(Thing<Long> thing) {
         return contacts.getOrDefault(thing, new Entry("ct_" + thing.number(), 0, 0, true));
+    }
+
+    private void write(Thing<Long> thing, long time, boolean deleted) {
+        contacts.put(thing, new Entry(entry(thing).id, entry(thing).version + 1, time, deleted));
     }
 
     private String email(Thing<Long> thing) {
@@ -212,40 +220,52 @@ final class MirrorContacts implements Rules {
     public void play(Program program) throws IOException, InterruptedException {
         sync(program);
         if (books.part() > 1) {
-            oldestAllowed = newest(contacts.values().stream().filter(entry -> !entry.deleted)) - HOUR;
-            cursors.clear();
-            long newest = newest(contacts.values().stream());
+            long newest = newest(true);
             books.things().forEach(thing -> change(thing, newest));
+            sync(program);
+        }
+        // Only a third sync shows what the second one saved.
+        if (books.part() == 3) {
+            books.things().stream()
+                    .filter(thing -> thing.has(Mishap.DELETED) || thing.has(Mishap.ADDED))
+                    .forEach(thing -> write(thing, newest(true) + 600, false));
             sync(program);
         }
     }
 
-    private static long newest(Stream<Entry> entries) {
+    private long newest(boolean withDeleted) {
+        var entries = contacts.values().stream().filter(entry -> withDeleted || !entry.deleted);
         return entries.mapToLong(Entry::updatedAt).max().orElse(0);
     }
 
     private void change(Thing<Long> thing, long newest) {
-        long later = Math.max(newest, thing.data()) + 600;
+        long later = Math.max(newest, thing.data()) + 2 * HOUR;
         for (Trouble trouble : thing.troubles()) {
-            Entry entry = entry(thing);
-            contacts.put(
-                    thing,
-                    switch ((Mishap) trouble) {
-                        case EDITED, ADDED, RESTORED, KILLED_IN_SECOND_SYNC -> entry.changed(later, false);
-                        case EDITED_IN_SAME_SECOND -> entry.changed(newest, false);
-                        case DELETED, ADDED_AND_DELETED -> entry.changed(later, true);
-                        case DELETED_AFTER_LISTING -> entry.changed(later + 600, false);
-                        case DELETED_AND_CURSOR_EXPIRES -> entry.changed(later + 600, true);
-                        case SHORT_PAGE, ERROR, PAGE_ERROR, CURSOR_EXPIRES, KILLED -> entry;
-                    });
+            switch ((Mishap) trouble) {
+                case EDITED, ADDED, RESTORED, KILLED_IN_SECOND_SYNC -> write(thing, later, false);
+                case EDITED_IN_SAME_SECOND -> write(thing, newest, false);
+                case DELETED, ADDED_AND_DELETED -> write(thing, later, true);
+                case DELETED_AFTER_LISTING -> write(thing, later + 600, false);
+                case DELETED_AND_CURSOR_EXPIRES -> write(thing, later + 600, true);
+                default -> {}
+            }
         }
     }
 
     private void sync(Program program) throws IOException, InterruptedException {
         latest.clear();
+        List<String> printed = program.run("sync");
         new PrintedLines<>(books, "ct_", latest)
-                .check(
-                        program.run("sync"),
-                        thing -> entry(thing).deleted ? Optional.empty() : Optional.of(email(thing)));
+                .check(printed, it -> Optional.of(email(it)).filter(_ -> !entry(it).deleted), this::explain);
+        oldestAllowed = newest(false) - HOUR;
+        cursors.clear();
+    }
+
+    private String explain(Thing<Long> thing) {
+        Entry entry = entry(thing);
+        String change = entry.deleted ? "deleted" : "last changed";
+        String missed = entry.deleted || downloads.containsKey(entry) ? "" : " You never downloaded that version.";
+        return " %s was %s at %s, in version %s.".formatted(entry.id, change, entry.updatedAt, entry.version)
+                + (listed.contains(entry) ? missed : " None of the pages that you read had that version.");
     }
 }
