@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,15 +25,17 @@ import onsite.integration.scenario.Trouble;
 
 /// Reprice the catalog: start a sale and undo it, while a colleague edits the same products.
 final class CatalogRepricing implements Rules {
-    private static final String CATEGORY = "kitchen";
     private static final int PAGE_SIZE = 10;
     private static final int ROWS_MAX = 10;
     private static final int WRITES_MAX = 20;
     private static final int FAILURES_MAX = 3;
-    private static final Response NOT_FOUND = Response.error(404, "not_found", "There is nothing at this address.");
+
+    /// At 15%, 25% and 30% off, some of these end in half a cent. At 30%, floating point rounds the last two down.
+    private static final List<Integer> PRICES = List.of(1130, 2011, 4492, 3370, 7999, 1285, 1295);
 
     private final Books<Product> books;
     private final int percent;
+    private final String category;
     private final Map<String, Product> products = new LinkedHashMap<>();
     private final Map<String, Discount> discounts = new HashMap<>();
     private final Map<String, Exchange> lastSeen = new HashMap<>();
@@ -71,7 +74,12 @@ final class CatalogRepricing implements Rules {
     CatalogRepricing(Books<Product> books) {
         this.books = books;
         percent = 10 + 5 * books.part();
+        category = category(books.part());
         books.things().forEach(thing -> products.put(thing.data().id(), thing.data()));
+    }
+
+    private static String category(int part) {
+        return part == 2 ? "dining" : "kitchen";
     }
 
     static List<Thing<Product>> things(int part, int seed, Random random) {
@@ -80,18 +88,20 @@ final class CatalogRepricing implements Rules {
                 .filter(each -> part >= (each.phase != Phase.SALE ? 4 : each.event == Event.BUSY ? 3 : 2))
                 .toList();
         var troubles = new ArrayList<>(Trouble.spread(all, all, 2, random));
-        all.stream()
-                .filter(each ->
-                        each.phase != Phase.BETWEEN && (each.event == Event.BUSY || each.event == Event.RENAMED))
-                .forEach(each -> troubles.add(Collections.nCopies(FAILURES_MAX, each)));
+        for (Mishap each : all) {
+            if (each.phase != Phase.BETWEEN && (each.event == Event.BUSY || each.event == Event.RENAMED)) {
+                troubles.add(Collections.nCopies(FAILURES_MAX, each));
+            } else if (each.phase != Phase.BETWEEN && each.event == Event.DELETED) {
+                troubles.add(List.of(new Mishap(Event.RENAMED, each.phase), each));
+            }
+        }
         troubles.addAll(Collections.nCopies((part < 3 ? 14 : 34) - troubles.size(), List.of()));
         Collections.shuffle(troubles, random);
         var things = new ArrayList<Thing<Product>>();
         for (int n = 1; n <= troubles.size(); n++) {
-            // In part 1, every third price is discounted to a half cent.
-            long price = 40L * random.nextInt(20, 200) + 10 + n % 3;
-            String category = troubles.get(n - 1).isEmpty() && n % 5 == seed % 5 ? "garden" : CATEGORY;
-            var product = new Product("p_" + n, "Pot " + n, category, price, "e" + n);
+            boolean elsewhere = troubles.get(n - 1).isEmpty() && n % 3 == seed % 3;
+            String category = category(part) + (elsewhere ? "-tools" : "");
+            var product = new Product("p_" + n, n + "\" crêpe pan", category, PRICES.get(n % PRICES.size()), "e" + n);
             things.add(new Thing<>(n, product, troubles.get(n - 1)));
         }
         return things;
@@ -112,7 +122,7 @@ final class CatalogRepricing implements Rules {
             case "GET /v1/products/ID" -> read(exchange, id);
             case "PUT /v1/products/ID" -> put(exchange, id);
             case "POST /v1/bulk" -> bulk(exchange);
-            default -> NOT_FOUND;
+            default -> Response.NOT_FOUND;
         };
         news.forEach(exchange::note);
         news.clear();
@@ -140,7 +150,7 @@ final class CatalogRepricing implements Rules {
 
     private Response read(Exchange exchange, String id) {
         lastSeen.put(id, exchange);
-        return products.containsKey(id) ? Response.of(200, "data", products.get(id)) : NOT_FOUND;
+        return products.containsKey(id) ? Response.of(200, "data", products.get(id)) : Response.NOT_FOUND;
     }
 
     private Response put(Exchange exchange, String id) {
@@ -172,11 +182,13 @@ final class CatalogRepricing implements Rules {
         if (thing.isPresent() && books.strikes(thing.get(), new Mishap(Event.BUSY, phase))) {
             return new Result(id, 503, "");
         }
-        thing.ifPresent(this::interfere);
+        thing.ifPresent(it -> interfere(it, Event.RENAMED));
         Product old = products.get(id);
         if (old == null) {
             return new Result(id, 404, "");
         } else if (!etag.replace("\"", "").equals(old.etag)) {
+            // A deletion that's still due comes before the product can be read again.
+            thing.ifPresent(it -> interfere(it, Event.DELETED));
             return new Result(id, etag.isEmpty() ? 428 : 412, old.etag);
         } else if (!body.path("price").isIntegralNumber() || !body.has("name") || !body.has("category")) {
             return new Result(id, 400, old.etag);
@@ -186,11 +198,8 @@ final class CatalogRepricing implements Rules {
                 body.path("category").asText(),
                 body.path("price").asLong());
         if (!sent.name.equals(old.name) || !sent.category.equals(old.category)) {
-            fail(
-                    "overwritten",
-                    old,
-                    "was “%s” in %s, and you overwrote that with “%s” in %s"
-                            .formatted(old.name, old.category, sent.name, sent.category));
+            String predicate = "was “%s” in %s, and you overwrote that with “%s” in %s";
+            fail("overwritten", old, predicate.formatted(old.name, old.category, sent.name, sent.category));
         } else if (sent.price != old.price && sent.price != wanted(old)) {
             fail("wrong-price", old, "%s, but you changed its price to %s".formatted(explain(old), sent.price));
         } else if (sent.price != old.price && phase == Phase.SALE) {
@@ -200,14 +209,14 @@ final class CatalogRepricing implements Rules {
         return new Result(id, 200, sent.etag);
     }
 
-    /// Makes the colleague's next edit of this phase, if there is one.
-    private void interfere(Thing<Product> thing) {
-        for (Event event : List.of(Event.RENAMED, Event.MARKED_UP, Event.MARKED_DOWN, Event.MOVED, Event.DELETED)) {
+    /// Makes the colleague's next edit of this phase, from `first` on. A markdown looks like the program's own.
+    private void interfere(Thing<Product> thing, Event first) {
+        for (Event event : EnumSet.range(first, Event.DELETED)) {
             if (books.strikes(thing, new Mishap(event, phase))) {
                 products.computeIfPresent(thing.data().id, (_, old) -> switch (event) {
                     case RENAMED -> old.next("Big " + old.name, old.category, old.price);
                     case MARKED_UP -> old.next(old.name, old.category, old.price + 777);
-                    case MARKED_DOWN -> old.next(old.name, old.category, old.price - 77);
+                    case MARKED_DOWN -> old.next(old.name, old.category, discounted(old));
                     case MOVED -> old.next(old.name, "garden", old.price);
                     default -> null;
                 });
@@ -224,7 +233,11 @@ final class CatalogRepricing implements Rules {
         if (discount != null) {
             return phase == Phase.UNDO && product.price == discount.after ? discount.before : product.price;
         }
-        return product.category.equals(CATEGORY) ? (product.price * (100 - percent) + 50) / 100 : product.price;
+        return product.category.equals(category) ? discounted(product) : product.price;
+    }
+
+    private long discounted(Product product) {
+        return (product.price * (100 - percent) + 50) / 100;
     }
 
     private String explain(Product product) {
@@ -238,7 +251,7 @@ final class CatalogRepricing implements Rules {
 
     @Override
     public void play(Program program) throws IOException, InterruptedException {
-        List<String> printed = program.run(books.part() == 1 ? "preview" : "sale", CATEGORY, "" + percent);
+        List<String> printed = program.run(books.part() == 1 ? "preview" : "sale", category, "" + percent);
         var lines = new ArrayList<>(printed);
         lines.removeIf(line -> books.part() > 1 || !line.startsWith("p_"));
         for (Product product : unfinished()) {
@@ -252,7 +265,7 @@ final class CatalogRepricing implements Rules {
         lines.forEach(line -> books.fail("extra-line", "Your output has one line too many: " + line));
         if (books.part() == 4) {
             phase = Phase.BETWEEN;
-            books.things().forEach(this::interfere);
+            books.things().forEach(it -> interfere(it, Event.RENAMED));
             news.addFirst("undo begins");
             phase = Phase.UNDO;
             writes = 0;
