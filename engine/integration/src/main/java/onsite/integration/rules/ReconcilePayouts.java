@@ -29,12 +29,13 @@ import onsite.integration.scenario.Trouble;
 /// Reconcile the payouts: the shop's orders, and the API of Saguaro Bank. A thing is one of the bank's days. Its number
 /// is the day of the month, and its data is the amount of its first order, in cents.
 final class ReconcilePayouts implements Rules {
-    private static final String MONTH = "2026-03-";
     private static final int PAGE_SIZE = 5;
     private static final Map<Trouble, Order> EXTRA_ORDERS = Map.of(
             Mishap.FIRST_SECOND, new Order("00:00:00", "31.00", "USD", "paid"),
             Mishap.CANCELED_ORDER, new Order("11:03:15", "64.50", "USD", "canceled"),
             Mishap.HALF_CENT, new Order("12:47:02", "5.00", "USD", "paid"),
+            Mishap.FLOAT_TRAP, new Order("13:26:44", "30.00", "USD", "paid"),
+            Mishap.BELOW_THE_FEE, new Order("16:41:18", "0.10", "USD", "paid"),
             Mishap.YEN, new Order("18:20:51", "2500", "JPY", "paid"),
             Mishap.EUROS, new Order("20:05:09", "10.00", "EUR", "paid"),
             Mishap.LAST_SECOND, new Order("23:59:59", "8.20", "USD", "paid"));
@@ -43,8 +44,9 @@ final class ReconcilePayouts implements Rules {
     private final List<Payout> payouts = new ArrayList<>();
     private final Map<Thing<Integer>, Exchange> filed = new HashMap<>();
     private final Fee fee;
+    private final String month;
 
-    /// In the order of the parts that bring them.
+    /// In the order of the parts that bring them. Those after `KILLED` occur only in fixed combinations.
     enum Mishap implements Trouble {
         CANCELED_ORDER,
         RETURNED,
@@ -60,13 +62,18 @@ final class ReconcilePayouts implements Rules {
         ERROR_BEFORE,
         ERROR_AFTER,
         CLOSED_AFTER,
-        KILLED
+        KILLED,
+        KILLED_BEFORE,
+        CLOSED_BEFORE,
+        NO_PAID_ORDER,
+        FLOAT_TRAP,
+        BELOW_THE_FEE
     }
 
     /// @param time at the bank
     private record Order(String time, String amount, String currency, String status) {}
 
-    private record Fee(int permille, int fixed) {}
+    private record Fee(int basisPoints, int fixed) {}
 
     /// What the bank owes for a paid order.
     private record Credit(Order order, long cents, long fees) {
@@ -80,13 +87,15 @@ final class ReconcilePayouts implements Rules {
 
     ReconcilePayouts(Books<Integer> books) {
         this.books = books;
-        fee = books.part() < 3 ? new Fee(0, 0) : new Fee(29, 30);
+        fee = books.part() < 3 ? new Fee(0, 0) : books.part() == 3 ? new Fee(290, 30) : new Fee(205, 25);
+        // Every time zone with daylight saving time is wrong in one of these.
+        month = books.part() == 3 ? "2026-01-" : "2026-03-";
         for (Thing<Integer> day : books.things()) {
             if (day.has(Mishap.RETURNED)) {
-                payouts.add(new Payout("po_" + (payouts.size() + 1), MONTH + day.number(), expected(day), "returned"));
+                payouts.add(new Payout("po_" + (payouts.size() + 1), month + day.number(), expected(day), "returned"));
             }
             if (!day.has(Mishap.NO_PAYOUT)) {
-                payouts.add(new Payout("po_" + (payouts.size() + 1), MONTH + day.number(), paid(day), "paid"));
+                payouts.add(new Payout("po_" + (payouts.size() + 1), month + day.number(), paid(day), "paid"));
             }
         }
     }
@@ -96,23 +105,28 @@ final class ReconcilePayouts implements Rules {
         List<Mishap> lastOfPart = List.of(Mishap.SHORT, Mishap.FIRST_SECOND, Mishap.HALF_CENT, last);
         List<Mishap> all = List.copyOf(EnumSet.range(Mishap.CANCELED_ORDER, lastOfPart.get(part - 1)));
         var days = new ArrayList<Thing<Integer>>();
-        var sets = new ArrayList<>(Trouble.spread(all, all, 3, random));
-        if (part > 1) {
-            sets.add(
-                    part == 4
-                            ? List.of(Mishap.ERROR_BEFORE, Mishap.ERROR_BEFORE)
-                            : List.of(Mishap.RETURNED, Mishap.NO_PAYOUT));
+        var sets = new ArrayList<>(Trouble.spread(all, all, part < 4 ? 3 : 0, random));
+        // On the 10th, the fee on ten euros depends on rounding them first.
+        sets.addFirst(part < 3 ? List.of() : List.of(Mishap.EUROS, Mishap.FLOAT_TRAP, Mishap.BELOW_THE_FEE));
+        if (part == 4) {
+            sets.add(List.of(Mishap.ERROR_BEFORE, seed % 2 == 0 ? Mishap.ERROR_AFTER : Mishap.ERROR_BEFORE));
+            sets.add(seed % 2 == 0 ? List.of(Mishap.KILLED_BEFORE) : Collections.nCopies(2, Mishap.CLOSED_BEFORE));
         }
         for (List<Trouble> troubles : sets) {
             days.add(new Thing<>(10 + days.size(), 1_000 + random.nextInt(9_000), troubles));
+        }
+        if (part > 1) {
+            days.add(new Thing<>(30, 2_500, List.of(Mishap.NO_PAID_ORDER, Mishap.OVERPAID)));
+            days.add(new Thing<>(31, 2_500, List.of(Mishap.RETURNED, Mishap.NO_PAYOUT, Mishap.LAST_SECOND)));
         }
         return days;
     }
 
     private static List<Order> orders(Thing<Integer> day) {
         var orders = new ArrayList<Order>();
-        orders.add(new Order("09:12:40", BigDecimal.valueOf(day.data(), 2).toString(), "USD", "paid"));
-        orders.add(new Order("14:30:27", "19.99", "USD", "paid"));
+        String status = day.has(Mishap.NO_PAID_ORDER) ? "canceled" : "paid";
+        orders.add(new Order("09:12:40", BigDecimal.valueOf(day.data(), 2).toString(), "USD", status));
+        orders.add(new Order("14:30:27", "19.99", "USD", status));
         day.troubles()
                 .forEach(each -> Optional.ofNullable(EXTRA_ORDERS.get(each)).ifPresent(orders::add));
         return orders;
@@ -134,7 +148,7 @@ final class ReconcilePayouts implements Rules {
             BigDecimal dollars = new BigDecimal(order.amount).multiply(rate).setScale(2, RoundingMode.HALF_UP);
             long cents = dollars.movePointRight(2).longValue();
             if (order.status.equals("paid")) {
-                credits.add(new Credit(order, cents, (cents * fee.permille + 500) / 1_000 + fee.fixed));
+                credits.add(new Credit(order, cents, (cents * fee.basisPoints + 5_000) / 10_000 + fee.fixed));
             }
         }
         return credits;
@@ -143,23 +157,29 @@ final class ReconcilePayouts implements Rules {
     private String explain(Thing<Integer> day) {
         String owed = credits(day).stream().map(Credit::describe).collect(Collectors.joining(", "));
         String sent = payouts.stream()
-                .filter(it -> it.day.equals(MONTH + day.number()))
+                .filter(it -> it.day.equals(month + day.number()))
                 .map(it -> it.amount + " " + it.status)
                 .collect(Collectors.joining(", "));
         return " Paid orders on %s, in cents: %s. Payouts: %s."
-                .formatted(MONTH + day.number(), owed, sent.isEmpty() ? "none" : sent);
+                .formatted(month + day.number(), owed.isEmpty() ? "none" : owed, sent.isEmpty() ? "none" : sent);
     }
 
     /// Trouble with a dispute needs a day that's short.
     private long paid(Thing<Integer> day) {
-        var shortening = EnumSet.range(Mishap.ALREADY_FILED, Mishap.KILLED);
+        var shortening = EnumSet.range(Mishap.ALREADY_FILED, Mishap.CLOSED_BEFORE);
         boolean isShort = day.has(Mishap.SHORT) || shortening.stream().anyMatch(day::has);
         int direction = isShort ? -1 : day.has(Mishap.OVERPAID) ? 1 : 0;
-        return day.has(Mishap.NO_PAYOUT) ? 0 : expected(day) + direction * (1L + day.data() % 400);
+        long cents = day.number() % 2 == 0 ? 1 : 1L + day.data() % 400;
+        return day.has(Mishap.NO_PAYOUT) ? 0 : expected(day) + direction * cents;
     }
 
     private long owed(Thing<Integer> day) {
         return expected(day) - paid(day);
+    }
+
+    private String debt(Thing<Integer> day) {
+        return "The bank owes you %s cent%s for %s"
+                .formatted(owed(day), owed(day) == 1 ? "" : "s", month + day.number());
     }
 
     @Override
@@ -169,7 +189,8 @@ final class ReconcilePayouts implements Rules {
             return Response.of(200, "rates", rates(Integer.parseInt(route.substring(route.length() - 2))));
         }
         return switch (route) {
-            case "GET /v1/account" -> Response.of(200, "fee_percent", "" + fee.permille / 10.0, "fee_fixed", fee.fixed);
+            case "GET /v1/account" ->
+                Response.of(200, "fee_percent", "" + fee.basisPoints / 100.0, "fee_fixed", fee.fixed);
             case "GET /v1/payouts" -> page(exchange);
             case "GET /v1/disputes" -> disputes();
             case "POST /v1/disputes" -> file(exchange);
@@ -194,8 +215,9 @@ final class ReconcilePayouts implements Rules {
         for (Thing<Integer> day : books.things()) {
             Exchange filing = filed.get(day);
             if (day.has(Mishap.ALREADY_FILED)
-                    || (filing != null && books.now().isAfter(filing.at().plusSeconds(29)))) {
-                data.add(Message.object("day", MONTH + day.number(), "amount", owed(day)));
+                    || (filing != null && books.now().isAfter(filing.at().plusMillis(29_900)))) {
+                long amount = owed(day) + (filing == null ? 100 : 0); // a colleague's can be off
+                data.add(Message.object("day", month + day.number(), "amount", amount));
             }
         }
         return Response.of(200, "data", data);
@@ -204,7 +226,7 @@ final class ReconcilePayouts implements Rules {
     private Response file(Exchange exchange) {
         String date = exchange.request().field("day");
         JsonNode amount = exchange.request().json().path("amount");
-        Optional<Thing<Integer>> found = books.thing(MONTH, date).filter(day -> owed(day) > 0);
+        Optional<Thing<Integer>> found = books.thing(month, date).filter(day -> owed(day) > 0);
         exchange.showRequest(date + " " + amount);
         if (!date.matches("\\d{4}-\\d\\d-\\d\\d") || !amount.isIntegralNumber()) {
             return Response.error(400, "bad_request", "Send a day, and an amount in cents without quotes.");
@@ -213,29 +235,29 @@ final class ReconcilePayouts implements Rules {
             return Response.of(201, "day", date, "amount", amount);
         }
         Thing<Integer> day = found.get();
-        if (books.strikes(day, Mishap.ERROR_BEFORE)) {
+        Optional<Response> failure = interrupt(day, Mishap.ERROR_BEFORE, Mishap.CLOSED_BEFORE, Mishap.KILLED_BEFORE);
+        if (failure.isPresent()) {
             exchange.note("nothing was filed");
-            return Response.SERVER_ERROR;
+            return failure.get();
         }
         Exchange before = filed.put(day, exchange.note("filed"));
         if (before != null || day.has(Mishap.ALREADY_FILED)) {
             String message = "You disputed " + date + ", although that day already had a dispute.";
             books.fail("filed-twice", day, message, before == null ? exchange : before, exchange);
         } else if (amount.asLong() != owed(day)) {
-            books.fail(
-                    "wrong-amount",
-                    day,
-                    "The bank owes you %s cents for %s, but you asked for %s.".formatted(owed(day), date, amount),
-                    exchange);
+            books.fail("wrong-amount", day, debt(day) + ", but you asked for " + amount + ".", exchange);
         }
-        if (books.strikes(day, Mishap.KILLED)) {
-            return Response.KILL;
-        } else if (books.strikes(day, Mishap.CLOSED_AFTER)) {
-            return Response.CLOSED;
+        return interrupt(day, Mishap.ERROR_AFTER, Mishap.CLOSED_AFTER, Mishap.KILLED)
+                .orElse(Response.of(201, "day", date, "amount", amount));
+    }
+
+    private Optional<Response> interrupt(Thing<Integer> day, Mishap error, Mishap closed, Mishap killed) {
+        if (books.strikes(day, error)) {
+            return Optional.of(Response.SERVER_ERROR);
+        } else if (books.strikes(day, closed)) {
+            return Optional.of(Response.CLOSED);
         }
-        return books.strikes(day, Mishap.ERROR_AFTER)
-                ? Response.SERVER_ERROR
-                : Response.of(201, "day", date, "amount", amount);
+        return books.strikes(day, killed) ? Optional.of(Response.KILL) : Optional.empty();
     }
 
     @Override
@@ -252,27 +274,26 @@ final class ReconcilePayouts implements Rules {
                 books.fail("wrong-total", "Your output is missing this line: " + line + reason);
             }
         } else if (books.part() < 4) {
-            new PrintedLines<>(books, MONTH, Map.of())
-                    .check(program.run("match"), day -> Optional.of(expected(day) + " " + paid(day)), this::explain);
+            new PrintedLines<>(books, month, Map.of()).check(program.run("match"), this::line, this::explain);
         } else {
             program.run("dispute");
             for (Thing<Integer> day : books.things()) {
                 if (owed(day) > 0 && !filed.containsKey(day) && !day.has(Mishap.ALREADY_FILED)) {
-                    books.fail(
-                            "not-filed",
-                            day,
-                            "The bank owes you %s cents for %s, but it has no dispute for that day."
-                                    .formatted(owed(day), MONTH + day.number()));
+                    books.fail("not-filed", day, debt(day) + ", but it has no dispute for that day.");
                 }
             }
         }
+    }
+
+    private Optional<String> line(Thing<Integer> day) {
+        return day.has(Mishap.NO_PAID_ORDER) ? Optional.empty() : Optional.of(expected(day) + " " + paid(day));
     }
 
     private String csv() {
         var lines = new ArrayList<>(List.of("id,created_at,amount,currency,status"));
         for (Thing<Integer> day : books.things()) {
             for (Order order : orders(day)) {
-                Instant time = Instant.parse(MONTH + day.number() + "T" + order.time + "-07:00");
+                Instant time = Instant.parse(month + day.number() + "T" + order.time + "-07:00");
                 String utc = time.toString().replace("Z", "+00:00");
                 lines.add(String.join(",", "or_" + lines.size(), utc, order.amount, order.currency, order.status));
             }
