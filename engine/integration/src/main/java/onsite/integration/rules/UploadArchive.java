@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import onsite.catalog.file.Sha256Builder;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
@@ -61,22 +63,34 @@ final class UploadArchive implements Rules {
     static List<Thing<Integer>> things(int part, int seed, Random random) {
         var all = new ArrayList<>(part == 1 ? List.<Mishap>of() : List.of(Mishap.DAMAGED));
         all.addAll(part >= 3 ? List.of(Mishap.ERROR, Mishap.CUT_OFF, Mishap.LAST_RESPONSE_LOST) : List.of());
-        all.addAll(part == 3 && seed % 2 == 0 ? List.of(Mishap.KILLED) : List.of());
-        all.addAll(part == 4 ? List.of(Mishap.PROCESSING_FAILS, Mishap.REJECTED) : List.of());
         var backups = new ArrayList<Thing<Integer>>();
+        BiConsumer<Integer, List<? extends Trouble>> add = (size, listed) -> {
+            var troubles = new ArrayList<Trouble>(listed);
+            // Too many to send again and wait for one after another.
+            if (part == 4 && seed % 2 == 0 && backups.size() < 7 && !troubles.contains(Mishap.PROCESSING_FAILS)) {
+                troubles.add(Mishap.PROCESSING_FAILS);
+            }
+            backups.add(new Thing<>(backups.size() + 1, size, troubles));
+        };
         List<Trouble> worst =
                 List.of(Mishap.DAMAGED, Mishap.ERROR, seed % 2 == 0 ? Mishap.LAST_RESPONSE_LOST : Mishap.CUT_OFF);
-        backups.add(new Thing<>(
-                1,
-                1_000 + random.nextInt(3_000),
-                worst.stream().filter(all::contains).toList()));
-        backups.add(new Thing<>(2, 0, List.of()));
-        backups.add(new Thing<>(3, part == 1 ? BODY_BYTES_MAX : 2 * BODY_BYTES_MAX, List.of()));
+        add.accept(1_500, worst.stream().filter(all::contains).toList());
+        add.accept(0, List.of());
+        add.accept(part == 1 ? BODY_BYTES_MAX : 2 * BODY_BYTES_MAX, part == 4 ? List.of(Mishap.REJECTED) : List.of());
+        all.addAll(part == 4 ? List.of(Mishap.PROCESSING_FAILS, Mishap.REJECTED) : List.of());
         for (List<Trouble> troubles : Trouble.spread(all, all, part < 3 ? 0 : 2, random)) {
-            backups.add(new Thing<>(backups.size() + 1, 21_000 + random.nextInt(3_000), troubles));
+            add.accept(21_000 + random.nextInt(3_000), troubles);
         }
-        if (part >= 3) {
-            backups.add(new Thing<>(backups.size() + 1, 25_000, List.of(Mishap.ERROR, Mishap.DAMAGED, Mishap.CUT_OFF)));
+        if (part > 1) {
+            add.accept(25_000, part == 2 ? List.of() : List.of(Mishap.ERROR, Mishap.DAMAGED, Mishap.CUT_OFF));
+        }
+        // The most failures of one kind: in a small file, in a first piece, and in a last one.
+        for (Mishap mishap : part < 4 ? all : List.<Mishap>of()) {
+            List.of(BODY_BYTES_MAX, BODY_BYTES_MAX + 1, 5_500)
+                    .forEach(size -> add.accept(size, Collections.nCopies(3, mishap)));
+        }
+        if (part == 3 && seed % 2 == 0) {
+            List.of(22_000, 1_500).forEach(size -> add.accept(size, List.of(Mishap.KILLED)));
         }
         return backups;
     }
@@ -132,17 +146,14 @@ final class UploadArchive implements Rules {
         latest.put(upload.backup, exchange.showRequest(length + " bytes"));
         if (length > BODY_BYTES_MAX) {
             return Response.error(413, "too_large", "A request carries at most 4,096 bytes.");
-        } else if (bytesSent.merge(upload.backup, length, Integer::sum) > bytesAllowed.getOrDefault(upload.backup, 0)) {
-            books.fail(
-                    "sent-again",
-                    upload.backup,
-                    "You sent %s bytes of %s, but its size of %s and its failures allow only %s."
-                            .formatted(
-                                    bytesSent.get(upload.backup),
-                                    PREFIX + upload.backup.number(),
-                                    upload.backup.data(),
-                                    bytesAllowed.get(upload.backup)),
-                    exchange);
+        }
+        Thing<Integer> backup = upload.backup;
+        int sent = bytesSent.merge(backup, length, Integer::sum);
+        int allowed = bytesAllowed.getOrDefault(backup, 0);
+        if (sent > allowed) {
+            String message = "You sent %s bytes of %s, but its size of %s and its failures allow only %s."
+                    .formatted(sent, PREFIX + backup.number(), backup.data(), allowed);
+            books.fail("sent-again", backup, message, exchange);
         }
         if (!offset.equals(Integer.toString(upload.received.size()))) {
             exchange.note("the offset is " + upload.received.size());
@@ -199,7 +210,7 @@ final class UploadArchive implements Rules {
                 outcome = "failed";
                 bytesAllowed.merge(backup, backup.data(), Integer::sum);
             }
-            Instant processedAt = books.now().plusSeconds(books.part() < 4 ? 0 : 240 + backup.number() * 17L % 60);
+            Instant processedAt = books.now().plusSeconds(books.part() < 4 ? 0 : 300 - backup.number() % 3 * 20L);
             files.put(backup, new Archived(sha256(upload.received.toByteArray()), processedAt, outcome, exchange));
             polls.remove(backup);
         }
@@ -218,16 +229,12 @@ final class UploadArchive implements Rules {
         if (!status(file).equals("processing")) {
             return Optional.of(Response.of(200, "status", status(file), "sha256", file.sha256));
         }
-        int seconds = 20 + backup.number() * 7 % 40;
+        int seconds = polls.containsKey(backup) ? 60 : 20 + backup.number() * 7 % 40;
         Exchange before = polls.put(backup, exchange.showResponse("processing check_after=" + seconds));
-        if (before != null && Duration.between(before.at(), exchange.at()).toMillis() < seconds * 1_000L - 500) {
-            books.fail(
-                    "too-early",
-                    backup,
-                    "You were told to wait %s seconds, but asked about %s sooner."
-                            .formatted(seconds, PREFIX + backup.number()),
-                    before,
-                    exchange);
+        long told = before == null ? 0 : Long.parseLong(before.response().field("check_after"));
+        if (before != null && Duration.between(before.at(), exchange.at()).toMillis() < told * 1_000 - 500) {
+            String message = "You were told to wait %s seconds, but asked about %s sooner.";
+            books.fail("too-early", backup, message.formatted(told, PREFIX + backup.number()), before, exchange);
         }
         return Optional.of(Response.of(200, "status", "processing", "check_after", seconds));
     }
