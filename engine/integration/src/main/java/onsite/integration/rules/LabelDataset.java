@@ -34,7 +34,7 @@ final class LabelDataset implements Rules {
             new Ticket("Please give me my money back.", "billing/refund"),
             new Ticket("It has said \"on its way\" for weeks.", "shipping/late"),
             new Ticket("You paid it back to a card that I closed.", "billing/refund/wrong-card"),
-            new Ticket("I can't sign in to see it.", "account/login"),
+            new Ticket("I can't sign in to see it.  Merci, Zoë ", "account/login"),
             new Ticket("The box arrived crushed.", "shipping/damaged/outer-packaging"));
 
     private final Books<Ticket> books;
@@ -74,17 +74,22 @@ final class LabelDataset implements Rules {
     static List<Thing<Ticket>> things(int part, int seed, Random random) {
         List<Mishap> lastOfPart = List.of(Mishap.ERROR, Mishap.BROKEN_OFF, Mishap.LONG_TEXT, Mishap.LEFT_OUT);
         List<Mishap> all = List.copyOf(EnumSet.range(Mishap.REFUSED, lastOfPart.get(part - 1)));
-        var troubles = new ArrayList<>(Trouble.spread(all, all, 1, random));
-        // Two long requests in a row defeat a fixed pause.
-        troubles.add(part == 3 ? List.of(Mishap.LONG_TEXT, Mishap.STOPS_EARLY) : List.of());
+        boolean even = seed % 2 == 0;
+        var troubles = new ArrayList<>(Trouble.spread(all, all.subList(0, Math.min(4, all.size())), 1, random));
+        // Long requests in a row defeat a fixed pause, and a program that doesn't count a failed one.
+        troubles.add(part < 3 ? List.of() : List.of(Mishap.LONG_TEXT, even ? Mishap.ERROR : Mishap.BROKEN_OFF));
+        troubles.add(part == 3 && !even ? List.of(Mishap.LONG_TEXT, Mishap.STOPS_EARLY) : List.of());
         // The most failures that one ticket can have.
         troubles.add(
                 switch (part) {
                     case 1 -> Collections.nCopies(4, Mishap.ERROR);
+                    case 2 -> Collections.nCopies(4, even ? Mishap.STOPS_EARLY : Mishap.BROKEN_OFF);
                     case 4 -> List.of(Mishap.LEFT_OUT, Mishap.LEFT_OUT, Mishap.FAILS_IN_BATCH, Mishap.FAILS_IN_BATCH);
                     default -> List.of(Mishap.ERROR, Mishap.STOPS_EARLY, Mishap.STOPS_EARLY, Mishap.BROKEN_OFF);
                 });
-        troubles.addAll(Collections.nCopies(USUAL.size(), List.of()));
+        // In part 4, more tickets have to be sent again than fit into one batch.
+        boolean crowded = part == 4 && even;
+        troubles.addAll(Collections.nCopies(crowded ? 10 : 5, crowded ? List.of(Mishap.FAILS_IN_BATCH) : List.of()));
         return IntStream.range(0, troubles.size())
                 .mapToObj(i -> new Thing<>(i + 1, USUAL.get((i + seed) % USUAL.size()), troubles.get(i)))
                 .toList();
@@ -119,19 +124,20 @@ final class LabelDataset implements Rules {
         Exchange before = polls.put(route, exchange);
         if (before != null
                 && books.now().isBefore(batch.endsAt)
-                && books.now().isBefore(before.at().plusMillis(900))) {
+                && books.now().isBefore(before.at().plusMillis(990))) {
             books.fail("too-early", "You asked about a batch again without pausing for a second.", before, exchange);
         }
         return batch.at(books.now());
     }
 
-    /// Each token takes 250 ms to come back. One token of slack forgives rounding.
+    /// Each token takes 250 ms to come back. A tenth of a second of slack forgives rounding.
     private Response limit(Exchange exchange, JsonNode request) {
         int words = request.path("input").asText().strip().split("\\s+", -1).length;
         int cost = books.part() < 3 ? 0 : words + tokensMax(request);
         Instant from = Collections.max(List.of(bucketFullAt, books.now()));
-        long left = BUCKET - Math.ceilDiv(Duration.between(books.now(), from).toMillis(), 250);
-        if (cost > left + 1) {
+        long refillMillis = Duration.between(books.now(), from).toMillis();
+        long left = BUCKET - Math.ceilDiv(refillMillis, 250);
+        if (refillMillis + cost * 250L > BUCKET * 250L + 100) {
             String message = "Your request counts as %s tokens, but only %s were left.".formatted(cost, left);
             books.fail("over-limit", message, exchange);
             return Response.error(429, "over_limit", message);
@@ -168,7 +174,7 @@ final class LabelDataset implements Rules {
         if (books.strikes(thing, Mishap.STOPS_EARLY)) {
             return events(beginning, "").streamed();
         } else if (books.strikes(thing, Mishap.BROKEN_OFF)) {
-            return events(beginning, "data: {\"type\":\"del").brokenOff();
+            return events(beginning, "data: {\"type\":\"done\",\"stop_re").brokenOff();
         }
         Answer answer = generate(exchange, thing, request);
         exchange.showResponse(answer.text + " stop_reason=" + answer.stopReason);
@@ -177,7 +183,7 @@ final class LabelDataset implements Rules {
     }
 
     private static Response events(String text, String ending) {
-        var body = new StringBuilder(": keep-alive\n\n");
+        var body = new StringBuilder(": keep-alive\n\nretry: 1000\n\n: no data: yet\n\n");
         for (int from = 0; from < text.length(); from += 4) {
             body.append(event("type", "delta", "text", text.substring(from, Math.min(text.length(), from + 4))));
         }
@@ -192,7 +198,7 @@ final class LabelDataset implements Rules {
     private Thing<Ticket> ticket(Exchange exchange, JsonNode request) {
         String input = request.path("input").asText();
         Thing<Ticket> thing = books.things().stream()
-                .filter(each -> input.contains(text(each)))
+                .filter(each -> input.equals(text(each)))
                 .findFirst()
                 .orElse(UNKNOWN);
         Exchange before = answered.get(thing);
@@ -209,7 +215,7 @@ final class LabelDataset implements Rules {
             return new Answer(label.substring(0, 4 * tokensMax(request)), "max_tokens");
         }
         answered.put(thing, exchange);
-        return thing.has(Mishap.REFUSED) ? new Answer("", "refusal") : new Answer(label, "end");
+        return thing.has(Mishap.REFUSED) ? new Answer("Sorry, no.", "refusal") : new Answer(label, "end");
     }
 
     private Response submit(Exchange exchange, List<JsonNode> requests) {
@@ -232,7 +238,7 @@ final class LabelDataset implements Rules {
         }
         String id = "b_" + (batches.size() + 1);
         // Only one batch is slow, so that asking every second stays within the limit on requests.
-        Instant endsAt = books.now().plusSeconds(batches.isEmpty() ? 299 : 20);
+        Instant endsAt = books.now().plusSeconds(batches.isEmpty() ? 300 : 5);
         batches.put("GET /v1/batches/" + id, new Batch(endsAt, results));
         exchange.showRequest(
                 exchange.request().json().findValuesAsText("custom_id").toString());
@@ -250,7 +256,8 @@ final class LabelDataset implements Rules {
         for (Thing<Ticket> thing : books.things()) {
             if (!answered.containsKey(thing)) {
                 Exchange[] proof = Stream.ofNullable(latest.get(thing)).toArray(Exchange[]::new);
-                books.fail("unanswered", thing, "You never got a complete answer for t_" + thing.number() + ".", proof);
+                String missed = proof.length == 0 ? "sent the exact text of" : "got a complete answer for";
+                books.fail("unanswered", thing, "You never " + missed + " t_" + thing.number() + ".", proof);
             }
         }
         new PrintedLines<>(books, "t_", latest)
