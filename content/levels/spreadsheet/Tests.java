@@ -20,6 +20,7 @@ public final class Tests implements TestSuite {
         level2(suite);
         level3(suite);
         level4(suite);
+        suite.fuzz(1_000);
     }
 
     private static void level1(Suite suite) {
@@ -189,7 +190,8 @@ public final class Tests implements TestSuite {
                                 + "setFormula A4 =A3+A3+A3+A3+A3; setFormula A5 =A4+A4+A4+A4+A4; "
                                 + "setFormula B1 =A5+A5-2; setFormula B2 =A5+A5-1; setFormula B3 =A5+A5; "
                                 + "largestIn B1:B3; readCell B3; setFormula C1 =B1:B3-B2-B3; readCell C1; "
-                                + "setNumber A1 -1000; readCell B3; sumRange B1:B3; readCell C1; textOf B3"));
+                                + "setNumber A1 -1000; readCell B3; sumRange B1:B3; readCell C1; textOf B3; "
+                                + "largestIn B3:B3; largestIn B1:C3"));
         suite.edge(
                 "a long chain of formulas",
                 calls(

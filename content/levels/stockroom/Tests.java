@@ -30,6 +30,7 @@ public final class Tests implements TestSuite {
         level2(suite);
         level3(suite);
         level4(suite);
+        suite.fuzz(1_000);
     }
 
     private static void level1(Suite suite) {

@@ -21,6 +21,7 @@ public final class Tests implements TestSuite {
         level2(suite);
         level3(suite);
         level4(suite);
+        suite.fuzz(1_000);
     }
 
     private static void level1(Suite suite) {
@@ -130,6 +131,12 @@ public final class Tests implements TestSuite {
                 calls(
                         "topUp 1 a 1; startOrder 2 X a b 1 8; startOrder 3 Y a c 1 7; "
                                 + "stopOrder 4 X; startOrder 5 X a b 1 5; stopOrder 10 X; funds 11 c"));
+        suite.edge(
+                "an order outlives those before it",
+                calls(
+                        "topUp 1 a 1; startOrder 2 X b c 1 99; startOrder 3 Y b c 1 99; "
+                                + "startOrder 4 Z a b 1 6; stopOrder 5 X; stopOrder 6 Y; "
+                                + "startOrder 7 X a c 1 3; funds 10 b"));
         suite.edge(
                 "an order makes a customer",
                 calls("topUp 1 a 5; startOrder 2 X a b 2 1; bestCustomers 9 b 1"));

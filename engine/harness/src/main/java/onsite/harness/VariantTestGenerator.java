@@ -1,6 +1,7 @@
 package onsite.harness;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -10,11 +11,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.exercise.Signature;
+import onsite.tests.Calls;
 import onsite.tests.Input;
 import onsite.tests.Rand;
 import onsite.tests.Suite;
 import onsite.tests.Suite.Family;
+import onsite.tests.Values;
 import onsite.tests.variants.Arbitrary;
+import onsite.tests.variants.CallFuzzer;
 import onsite.tests.variants.Magnitudes;
 import onsite.tests.variants.Profile;
 import onsite.tests.variants.Variant;
@@ -56,6 +60,11 @@ final class VariantTestGenerator {
 
     private static final Sort CROWDED = new Sort("shape", "huge numbers close together", 600);
 
+    private static final Sort FUZZED = new Sort("shape", "joined", Integer.MAX_VALUE);
+
+    /// How far apart the sources of a fuzzed test are at most. Neighbors are about the same methods.
+    private static final int NEIGHBORS = 30;
+
     private static final int LONGER_MAX = 24;
     private static final int LONGER_TRIES = 5 * LONGER_MAX;
 
@@ -88,6 +97,7 @@ final class VariantTestGenerator {
     List<LoadedTestSuite.SerializedTest> all() {
         List<LoadedTestSuite.SerializedTest> tests = small();
         tests.addAll(crowded());
+        tests.addAll(fuzzed());
         tests.addAll(longer());
         tests.addAll(large());
         tests.addAll(nested());
@@ -231,6 +241,29 @@ final class VariantTestGenerator {
                 Optional<String> json = Magnitudes.crowded(input, random, writer)
                         .filter(text -> text.length() <= CROWDED.charactersMax());
                 add(tests, CROWDED, json);
+            }
+        }
+        return tests;
+    }
+
+    private List<LoadedTestSuite.SerializedTest> fuzzed() {
+        var tests = new ArrayList<LoadedTestSuite.SerializedTest>();
+        if (suite.fuzzCount() > 0 && signature instanceof Signature.ClassOf type) {
+            List<Calls> all = suite.tests().stream()
+                    .map(test -> (Calls) test.input().get().arguments().getFirst())
+                    .toList();
+            var fuzzer = new CallFuzzer(
+                    type, calls -> writer.apply(Values.input(calls)).isPresent());
+            var random = Rand.seeded(NEIGHBORS);
+            for (int i = 0; i < 3 * suite.fuzzCount() && tests.size() < suite.fuzzCount(); i++) {
+                int last = random.between(0, all.size() - 1);
+                List<Calls> sources = Arrays.stream(random.ints(4, Math.max(0, last - NEIGHBORS), last))
+                        .mapToObj(all::get)
+                        .toList();
+                add(
+                        tests,
+                        FUZZED,
+                        fuzzer.fuzz(sources, random).map(Values::input).flatMap(writer));
             }
         }
         return tests;

@@ -23,6 +23,7 @@ public final class Suite {
     private final Map<String, SizedGenerator> scales = new HashMap<>();
     private final List<Family> randomFamilies = new ArrayList<>();
     private final List<Family> scaleFamilies = new ArrayList<>();
+    private int fuzzed;
 
     /// One test. Its input is created on demand, so that large inputs are never in memory together.
     ///
@@ -89,6 +90,15 @@ public final class Suite {
             int number = i;
             add(new TestInput(Kind.RANDOM, family + " " + i, 0, () -> generator.make(Rand.of(family, number))));
         }
+    }
+
+    /// Adds up to `count` tests of a class, each made by joining and changing a few neighbors among the other tests.
+    public void fuzz(int count) {
+        fuzzed = Math.min(count, TESTS_MAX);
+    }
+
+    public int fuzzCount() {
+        return fuzzed;
     }
 
     /// Adds inputs of growing size whose running times reveal the complexity. Use at least four sizes, each about
