@@ -81,7 +81,7 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
                 item.plan().type() == RoundType.CODING
                         ? "Thanks. Now pick the time and space complexity below."
                         : "Thanks. " + onward;
-            case FOLLOW_UP -> "Thanks. You'll find my answer in the debrief. " + onward;
+            case FOLLOW_UP -> "Thanks. We'll compare notes afterward. " + onward;
         };
     }
 

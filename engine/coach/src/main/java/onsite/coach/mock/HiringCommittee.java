@@ -99,7 +99,8 @@ public final class HiringCommittee {
         if (noes.size() > 1) {
             reasons.add("It's not the only no: " + titles(noes) + ".");
         } else {
-            reasons.add("No other round of the same type disagrees.");
+            boolean onsite = strongNo.round().round().phase() == LoopPhase.ONSITE;
+            reasons.add("No other " + (onsite ? "onsite " : "") + "round of the same type disagrees.");
         }
         return new HiringDecision(Outcome.NO_HIRE, reasons);
     }

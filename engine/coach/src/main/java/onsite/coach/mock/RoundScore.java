@@ -17,7 +17,7 @@ import onsite.exercise.interview.Grade;
 /// @param settled false while the judge is still working on a submission
 public record RoundScore(boolean early, boolean solved, boolean hasWords, List<Grade> grades, boolean settled) {
     private static final String TOO_EARLY =
-            "The round ended in its first third, with nothing to grade, so it doesn't count.";
+            "The round ended in its first third, before there was enough to grade, so it doesn't count.";
 
     private static final String GRADED_TOO_EARLY =
             "The grades don't count, because the round ended in its first third.";
@@ -58,7 +58,9 @@ public record RoundScore(boolean early, boolean solved, boolean hasWords, List<G
         if (code.isEmpty() && !hasWords && grades.isEmpty()) {
             return measured;
         }
-        if (exercises > 0 && (code.isEmpty() || scores.size() < exercises)) {
+        // No missing part could raise a strong no, and leaving early mustn't erase it.
+        boolean lost = words.state() == WordsVote.State.READ && words.vote().equals(Optional.of(Grade.STRONG_NO));
+        if (exercises > 0 && !lost && (code.isEmpty() || scores.size() < exercises)) {
             String why = early && !grades.isEmpty() ? GRADED_TOO_EARLY : UNFINISHED;
             return new RoundResult(scores, OptionalInt.empty(), Optional.empty(), false, settled, why);
         }
@@ -66,7 +68,8 @@ public record RoundScore(boolean early, boolean solved, boolean hasWords, List<G
         Optional<Grade> vote = judged.state() == WordsVote.State.AWAITED
                 ? Optional.empty()
                 : Stream.concat(code.stream(), judged.vote().stream()).min(Grade::compareTo);
-        return new RoundResult(scores, measured.points(), vote, true, settled, "", code, judged);
+        OptionalInt points = code.isEmpty() ? OptionalInt.empty() : measured.points();
+        return new RoundResult(scores, points, vote, true, settled, "", code, judged);
     }
 
     /// A friend who graded the round stands in for a reader. If there are both, the lower vote counts.

@@ -64,19 +64,37 @@ public record TimedStagesScore(
             vote = Grade.NO;
         }
         // The stage that stopped them matters more than those that they never saw.
-        Optional<Mark> weakest = marks.stream()
-                .limit(stages.size())
-                .filter(mark -> mark.lost() > 0)
-                .findFirst()
-                .or(() -> marks.stream().filter(mark -> mark.lost() > 0).max(Comparator.comparingInt(Mark::lost)));
-        Optional<String> flaw = readSolution ? Optional.of(help().flaw()) : weakest.map(Mark::flaw);
+        Optional<Mark> weakest = metExpectation()
+                ? Optional.of(help()).filter(mark -> mark.lost() > 0)
+                : marks.stream()
+                        .limit(stages.size())
+                        .filter(mark -> mark.lost() > 0)
+                        .findFirst()
+                        .or(() -> marks.stream()
+                                .filter(mark -> mark.lost() > 0)
+                                .max(Comparator.comparingInt(Mark::lost)));
+        Optional<String> remark = readSolution
+                ? Optional.of(help().flaw())
+                : weakest.map(Mark::flaw).or(this::expectation);
         boolean tooSoon =
                 early && !readSolution && !vote.isForHiring() && stages.stream().noneMatch(this::hasFailed);
         return new Scorecard(
                 marks,
                 tooSoon ? Optional.empty() : Optional.of(vote),
-                flaw.map(it -> List.of(progress(), it)).orElse(List.of(progress())),
+                remark.map(it -> List.of(progress(), it)).orElse(List.of(progress())),
                 weakest);
+    }
+
+    /// Whether only the last stage is missing, in a round that's too short for all of them.
+    private boolean metExpectation() {
+        return stages.stream().mapToInt(Stage::minutes).sum() > limit.toMinutes()
+                && !isInTime(stages.getLast())
+                && stages.stream().filter(this::isInTime).count() == stages.size() - 1;
+    }
+
+    private Optional<String> expectation() {
+        return Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
+                .filter(_ -> metExpectation());
     }
 
     private boolean isInTime(Stage stage) {
@@ -169,7 +187,7 @@ public record TimedStagesScore(
         Duration left = limit.minus(end());
         String measured = isInTime(stages.getLast())
                 ? "You finished with " + HumanFormat.clock(left) + " left."
-                : "You didn't finish in time.";
+                : "You didn't pass the last " + noun.toLowerCase(Locale.ROOT) + " in time.";
         boolean quick = left.compareTo(SPARE) >= 0;
         return new Mark(
                 "Pace",

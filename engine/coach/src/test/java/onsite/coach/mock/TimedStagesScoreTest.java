@@ -61,6 +61,17 @@ class TimedStagesScoreTest {
     }
 
     @Test
+    void theLastLevelIsNoWeaknessInARoundThatIsTooShortForIt() {
+        Scorecard hour = new TimedStagesScore("Level", passedAt(10, 25, 55), Duration.ofMinutes(60), false, 0, false)
+                .scorecard();
+
+        assertThat(hour.headline())
+                .containsExactly("You passed 3 of 4 levels.", "That's what we'd expect in 60 minutes.");
+        assertThat(hour.weakest()).isEmpty();
+        assertThat(score(passedAt(10, 25, 55), false, 0, false).headline()).contains("Level 4 isn't done.");
+    }
+
+    @Test
     void readingTheSolutionRulesOutAYes() {
         assertThat(score(passedAt(1, 2, 3, 4), true, 0, true).vote()).contains(Grade.NO);
     }

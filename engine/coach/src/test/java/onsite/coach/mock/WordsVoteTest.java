@@ -138,6 +138,19 @@ class WordsVoteTest {
     }
 
     @Test
+    void leavingBeforeTheCodeDoesNotEraseAStrongNo() {
+        var early = new RoundScore(true, false, true, List.of(), true);
+        Map<Integer, Scorecard> untouched = Map.of(0, Scorecard.reported(0, Optional.empty(), "No code."));
+        RoundResult flagged = early.of(untouched, 1, true, read(Grade.STRONG_NO));
+        RoundResult yes = round(Grade.YES, read(Grade.YES));
+
+        assertThat(flagged.words()).isEqualTo("Strong no");
+        assertThat(flagged.canBeRepeated()).isFalse();
+        assertThat(loop(yes, yes, flagged).outcome()).isEqualTo(Outcome.NO_HIRE);
+        assertThat(early.of(untouched, 1, true, read(Grade.YES)).counts()).isFalse();
+    }
+
+    @Test
     void aFriendsGradesStandInForAReaderUnlessTheRoundEndedEarly() {
         var early = new RoundScore(true, true, true, List.of(Grade.YES), true);
 
