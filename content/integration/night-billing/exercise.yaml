@@ -1,6 +1,6 @@
 name: Night billing
 difficulty: medium
-topics: [pagination, retries, idempotency, webhooks]
+topics: [payments, pagination, retries, idempotency, webhooks]
 parts:
   - minutes: 10
     hints:

@@ -1,6 +1,6 @@
 name: Order history
 difficulty: medium
-topics: [apis, pagination, concurrency, durability]
+topics: [api-design, pagination, concurrency, durability]
 parts:
   - minutes: 12
     hints:

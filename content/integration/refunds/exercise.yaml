@@ -1,6 +1,6 @@
 name: Refunds
 difficulty: hard
-topics: [payments, apis, idempotency, concurrency]
+topics: [api-design, idempotency, concurrency]
 parts:
   - minutes: 15
     hints:

@@ -114,5 +114,7 @@ class CompanyLoopsTest {
         assertThat(drawn).containsKeys(RoundType.LEVELS, RoundType.INTEGRATION).doesNotContainKey(RoundType.CODING);
         assertThat(drawn.get(RoundType.DESIGN)).allMatch(each -> each.topics().contains("payments"));
         assertThat(drawn.get(RoundType.DEBUGGING)).allMatch(each -> each.minutes() == 45);
+        assertThat(drawn.get(RoundType.INTEGRATION))
+                .noneMatch(each -> each.topics().contains("api-design"));
     }
 }
