@@ -89,6 +89,7 @@ class PlanPageTest {
         try (Store store = Store.open(context.home().database())) {
             for (String slug : List.of("three-sum", "merge-intervals", "grid-islands")) {
                 assertThat(api.get("/plan").body()).containsPattern("\\d+ easy");
+                assertThat(api.get("/today").body()).contains("Two Sum");
                 String submission = SubmissionId.next(clock.instant(), new Random(slug.hashCode()))
                         .text();
                 store.journal()
@@ -104,5 +105,6 @@ class PlanPageTest {
         }
 
         assertThat(api.get("/plan").body()).contains("Easy problems, because").doesNotContainPattern("\\d+ easy");
+        assertThat(api.get("/today").body()).doesNotContain("Two Sum");
     }
 }

@@ -165,6 +165,17 @@ public final class StudyPlanService {
         });
     }
 
+    /// Whether the plan has dropped this exercise, because the candidate proved the basics.
+    boolean hasOutgrown(ExerciseId id) {
+        return exercises()
+                .find(id)
+                .filter(exercise -> selection.isOutgrown(exercise, Set.of(), true))
+                .flatMap(exercise -> target().filter(target ->
+                        list(target).filter(list -> list.has(exercise)).isEmpty()))
+                .filter(target -> selection.hasProvedBasics(target.level()))
+                .isPresent();
+    }
+
     List<CuratedProblemList> lists() {
         return lists;
     }

@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Today's to-do list. It's created when the candidate first looks at it, and stays fixed until 4 a.m., so that they
-/// can finish it. Only a new target or interview changes it.
+/// can finish it. Only a new target or interview changes it, and easy problems leave it once they're outgrown.
 ///
 /// Thread-safe.
 public final class TodaysList {
@@ -150,6 +150,7 @@ public final class TodaysList {
         return steps.stream()
                 .map(step -> new Line(step, isDone(step, steps, remembered)))
                 .filter(line -> line.isCards() || stillExists(line.step()))
+                .filter(line -> line.step().ids().stream().noneMatch(planning::hasOutgrown))
                 .toList();
     }
 
