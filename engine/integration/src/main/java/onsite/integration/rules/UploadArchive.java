@@ -90,6 +90,7 @@ final class UploadArchive implements Rules {
                     .forEach(size -> add.accept(size, Collections.nCopies(3, mishap)));
         }
         if (part == 3 && seed % 2 == 0) {
+            add.accept(1_000, List.of()); // it has no failures, whose allowance would cover sending it again
             List.of(22_000, 1_500).forEach(size -> add.accept(size, List.of(Mishap.KILLED)));
         }
         return backups;
