@@ -120,7 +120,7 @@ record BannedTechniqueCheck(ReferenceSolutionRunner solutions, ExtraMemoryMeter 
         Language language = judged.submission().language();
         Language compared = CpuLimitCalibrator.referenceLanguage(problem, language);
         try (Program reference = solutions.compiled(problem, compared)) {
-            return memory.measure(problem, judged.program(), reference, cases, compared == language);
+            return memory.measure(problem, judged.program(), reference, cases);
         }
     }
 }

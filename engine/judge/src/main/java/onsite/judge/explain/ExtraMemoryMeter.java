@@ -12,8 +12,8 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.FunctionSubmissionRunner;
 
-/// Measures the bytes that a submission allocates beyond an in-place reference solution. Both counts include the input,
-/// so the difference is the submission's own. Thread-safe.
+/// Measures the bytes that a submission allocates beyond an in-place reference solution. Neither count includes reading
+/// the input, which varies between languages and processes. Thread-safe.
 public record ExtraMemoryMeter(FunctionSubmissionRunner runner) {
     private static final int REHEARSALS = 3;
 
@@ -26,10 +26,8 @@ public record ExtraMemoryMeter(FunctionSubmissionRunner runner) {
     /// @param size n
     public record Excess(int size, long bytes) {}
 
-    /// @param isSameLanguage if not, the inputs differ in size, and are left out of both counts
     /// @return empty if the submission needs no more than a constant, or if that can't be measured
-    public Optional<Excess> measure(
-            Problem problem, Program submission, Program reference, List<TestCase> cases, boolean isSameLanguage)
+    public Optional<Excess> measure(Problem problem, Program submission, Program reference, List<TestCase> cases)
             throws IOException, InterruptedException {
         List<TestCase> largest = cases.stream()
                 .filter(test -> test.kind() == TestCase.Kind.SCALE)
@@ -43,9 +41,7 @@ public record ExtraMemoryMeter(FunctionSubmissionRunner runner) {
         return own.stream()
                 .flatMap(each -> least.stream()
                         .filter(other -> other.test().equals(each.test()))
-                        .map(other -> new Excess(
-                                each.test().size(),
-                                isSameLanguage ? each.allocated() - other.allocated() : each.extra() - other.extra())))
+                        .map(other -> new Excess(each.test().size(), each.extra() - other.extra())))
                 .filter(excess -> excess.bytes() >= Math.max(BYTES_MIN, excess.size() / ELEMENTS_PER_BYTE))
                 .max(Comparator.comparingLong(Excess::bytes));
     }
