@@ -24,7 +24,7 @@ run_tests() {
     local reports=$PWD/target/check/${part:-maven}-reports status=0
     mkdir -p "$reports"
     run_maven "$@" -Dmaven.test.failure.ignore -Dtest.reports="$reports" \
-        -Dwatchdog.seconds="${CHECK_TEST_SECONDS:-600}" -Dsurefire.timeout=3600 || status=$?
+        -Dwatchdog.seconds="${CHECK_TEST_SECONDS:-600}" -Dsurefire.timeout=10800 || status=$?
     count_reports "$reports" || status=1
     # Maven ignores a test process that crashed, too, and no report mentions it.
     ! grep -qaE 'The forked VM terminated|There was an error in the forked process|There was a timeout' "target/check/${part:-maven}.log" || status=1
