@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.reading.ScriptedReader;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class McpTest {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final MovedClock CLOCK = new MovedClock();
     private static final String STORY = "Last May, prices in Zürich went stale. I gave each price a version.";
 
     @TempDir
@@ -64,7 +66,7 @@ class McpTest {
     }
 
     private static Server newServer() {
-        return Server.start(ServerTest.surroundings(home, System.err), 0);
+        return Server.start(ServerTest.surroundings(home, System.err, CLOCK), 0);
     }
 
     private static ProcessBuilder command() {
@@ -308,20 +310,18 @@ class McpTest {
                                 "turn",
                                 Map.of("facts", List.of("1000")))))
                 .contains("rely on");
-        round.act("approach", Map.of("text", "I go through the input once.", "time", "n", "space", "n"));
-        round.act(
-                "test",
-                Map.of(
-                        "input",
-                        find("(?s)```example\n(.*?)\nanswer = ", screen),
-                        "expected",
-                        find("\nanswer = (.*)", screen)));
+        boolean isCache = problem.endsWith("lru-cache");
+        String time = isCache ? "1" : "n";
+        String plan = isCache ? "I keep a hash map and a linked list." : "I go through the input once.";
+        round.act("approach", Map.of("text", plan, "time", time, "space", "n"));
+        String input = isCache ? "LRUCache(1)\nput(1, 2)\nget(1)" : find("(?s)```example\n(.*?)\nanswer = ", screen);
+        round.act("test", Map.of("input", input, "expected", isCache ? "2" : find("\nanswer = (.*)", screen)));
         String source = Files.readString(problem.resolve("submissions/accepted/solution.py"));
 
         assertThat(call("run", Map.of("round", round.id(), "language", "python", "source", source, "submit", true)))
                 .contains("passes all the tests")
                 .doesNotContain("cpuMicros", "measured");
-        round.act("complexity", Map.of("time", "n", "space", "n"));
+        round.act("complexity", Map.of("time", time, "space", "n"));
     }
 
     /// A URL shortener without a cache, which costs the round its yes.
@@ -329,6 +329,7 @@ class McpTest {
         String links = find("- (.*) new links a day", round.act("go", Map.of("step", "estimate")));
         round.act("estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
         round.act("estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
+        CLOCK.pass(Duration.ofMinutes(20)); // or a design that fails a high load would end too early for a vote
         round.act("note", Map.of("api", "POST /links returns a code.", "data", "One table, keyed by code."));
         call("run", Map.of("round", round.id(), "source", """
                 components:

@@ -52,13 +52,17 @@ class ServerTest {
     private static ApiClient api;
 
     static CommandContext surroundings(Path home, PrintStream out) {
+        return surroundings(home, out, Clock.systemUTC());
+    }
+
+    static CommandContext surroundings(Path home, PrintStream out, Clock clock) {
         return new CommandContext(
                 Terminal.of(out, out, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 TestContent.FEW,
                 Optional.of(home.resolve("content.snapshot")),
-                Clock.systemUTC(),
+                clock,
                 FeatureRegistry.ALL);
     }
 
