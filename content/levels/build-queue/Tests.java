@@ -109,7 +109,11 @@ public final class Tests implements TestSuite {
                 "a long list of jobs",
                 calls(
                         repeat(120, i -> "submit %s %s".formatted(i, name(i)))
-                                + repeat(70, i -> "setPriority %s %s %s".formatted(120 + i, name(i), i % 3 - 1))
+                                + repeat(
+                                        70,
+                                        i ->
+                                                "setPriority %s %s %s"
+                                                        .formatted(120 + i, name(i), i % 3 - 1))
                                 + "findWaiting 200 _ 1000; findWaiting 201 b 11"));
         suite.random("random priorities", 40, r -> random(r, 2));
     }
@@ -176,7 +180,11 @@ public final class Tests implements TestSuite {
                 "the first of many workers reports",
                 calls(
                         "submit 1 a; "
-                                + repeat(12, i -> "lease %s %s %s".formatted(1 + i, capitalName(i), 2 + i))
+                                + repeat(
+                                        12,
+                                        i ->
+                                                "lease %s %s %s"
+                                                        .formatted(1 + i, capitalName(i), 2 + i))
                                 + "take 20 X; finish 21 H a; finish 22 HA a; finish 23 X a"));
         suite.edge(
                 "a worker in the middle reports",
@@ -323,7 +331,11 @@ public final class Tests implements TestSuite {
                 "a long chain of dependencies",
                 calls(
                         repeat(60, i -> "submit %s %s".formatted(i, name(i)))
-                                + repeat(59, i -> "addDependency %s %s %s".formatted(60 + i, name(i + 1), name(i)))
+                                + repeat(
+                                        59,
+                                        i ->
+                                                "addDependency %s %s %s"
+                                                        .formatted(60 + i, name(i + 1), name(i)))
                                 + "addDependency 200 ha ec; addDependency 201 ec ha; cancel 202 ha"));
         suite.random("random dependencies", 120, r -> random(r, 4));
         suite.random("a graph of jobs is built", 30, Tests::graph);

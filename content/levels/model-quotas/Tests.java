@@ -76,7 +76,11 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "a long list of users",
                 calls(
-                        repeat(190, i -> "spend %s %s %s %s".formatted(i, i, name(i % 120), i % 12 + 1))
+                        repeat(
+                                        190,
+                                        i ->
+                                                "spend %s %s %s %s"
+                                                        .formatted(i, i, name(i % 120), i % 12 + 1))
                                 + "heaviestUsers 200 1000 1000; heaviestUsers 201 100 11"));
         suite.random("random rankings", 40, r -> random(r, 2));
     }
@@ -277,7 +281,9 @@ public final class Tests implements TestSuite {
                 calls(
                         "limitTeam 1 X 1000 1000; "
                                 + repeat(60, i -> "joinTeam %s %s X".formatted(1 + i, name(i)))
-                                + repeat(60, i -> "reserve %s %s %s 17".formatted(100 + i, i, name(i)))
+                                + repeat(
+                                        60,
+                                        i -> "reserve %s %s %s 17".formatted(100 + i, i, name(i)))
                                 + "remaining 200 ha; retryAt 201 ha 1000"));
         suite.random("random reservations", 120, r -> random(r, 4));
         suite.random("two users change teams", 30, Tests::changingTeams);

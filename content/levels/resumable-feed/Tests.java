@@ -298,8 +298,12 @@ public final class Tests implements TestSuite {
                 calls(
                         repeat(40, i -> "post %s %s x".formatted(capitalName(41 - i), i))
                                 + "openBookmark p HA _; "
-                                + repeat(39, i -> "readNext p 1; mergeFeeds %s %s"
-                                        .formatted(capitalName(i), capitalName(i + 1)))
+                                + repeat(
+                                        39,
+                                        i ->
+                                                "readNext p 1; mergeFeeds %s %s"
+                                                        .formatted(
+                                                                capitalName(i), capitalName(i + 1)))
                                 + "readNext p 1000"));
         suite.random("random merges", 120, r -> random(r, 4));
         suite.random("feeds merge between short reads", 30, Tests::shortReads);

@@ -91,7 +91,9 @@ public final class Tests implements TestSuite {
                 "long lists",
                 calls(
                         repeat(95, i -> "write %s A %s x".formatted(i, name(i)))
-                                + repeat(95, i -> "write %s %s a x".formatted(100 + i, capitalName(i)))
+                                + repeat(
+                                        95,
+                                        i -> "write %s %s a x".formatted(100 + i, capitalName(i)))
                                 + "listFields 200 A _; findSessions 201 a x"));
         suite.random("random searches", 40, r -> random(r, 2));
     }
@@ -167,7 +169,8 @@ public final class Tests implements TestSuite {
                 "many fields expire at once",
                 calls(
                         repeat(90, i -> "write %s A %s x".formatted(i, name(i)))
-                                + repeat(90, i -> "expireIn %s A %s 200".formatted(100 + i, name(i)))
+                                + repeat(
+                                        90, i -> "expireIn %s A %s 200".formatted(100 + i, name(i)))
                                 + "keepAlive 200 A 1; logOut 390 A"));
         suite.random("random deadlines", 80, r -> random(r, 3));
         suite.random("one field comes and goes", 30, Tests::oneField);
@@ -281,8 +284,15 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "many slots",
                 calls(
-                        repeat(90, i -> "write %s %s a x; saveBackup %s %s"
-                                        .formatted(2 * i, capitalName(i), 2 * i + 1, i))
+                        repeat(
+                                        90,
+                                        i ->
+                                                "write %s %s a x; saveBackup %s %s"
+                                                        .formatted(
+                                                                2 * i,
+                                                                capitalName(i),
+                                                                2 * i + 1,
+                                                                i))
                                 + "changedSince 200 1; restoreBackup 201 1; findSessions 202 a _"));
         suite.random("random backups", 120, r -> random(r, 4));
         suite.random("one field and two slots", 30, Tests::twoSlots);

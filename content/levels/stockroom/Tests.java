@@ -49,9 +49,7 @@ public final class Tests implements TestSuite {
                                 + "available 1000000 abcdefghiz"));
         suite.edge(
                 "as many units as possible",
-                calls(
-                        repeat(499, i -> "receive %s a 1000".formatted(i))
-                                + "ship 500 a 1000"));
+                calls(repeat(499, i -> "receive %s a 1000".formatted(i)) + "ship 500 a 1000"));
         suite.random("random shipments", 20, r -> random(r, 5));
     }
 
@@ -80,7 +78,11 @@ public final class Tests implements TestSuite {
                 "a long list of items",
                 calls(
                         repeat(120, i -> "receive %s %s 1000".formatted(i, name(i)))
-                                + repeat(120, i -> "ship %s %s %s".formatted(200 + i, name(i), i % 12 + 1))
+                                + repeat(
+                                        120,
+                                        i ->
+                                                "ship %s %s %s"
+                                                        .formatted(200 + i, name(i), i % 12 + 1))
                                 + "bestSellers 400 1 1000; bestSellers 401 250 11"));
         suite.edge(
                 "a long list of shipments",
@@ -155,7 +157,11 @@ public final class Tests implements TestSuite {
                 "many holds end at once",
                 calls(
                         "receive 1 a 1000; "
-                                + repeat(120, i -> "hold %s %s a 2 %s".formatted(1 + i, capitalName(i), 400 - i))
+                                + repeat(
+                                        120,
+                                        i ->
+                                                "hold %s %s a 2 %s"
+                                                        .formatted(1 + i, capitalName(i), 400 - i))
                                 + "available 290 a; available 400 a"));
         suite.random("random holds", 80, r -> random(r, 11));
     }
@@ -257,7 +263,11 @@ public final class Tests implements TestSuite {
                 "a long chain of merges",
                 calls(
                         "receive 1 ha 7; ship 2 ha 1; hold 3 X ha 2 200; "
-                                + repeat(60, i -> "merge %s %s %s".formatted(3 + i, name(i), name(i + 1)))
+                                + repeat(
+                                        60,
+                                        i ->
+                                                "merge %s %s %s"
+                                                        .formatted(3 + i, name(i), name(i + 1)))
                                 + "confirm 100 X; bestSellers 101 1 5; availableAt 102 ha 3"));
         suite.random("random merges", 120, r -> random(r, METHODS.length));
         suite.random("an audit of every moment", 30, Tests::audit);

@@ -294,7 +294,9 @@ public final class Tests implements TestSuite {
                 "a deep trash",
                 calls(
                         repeat(48, i -> "upload X a %s; moveToTrash a".formatted(i))
-                                + repeat(33, i -> "recover a; sizeOf a; rename a %s".formatted(name(i)))
+                                + repeat(
+                                        33,
+                                        i -> "recover a; sizeOf a; rename a %s".formatted(name(i)))
                                 + "emptyTrash X"));
         suite.random("random copies", 120, r -> random(r, 4));
         suite.random("one path and the trash", 30, Tests::trash);

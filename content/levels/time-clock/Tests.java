@@ -148,7 +148,9 @@ public final class Tests implements TestSuite {
                 "many rates",
                 calls(
                         "clockIn 1 a; "
-                                + repeat(150, i -> "setRate %s a %s %s".formatted(1 + i, i, i * 37 % 151))
+                                + repeat(
+                                        150,
+                                        i -> "setRate %s a %s %s".formatted(1 + i, i, i * 37 % 151))
                                 + "clockOut 200 a; payFor 201 a 0 2000"));
         suite.random("random rates", 80, r -> random(r, 3));
     }

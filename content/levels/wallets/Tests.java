@@ -98,7 +98,11 @@ public final class Tests implements TestSuite {
                 "a long list of customers",
                 calls(
                         repeat(95, i -> "topUp %s %s 20".formatted(i, name(i)))
-                                + repeat(95, i -> "send %s %s %s z %s".formatted(100 + i, i, name(i), i % 12 + 1))
+                                + repeat(
+                                        95,
+                                        i ->
+                                                "send %s %s %s z %s"
+                                                        .formatted(100 + i, i, name(i), i % 12 + 1))
                                 + "bestCustomers 200 z 1000; bestCustomers 201 z 11"));
         suite.random("random rankings", 40, r -> random(r, 2));
     }
@@ -216,8 +220,15 @@ public final class Tests implements TestSuite {
                 "many orders are due together",
                 calls(
                         "topUp 1 z 11; "
-                                + repeat(15, i -> "startOrder %s %s z %s 1 %s"
-                                        .formatted(1 + i, capitalName(i), name(i), 29 - i))
+                                + repeat(
+                                        15,
+                                        i ->
+                                                "startOrder %s %s z %s 1 %s"
+                                                        .formatted(
+                                                                1 + i,
+                                                                capitalName(i),
+                                                                name(i),
+                                                                29 - i))
                                 + repeat(15, i -> "funds %s %s".formatted(29 + i, name(i)))));
         suite.random("random orders", 80, r -> random(r, 3));
         suite.random("orders that fund each other", 30, Tests::circle);
