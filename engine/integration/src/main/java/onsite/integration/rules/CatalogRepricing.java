@@ -198,8 +198,9 @@ final class CatalogRepricing implements Rules {
                 body.path("category").asText(),
                 body.path("price").asLong());
         if (!sent.name.equals(old.name) || !sent.category.equals(old.category)) {
-            String predicate = "was “%s” in %s, and you overwrote that with “%s” in %s";
-            fail("overwritten", old, predicate.formatted(old.name, old.category, sent.name, sent.category));
+            String predicate = "was “%s” in %s, and you overwrote that with “%s” in %s"
+                    .formatted(old.name, old.category, sent.name, sent.category);
+            fail("overwritten", old, predicate);
         } else if (sent.price != old.price && sent.price != wanted(old)) {
             fail("wrong-price", old, "%s, but you changed its price to %s".formatted(explain(old), sent.price));
         } else if (sent.price != old.price && phase == Phase.SALE) {
