@@ -148,8 +148,9 @@ final class MirrorContacts implements Rules {
                 break;
             } else if (entry.updatedAt < oldestAllowed) {
                 String message =
-                        "You listed %s again, but it's over an hour older than your last sync's latest change.";
-                books.fail("listed-again", thing, message.formatted(entry.id), exchange);
+                        "You listed %s again, but it's over an hour older than your last sync's latest change."
+                                .formatted(entry.id);
+                books.fail("listed-again", thing, message, exchange);
             }
             data.add(entry);
             latest.put(thing, exchange);
