@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 /// @param parallel start the next call at the same time
 /// @param waits whether it's synchronous
 /// @param write write through a cache, even on a hit
+/// @param keyed whether every attempt of a request carries the same idempotency key
 /// @param delay the time in transit, such as a replica's lag
 public record Call(
         String to,
@@ -21,6 +22,7 @@ public record Call(
         boolean parallel,
         boolean waits,
         boolean write,
+        boolean keyed,
         Distribution delay,
         RetryPolicy patience)
         implements CallStep {
@@ -29,7 +31,8 @@ public record Call(
     }
 
     public static Call to(String component) {
-        return new Call(component, Set.of(), 1, 1, false, true, false, Distribution.Constant.ZERO, RetryPolicy.ENDLESS);
+        return new Call(
+                component, Set.of(), 1, 1, false, true, false, false, Distribution.Constant.ZERO, RetryPolicy.ENDLESS);
     }
 
     @Override
@@ -43,19 +46,19 @@ public record Call(
 
     /// The same call, for one kind of request only.
     public Call only(String kind) {
-        return new Call(to, Set.of(kind), share, times, parallel, waits, write, delay, patience);
+        return new Call(to, Set.of(kind), share, times, parallel, waits, write, keyed, delay, patience);
     }
 
     public Call withTimes(int changed) {
-        return new Call(to, kinds, share, changed, parallel, waits, write, delay, patience);
+        return new Call(to, kinds, share, changed, parallel, waits, write, keyed, delay, patience);
     }
 
     public Call withWrite(boolean changed) {
-        return new Call(to, kinds, share, times, parallel, waits, changed, delay, patience);
+        return new Call(to, kinds, share, times, parallel, waits, changed, keyed, delay, patience);
     }
 
     public Call withShare(double changed) {
-        return new Call(to, kinds, changed, times, parallel, waits, write, delay, patience);
+        return new Call(to, kinds, changed, times, parallel, waits, write, keyed, delay, patience);
     }
 
     Call withPatience(UnaryOperator<RetryPolicy> change) {
@@ -63,6 +66,6 @@ public record Call(
     }
 
     public Call with(RetryPolicy changed) {
-        return new Call(to, kinds, share, times, parallel, waits, write, delay, changed);
+        return new Call(to, kinds, share, times, parallel, waits, write, keyed, delay, changed);
     }
 }

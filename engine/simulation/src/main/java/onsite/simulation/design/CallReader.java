@@ -10,7 +10,7 @@ import onsite.catalog.yaml.YamlValue;
 /// Parses a component's calls.
 final class CallReader {
     static final String PATIENCE = "timeout retries backoff jitter budget breaker fallback required";
-    private static final String CALL = "to for share times parallel wait write delay choose balance " + PATIENCE;
+    private static final String CALL = "to for share times parallel wait write key delay choose balance " + PATIENCE;
     private static final double ROUNDING = 1e-6;
     private static final int TIMES_MAX = 1_000_000;
     private static final int RETRIES_MAX = 100;
@@ -111,6 +111,7 @@ final class CallReader {
                 keys.flag("parallel", false),
                 keys.flag("wait", true),
                 keys.flag("write", false),
+                keys.flag("key", false),
                 keys.read("delay", Distribution.Constant.ZERO, UnitParser::distribution),
                 patience(from, value, keys)));
     }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param errors the share of requests that fail immediately
 /// @param cache empty if this isn't a cache
 /// @param misses a cache's calls on a miss
+/// @param effect what a successful call does that mustn't happen twice, such as `charge`
 /// @param dollars what one machine costs per month, if that's known
 public record Component(
         String name,
@@ -29,6 +30,7 @@ public record Component(
         Optional<CacheModel> cache,
         List<CallStep> calls,
         List<CallStep> misses,
+        Optional<String> effect,
         Optional<Double> dollars) {
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
@@ -66,12 +68,20 @@ public record Component(
                 Optional.of(changed),
                 calls,
                 misses,
+                effect,
                 dollars);
     }
 
     public Component named(String changed) {
         return new Component(
-                changed, kind, servers, slots, service, queue, blocking, shed, errors, cache, calls, misses, dollars);
+                changed, kind, servers, slots, service, queue, blocking, shed, errors, cache, calls, misses, effect,
+                dollars);
+    }
+
+    public Component withEffect(Optional<String> changed) {
+        return new Component(
+                name, kind, servers, slots, service, queue, blocking, shed, errors, cache, calls, misses, changed,
+                dollars);
     }
 
     Component withPatience(UnaryOperator<RetryPolicy> change) {
@@ -86,7 +96,8 @@ public record Component(
 
     public Component withSteps(List<CallStep> always, List<CallStep> afterMiss) {
         return new Component(
-                name, kind, servers, slots, service, queue, blocking, shed, errors, cache, always, afterMiss, dollars);
+                name, kind, servers, slots, service, queue, blocking, shed, errors, cache, always, afterMiss, effect,
+                dollars);
     }
 
     /// Every call that it can make.

@@ -26,6 +26,7 @@ public record ComponentOverrides(
                 hits.<CacheModel>map(CacheModel.Hits::new).or(old::cache),
                 old.calls(),
                 old.misses(),
+                old.effect(),
                 old.dollars());
     }
 }

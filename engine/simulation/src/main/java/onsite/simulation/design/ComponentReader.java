@@ -14,7 +14,7 @@ import onsite.exercise.KebabCaseEnum;
 record ComponentReader(CallReader calls, boolean isSketch) {
     private static final String KEYS =
             "kind servers machines slots service queue blocking shed errors hits keys capacity skew"
-                    + " expires coalesce misses calls choose balance price";
+                    + " expires coalesce misses calls choose balance effect price";
     private static final String SETTINGS = "hits servers machines service queue errors";
     private static final int SERVERS_MAX = 1_000_000;
     private static final int KEYS_MAX = 1_000_000;
@@ -57,6 +57,7 @@ record ComponentReader(CallReader calls, boolean isSketch) {
                                                         calls.choose(name, list, key.equals("balance")).stream())))
                         .toList(),
                 calls.steps(name, keys.list("misses")),
+                keys.read("effect", word -> word),
                 keys.read("price", UnitParser::dollars).or(() -> kind.map(ComponentKind::dollars)));
     }
 

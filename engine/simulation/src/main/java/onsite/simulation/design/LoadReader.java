@@ -93,14 +93,19 @@ record LoadReader(CallReader calls, Set<String> components, Optional<YamlValue> 
                 errors = keys.read(key, errors, UnitParser::share);
             } else if (key.equals("done")) {
                 done = keys.seconds(key, done);
-            } else {
+            } else if (!key.equals("twice") && !key.equals("unrecorded")) {
                 keys.at(key)
                         .orElse(value)
                         .mistake(ErrorText.quoted(key)
                                 + " can't be an objective: use p50, p99 and so on, errors,"
-                                + " or done");
+                                + " done, twice or unrecorded");
             }
         }
-        return new Objective(latency, errors, done);
+        return new Objective(
+                latency,
+                errors,
+                done,
+                keys.read("twice", 0.0, UnitParser::share),
+                keys.read("unrecorded", 0.0, UnitParser::share));
     }
 }

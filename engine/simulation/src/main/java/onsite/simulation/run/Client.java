@@ -52,7 +52,7 @@ final class Client {
     private void send() {
         counts.sent++;
         var request = new Request(this, world.eventQueue.now);
-        entry.start(request, request);
+        entry.start(request, request, 0);
     }
 
     void answered(Request request, boolean ok) {
@@ -76,6 +76,14 @@ final class Client {
         } else if (background) {
             counts.done.add(world.eventQueue.now - request.began);
         }
+    }
+
+    void tookEffectTwice() {
+        counts.twice++;
+    }
+
+    void failedDespiteEffect() {
+        counts.unrecorded++;
     }
 
     /// Returns the counters since the last call, and resets them.

@@ -7,6 +7,10 @@ final class ComponentVisit extends Event implements CallListener {
     final Request request;
     final boolean write;
 
+    /// Tells apart the retries that led here. Visits that an idempotency key identifies as the same have the same
+    /// number.
+    final long attempt;
+
     /// When it arrived, in seconds.
     final double since;
 
@@ -27,11 +31,13 @@ final class ComponentVisit extends Event implements CallListener {
     @Nullable
     ComponentVisit next;
 
-    ComponentVisit(QueueingStation station, CallListener caller, Request request, boolean write, double since) {
+    ComponentVisit(
+            QueueingStation station, CallListener caller, Request request, boolean write, long attempt, double since) {
         this.station = station;
         this.caller = caller;
         this.request = request;
         this.write = write;
+        this.attempt = attempt;
         this.since = since;
     }
 
@@ -65,9 +71,9 @@ final class ComponentVisit extends Event implements CallListener {
             if (link != null) {
                 if (link.waits) {
                     open += link.callsAtOnce;
-                    link.start(this, request);
+                    link.start(this, request, attempt);
                 } else {
-                    link.start(request.background(link.callsAtOnce), request);
+                    link.start(request.background(link.callsAtOnce), request, attempt);
                 }
             }
             if (open > 0 && !step.parallel) {

@@ -17,6 +17,7 @@ final class DownstreamCallStep extends DownstreamStep {
     private final SimulationState world;
     private final int times;
     private final boolean write;
+    private final boolean keyed;
     private final Distribution delay;
     private final boolean delayed;
 
@@ -37,6 +38,7 @@ final class DownstreamCallStep extends DownstreamStep {
         times = call.times();
         callsAtOnce = parallel || !waits ? times : 1;
         write = call.write();
+        keyed = call.keyed();
         delay = call.delay();
         delayed = delay.mean() > 0;
         attempts = call.patience().equals(RetryPolicy.ENDLESS)
@@ -58,28 +60,28 @@ final class DownstreamCallStep extends DownstreamStep {
     /// Makes the call, with all its repetitions.
     ///
     /// @param caller is notified at the end of each of [#callsAtOnce] calls
-    void start(CallListener caller, Request request) {
+    void start(CallListener caller, Request request, long attempt) {
         if (callsAtOnce < times) {
-            new Repeated(this, caller, request, times).ended(true);
+            new Repeated(this, caller, request, attempt, times).ended(true);
             return;
         }
         for (int i = 0; i < times; i++) {
-            once(caller, request);
+            once(caller, request, attempt);
         }
     }
 
-    private void once(CallListener caller, Request request) {
+    private void once(CallListener caller, Request request, long attempt) {
         if (attempts == null) {
-            send(to, caller, request);
+            send(to, caller, request, attempt);
         } else {
-            attempts.start(caller, request);
+            attempts.start(caller, request, attempt);
         }
     }
 
     /// Sends a single request, without retries or a timeout.
-    void send(QueueingStation station, CallListener caller, Request request) {
+    void send(QueueingStation station, CallListener caller, Request request, long attempt) {
         double on = delayed ? delay.sample(world.random) : 0;
-        var visit = new ComponentVisit(station, caller, request, write, world.eventQueue.now + on);
+        var visit = new ComponentVisit(station, caller, request, write, keyed ? 0 : attempt, world.eventQueue.now + on);
         world.began();
         if (delayed) {
             world.eventQueue.after(on, new Delivery(station, visit));
@@ -93,12 +95,14 @@ final class DownstreamCallStep extends DownstreamStep {
         private final DownstreamCallStep link;
         private final CallListener caller;
         private final Request request;
+        private final long attempt;
         private int left;
 
-        Repeated(DownstreamCallStep link, CallListener caller, Request request, int left) {
+        Repeated(DownstreamCallStep link, CallListener caller, Request request, long attempt, int left) {
             this.link = link;
             this.caller = caller;
             this.request = request;
+            this.attempt = attempt;
             this.left = left;
         }
 
@@ -106,7 +110,7 @@ final class DownstreamCallStep extends DownstreamStep {
         public void ended(boolean ok) {
             if (ok && left > 0) {
                 left--;
-                link.once(this, request);
+                link.once(this, request, attempt);
             } else {
                 caller.ended(ok);
             }

@@ -18,6 +18,7 @@ final class QueueingStation {
     private final @Nullable SimulatedLruCache keys;
     private final boolean blocking;
     private final double shed;
+    private final @Nullable String effect;
 
     // The current settings.
     private int servers;
@@ -43,6 +44,7 @@ final class QueueingStation {
         this.component = component;
         blocking = component.blocking();
         shed = component.shed();
+        effect = component.effect().orElse(null);
         keys = component.cache().orElse(null) instanceof CacheModel.Keys rule
                 ? new SimulatedLruCache(world, rule)
                 : null;
@@ -136,6 +138,9 @@ final class QueueingStation {
 
     /// Called when a visit's service ends.
     void served(ComponentVisit visit) {
+        if (effect != null) {
+            visit.request.tookEffect(effect, this, visit.attempt);
+        }
         if (!blocking) {
             release();
         }

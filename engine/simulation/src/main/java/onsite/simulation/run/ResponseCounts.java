@@ -20,6 +20,12 @@ final class ResponseCounts {
     /// Requests that succeeded, but whose asynchronous work failed.
     long lost;
 
+    /// Requests that took effect a second time.
+    long twice;
+
+    /// Requests that took effect, but failed for the client or in the background.
+    long unrecorded;
+
     static ResponseCounts start(boolean background) {
         var latency = new Histogram();
         return new ResponseCounts(latency, background ? new Histogram() : latency);
@@ -37,6 +43,8 @@ final class ResponseCounts {
         copy.failed = failed;
         copy.good = good;
         copy.lost = lost;
+        copy.twice = twice;
+        copy.unrecorded = unrecorded;
         return copy;
     }
 
@@ -52,6 +60,8 @@ final class ResponseCounts {
             all.failed += part.failed;
             all.good += part.good;
             all.lost += part.lost;
+            all.twice += part.twice;
+            all.unrecorded += part.unrecorded;
         }
         return all;
     }

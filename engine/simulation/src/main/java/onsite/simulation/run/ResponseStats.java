@@ -58,6 +58,16 @@ public final class ResponseStats {
         return latency.total() + failed;
     }
 
+    /// Requests that took effect more than once, such as customers who were charged twice.
+    public long twice() {
+        return parts.stream().mapToLong(part -> part.twice).sum();
+    }
+
+    /// Requests that took effect, but failed for the client or in the background.
+    public long unrecorded() {
+        return parts.stream().mapToLong(part -> part.unrecorded).sum();
+    }
+
     /// The mean latency of successful requests, in seconds.
     public ConfidenceInterval meanLatency() {
         return ConfidenceInterval.ratio(parts, part -> part.latency.sum(), part -> part.latency.total());
@@ -130,6 +140,14 @@ public final class ResponseStats {
 
     void compare(Architecture now, PhaseReport phase, RequestKind kind, List<ObjectiveViolation> misses) {
         Objective objective = kind.objective();
+        double twice = objective.twice() * sentCount();
+        if (twice() > twice) {
+            misses.add(new ObjectiveViolation(phase, kind, Measure.TWICE, 0, (double) twice(), twice));
+        }
+        double unrecorded = objective.unrecorded() * sentCount();
+        if (unrecorded() > unrecorded) {
+            misses.add(new ObjectiveViolation(phase, kind, Measure.UNRECORDED, 0, (double) unrecorded(), unrecorded));
+        }
         if (errorRate() > objective.errors()) {
             misses.add(new ObjectiveViolation(phase, kind, Measure.ERRORS, 0, errorRate(), objective.errors()));
         }

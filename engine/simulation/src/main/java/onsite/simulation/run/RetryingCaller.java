@@ -8,6 +8,9 @@ final class RetryingCaller {
     /// The number of retries that a limited budget can accumulate.
     private static final double SAVED = 10;
 
+    /// More than the attempts that one call can make.
+    private static final int ATTEMPTS = 127;
+
     private final SimulationState world;
     private final DownstreamCallStep link;
     private final RetryPolicy patience;
@@ -28,20 +31,21 @@ final class RetryingCaller {
                 patience.breaker().map(rule -> new CircuitBreaker(world, rule)).orElse(null);
     }
 
-    void start(CallListener caller, Request request) {
+    /// @param parent the caller's [ComponentVisit#attempt]
+    void start(CallListener caller, Request request, long parent) {
         saved = Math.min(savedMax, saved + patience.budget());
-        new Attempt(caller, request, 0).happen();
+        new Attempt(caller, request, parent, 0).happen();
     }
 
-    private void failed(CallListener caller, Request request, int number) {
+    private void failed(CallListener caller, Request request, long parent, int number) {
         if (number < patience.retries() && saved >= 1) {
             saved--;
             double pause = patience.backoff() * (1L << Math.min(number, 30));
             world.eventQueue.after(
                     patience.jitter() ? pause * world.random.nextDouble() : pause,
-                    new Attempt(caller, request, number + 1));
+                    new Attempt(caller, request, parent, number + 1));
         } else if (fallback != null) {
-            link.send(fallback, caller, request);
+            link.send(fallback, caller, request, (parent + 1) * ATTEMPTS - 1);
         } else {
             caller.ended(!patience.required());
         }
@@ -50,6 +54,7 @@ final class RetryingCaller {
     private final class Attempt extends Event implements CallListener {
         private final CallListener caller;
         private final Request request;
+        private final long parent;
         private final int number;
         private boolean started;
         private boolean settled;
@@ -57,9 +62,10 @@ final class RetryingCaller {
         /// Whether the circuit breaker rejected it.
         private boolean refused;
 
-        Attempt(CallListener caller, Request request, int number) {
+        Attempt(CallListener caller, Request request, long parent, int number) {
             this.caller = caller;
             this.request = request;
+            this.parent = parent;
             this.number = number;
         }
 
@@ -67,7 +73,7 @@ final class RetryingCaller {
         @Override
         void happen() {
             if (refused) {
-                failed(caller, request, Integer.MAX_VALUE);
+                failed(caller, request, parent, Integer.MAX_VALUE);
                 return;
             }
             if (started) {
@@ -86,7 +92,7 @@ final class RetryingCaller {
             if (patience.timeout() < Double.POSITIVE_INFINITY) {
                 world.eventQueue.after(patience.timeout(), this);
             }
-            link.send(link.to, this, request);
+            link.send(link.to, this, request, parent * ATTEMPTS + number);
         }
 
         @Override
@@ -101,7 +107,7 @@ final class RetryingCaller {
             if (ok) {
                 caller.ended(true);
             } else {
-                failed(caller, request, number);
+                failed(caller, request, parent, number);
             }
         }
     }

@@ -143,7 +143,7 @@ public final class Simulation {
                 at(jobs.at(), () -> {
                     var request = new Request(clients.getFirst(), world.eventQueue.now);
                     for (int i = 0; i < jobs.count(); i++) {
-                        link.start(_ -> {}, request);
+                        link.start(_ -> {}, request, 0);
                     }
                 });
             }
