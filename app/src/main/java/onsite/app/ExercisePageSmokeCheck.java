@@ -8,18 +8,24 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.authoring.ExercisePageChecker;
 import onsite.app.command.CommandContext;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.Lesson;
+import onsite.app.practice.LessonCatalog;
 import onsite.app.terminal.BadInputException;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 
-/// Requests exercise pages from a temporary server with an empty data folder, which it deletes afterward.
+/// Requests exercise pages, and those that lessons link to, from a temporary server with an empty data folder, which it
+/// deletes afterward.
 record ExercisePageSmokeCheck(CommandContext context) implements ExercisePageChecker {
 
     @Override
@@ -50,18 +56,26 @@ record ExercisePageSmokeCheck(CommandContext context) implements ExercisePageChe
                 context.features());
     }
 
-    private static Map<ExerciseId, String> mistakes(List<ExerciseId> exercises, Server server, HttpClient client)
+    private Map<ExerciseId, String> mistakes(List<ExerciseId> exercises, Server server, HttpClient client)
             throws IOException, InterruptedException {
         var mistakes = new HashMap<ExerciseId, String>();
+        Optional<LessonCatalog> lessons = exercises.stream().anyMatch(id -> id.is(Lesson.KIND) || id.is(Lesson.WORKED))
+                ? Optional.of(LessonCatalog.of(LoadedContent.read(context.content())))
+                : Optional.empty();
         for (ExerciseId exercise : exercises) {
-            String address = ExerciseRegistry.address(exercise);
-            var request = HttpRequest.newBuilder(URI.create(server.address() + address))
-                    .header("Accept", "text/html")
-                    .header("Authorization", server.token().authorization())
-                    .build();
-            int status = client.send(request, BodyHandlers.discarding()).statusCode();
-            if (status != 200) {
-                mistakes.put(exercise, "Its page " + address + " fails with status " + status + ".");
+            String page = ExerciseRegistry.address(exercise);
+            List<String> addresses = new ArrayList<>(List.of(page));
+            lessons.flatMap(all -> all.find(exercise)).ifPresent(lesson -> addresses.addAll(lesson.links()));
+            for (String address : addresses) {
+                var request = HttpRequest.newBuilder(URI.create(server.address() + address))
+                        .header("Accept", "text/html")
+                        .header("Authorization", server.token().authorization())
+                        .build();
+                int status = client.send(request, BodyHandlers.discarding()).statusCode();
+                if (status >= 400 || status != 200 && address.equals(page)) {
+                    String what = address.equals(page) ? "Its page " : "Its link to ";
+                    mistakes.putIfAbsent(exercise, what + address + " fails with status " + status + ".");
+                }
             }
         }
         return mistakes;

@@ -29,6 +29,7 @@ import onsite.app.incident.CapacityPages;
 import onsite.app.incident.DrillPages;
 import onsite.app.incident.RunningShopRegistry;
 import onsite.app.leetcode.HistoryImportPages;
+import onsite.app.lesson.LessonPages;
 import onsite.app.library.LibraryRoutes;
 import onsite.app.lists.ListPages;
 import onsite.app.lists.SearchPages;
@@ -188,6 +189,7 @@ record RouteTableFactory(
                 new SubmissionHistoryPages(app),
                 new RoadmapPages(app),
                 new ApproachPages(app),
+                new LessonPages(app, context.features()),
                 new SystemPages(app, systems),
                 new CachePatternPages(app, systems),
                 new InterviewPages(mocks),

@@ -1,6 +1,7 @@
 // A system design interview, and the simulator: clocks, text that's used as soon as it's typed, and keys for the drawing.
 import { fetchPage, isTyping, takeParts } from "./page.js";
 import { showWaiting, tickClocks } from "./live.js";
+import "./connecting.js";
 
 const PAUSE = 700;
 const byId = (id) => document.getElementById(id);

@@ -86,8 +86,10 @@ class ArrowsTest {
 
     private static final Set<String> EXCEPTIONS = Set.of(
             "authoring uses coding",
+            "authoring uses lesson",
             "codereview uses threads",
             "leetcode uses coding",
+            "lesson uses coding",
             "levels uses coding",
             "mcp uses mock",
             "mcp uses systemdesign",

@@ -136,6 +136,8 @@ final class Belongings {
         common("/levels/{slug}", "stockroom");
         common("/api/v1/drafts/{slug}", "two-sum");
         common("/handouts/{id}", "none");
+        common("/lesson/{slug}", "none");
+        common("/worked/{slug}", "none");
         common("/capacity/{slug}", "none"); // a real one would start a shop for everybody
     }
 

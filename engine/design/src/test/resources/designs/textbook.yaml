@@ -63,3 +63,10 @@ video-streaming:
   s3: {kind: storage, machines: 2}
   api: {kind: service, machines: 2, calls: [{to: db, wait: false}]}
   db: {kind: database, machines: 2}
+payment-processing:
+  lb: {kind: balancer, machines: 2, calls: [api]}
+  api: {kind: service, machines: 3, calls: [db, {to: queue, for: pay, wait: false}]}
+  queue: {kind: queue, machines: 2, calls: [workers]}
+  workers: {kind: worker, machines: 4, calls: [{to: bank, timeout: 8s, retries: 2, key: true}, db]}
+  db: {kind: database, machines: 2}
+  bank: {kind: external}

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.coding.ProblemFinder;
 import onsite.app.command.CommandContext;
+import onsite.app.lesson.LessonVerifier;
 import onsite.app.practice.ContentCheckTask;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.BadInputException;
@@ -59,8 +60,9 @@ final class ContentCheckArguments {
     private List<ContentCheckTask> others() {
         if (others == null) {
             LoadedContent content = LoadedContent.read(context.content());
-            others = context.features().stream()
-                    .flatMap(feature -> feature.checks(content, shared).stream())
+            others = Stream.concat(
+                            context.features().stream().flatMap(feature -> feature.checks(content, shared).stream()),
+                            new LessonVerifier(content, context.features(), shared).checks().stream())
                     .toList();
         }
         return others;

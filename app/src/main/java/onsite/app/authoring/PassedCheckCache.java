@@ -67,6 +67,9 @@ final class PassedCheckCache {
                     .add(code.fingerprint(inputs.prover()))
                     .add(String.valueOf(inputs.folder().getFileName()))
                     .add(Sha256Builder.files(inputs.folder()));
+            for (Path used : inputs.uses()) {
+                key = key.add(Sha256Builder.files(used));
+            }
             Path shared = inputs.folder().resolveSibling(SquashCatalog.LIBRARIES);
             return Optional.of((Files.isDirectory(shared) ? key.add(Sha256Builder.files(shared)) : key).hex());
         } catch (IOException | UncheckedIOException _) {

@@ -37,7 +37,10 @@ public final class CodingProblemsFeature implements Feature {
                     PracticeMenuPlacement.CATEGORIES.stream()
                             .map(Category::label)
                             .toList())
-            .linking(new Tab("Your topics", "/roadmap"), new Tab("When to use which", "/approaches"));
+            .linking(
+                    new Tab("Lessons", "/lessons"),
+                    new Tab("Your topics", "/roadmap"),
+                    new Tab("When to use which", "/approaches"));
 
     private final LazyContent<List<ExerciseInfo>> listed =
             LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));

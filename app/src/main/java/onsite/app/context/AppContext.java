@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import onsite.app.models.LanguageModelSettings;
 import onsite.app.practice.ExerciseSearch;
+import onsite.app.practice.LessonProgress;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.RankedRecommendations;
@@ -116,6 +117,10 @@ public record AppContext(
     /// Result views for mock rounds, which give no hints and don't suggest a next step.
     public ResultViewBuilder results() {
         return new ResultViewBuilder(clock, zone, submissions::awaited);
+    }
+
+    public LessonProgress lessons(UserContext user) {
+        return LessonProgress.of(content, user.journal(), user.practice());
     }
 
     public ProblemCatalog catalog() {

@@ -23,6 +23,7 @@ import onsite.design.MetricFormat;
 public record DesignCanvas(String width, String height, List<Component> components, List<Line> lines, String words) {
     private static final String CLIENTS = " clients";
     private static final Map<String, String> FREE = Map.of("memory", "in each server", "external", "not ours");
+    private static final Map<String, String> FALLBACK = Map.of("for", "fallback", "wait", "false");
     private static final int LETTERS_MAX = 17;
 
     /// Limit on components plus arrows. Layout time grows much faster than linearly.
@@ -40,7 +41,24 @@ public record DesignCanvas(String width, String height, List<Component> componen
             String name, String label, String note, String state, String bar, boolean selected, String x, String y) {}
 
     /// @param waits whether the call is synchronous
-    public record Line(String path, String label, String x, String y, boolean waits) {}
+    /// @param name see [#arrow]; empty if it comes from the clients, or leads to a fallback
+    /// @param policy such as `5ms, optional`; may be empty
+    /// @param words the description for screen readers
+    public record Line(
+            String path,
+            String label,
+            String x,
+            String y,
+            boolean waits,
+            String name,
+            String policy,
+            String words,
+            boolean selected) {}
+
+    /// The name under which a call can be selected.
+    public static String arrow(String from, String to) {
+        return from + ">" + to;
+    }
 
     /// Whether [#of] would leave the picture empty.
     public static boolean isTooLarge(String text) {
@@ -49,7 +67,7 @@ public record DesignCanvas(String width, String height, List<Component> componen
         return shapes.size() + arrows + DiagramShapeExtractor.entries(text).size() > SIZE_MAX;
     }
 
-    /// @param selected the name of a component; may be empty
+    /// @param selected the name of a component or an [#arrow]; may be empty
     /// @param busy each component's utilization in a run; empty to show their sizes
     public static DesignCanvas of(String text, String selected, Map<String, Double> busy) {
         if (isTooLarge(text)) {
@@ -73,12 +91,18 @@ public record DesignCanvas(String width, String height, List<Component> componen
                     arrows.add(arrow);
                 }
             }
+            for (String fallback : fallbacks(shape)) {
+                if (names.contains(fallback) && !fallback.equals(shape.name())) {
+                    edges.add(new Edge(shape.name(), fallback));
+                    arrows.add(new Arrow(fallback, FALLBACK, false));
+                }
+            }
         }
         LayeredGraphLayout drawing = LayeredGraphLayout.of(nodes, edges, Direction.DOWN, new Spacing(40, 16, 14));
         Map<String, Shape> byName = byName(shapes);
         List<Line> lines = new ArrayList<>();
         for (int i = 0; i < arrows.size(); i++) {
-            lines.add(line(drawing.lines().get(i), arrows.get(i)));
+            lines.add(line(drawing.lines().get(i), edges.get(i), arrows.get(i), selected));
         }
         return new DesignCanvas(
                 LayeredGraphLayout.number(Math.ceil(drawing.width())),
@@ -95,19 +119,36 @@ public record DesignCanvas(String width, String height, List<Component> componen
                         .collect(Collectors.joining(", ", "A design: ", ".")));
     }
 
+    /// The parts that it only calls after another call has failed.
+    private static List<String> fallbacks(Shape shape) {
+        return shape.arrows().stream()
+                .map(arrow -> arrow.setting("fallback"))
+                .filter(name ->
+                        shape.arrows().stream().noneMatch(arrow -> arrow.to().equals(name)))
+                .distinct()
+                .toList();
+    }
+
     private static Map<String, Shape> byName(List<Shape> shapes) {
         return shapes.stream().collect(Collectors.toMap(Shape::name, each -> each, (a, _) -> a, LinkedHashMap::new));
     }
 
     /// Puts the label at the arrow's head, because several arrows may share a starting point.
-    private static Line line(LayeredGraphLayout.Line drawn, Arrow arrow) {
+    private static Line line(LayeredGraphLayout.Line drawn, Edge edge, Arrow arrow, String selected) {
+        boolean isCall = !edge.from().equals(CLIENTS) && !arrow.settings().equals(FALLBACK);
+        String name = isCall ? arrow(edge.from(), edge.to()) : "";
         var end = drawn.points().getLast();
         return new Line(
                 drawn.path(),
                 arrow.label(),
                 LayeredGraphLayout.number(end.x() + 6),
-                LayeredGraphLayout.number(end.y() - 14),
-                arrow.waits());
+                LayeredGraphLayout.number(end.y() - (arrow.policy().isEmpty() ? 14 : 20)),
+                arrow.waits(),
+                name,
+                arrow.policy(),
+                "Call from " + MetricFormat.label(edge.from()) + " to " + MetricFormat.label(edge.to())
+                        + (arrow.policy().isEmpty() ? "" : ": " + arrow.policy()),
+                isCall && name.equals(selected));
     }
 
     private static Component component(Box box, Optional<Shape> shape, String selected, Map<String, Double> all) {

@@ -6,7 +6,10 @@
 <svg class="canvas" viewBox="0 0 ${canvas.width()} ${canvas.height()}" width="${canvas.width()}" height="${canvas.height()}">
   <defs><marker id="${arrow}" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M1,1 L7,4 L1,7"/></marker></defs>
   @for(var line : canvas.lines())
-  <path class="${line.waits() ? "" : "later"}" d="${line.path()}" marker-end="url(#${arrow})"/>
+  !{gg.jte.Content stroke = @`<path class="${line.waits() ? "" : "later"}" d="${line.path()}" marker-end="url(#${arrow})"/>`;}
+  @if(address.isEmpty() || line.name().isEmpty())${stroke}@else
+  <a class="${line.selected() ? "selected" : ""}" href="${onsite.app.web.FormParams.address(address, java.util.Map.of("at", line.name()))}#editing" data-arrow="${line.name()}" aria-label="${line.words()}" aria-current="${line.selected() ? "true" : null}"><title>${line.words()}</title><path class="reach" d="${line.path()}"/>${stroke}</a>
+  @endif
   @endfor
   @for(var part : canvas.components())
   !{gg.jte.Content box = @`<g class="${part.state()}" transform="translate(${part.x()},${part.y()})"><rect width="152" height="48" rx="8"/><text x="12" y="${part.note().isEmpty() ? "29" : part.bar().isEmpty() ? "21" : "17"}">${part.label()}</text><text class="note" x="12" y="${part.bar().isEmpty() ? "38" : "32"}">${part.note()}</text>@if(!part.bar().isEmpty())<path class="load" d="M12 40h${part.bar()}"/>@endif</g>`;}
@@ -16,6 +19,7 @@
   @endfor
   @for(var line : canvas.lines())
   @if(!line.label().isEmpty())<text class="label" x="${line.x()}" y="${line.y()}">${line.label()}</text>@endif
+  @if(!line.policy().isEmpty())<text class="label" x="${line.x()}" y="${line.y()}" dy="13">${line.policy()}</text>@endif
   @endfor
 </svg>
 </div>

@@ -4,7 +4,7 @@
 /// In: a few lines of an editorial. Out: shapes for `drawing.jte`, with a description for screen readers. Rejects text
 /// that it can't draw, and names the part that's wrong.
 ///
-/// [DesignCanvas] draws the text of a system design.
+/// [DesignCanvas] draws the text of a system design, and [ThroughputChart] one run of it.
 ///
 /// Only [LayeredGraphLayout] uses the layout library. It lays out any directed graph.
 @NullMarked

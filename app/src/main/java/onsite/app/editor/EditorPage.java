@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.practice.Lesson;
+import onsite.app.practice.LessonProgress;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.InitialEditorCode;
@@ -24,6 +26,7 @@ import onsite.exercise.Language;
 /// @param last the latest run
 /// @param beforeToday whether that was on an earlier day
 /// @param history the latest submissions
+/// @param lesson to read before it, or because they're `stuck`
 public record EditorPage(
         EditorView editor,
         ExerciseInfo exercise,
@@ -31,7 +34,9 @@ public record EditorPage(
         Instant now,
         Optional<StoredSubmission> last,
         boolean beforeToday,
-        List<SubmissionHistoryView.Row> history) {
+        List<SubmissionHistoryView.Row> history,
+        Optional<Lesson> lesson,
+        boolean stuck) {
     private static final int HISTORY = 20;
 
     /// Also warms up the judge for the language that the editor opens with.
@@ -45,6 +50,8 @@ public record EditorPage(
                 .atZone(user.practice().zone())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toInstant();
+        LessonProgress lessons = app.lessons(user);
+        Optional<Lesson> afterFailures = lessons.afterFailures(exercise.id());
         var page = new EditorPage(
                 editor,
                 exercise,
@@ -54,7 +61,11 @@ public record EditorPage(
                 last.filter(run -> run.at().isBefore(midnight)).isPresent(),
                 user.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
                         .map(stored -> SubmissionHistoryView.Row.of(stored, named, user.results()))
-                        .toList());
+                        .toList(),
+                afterFailures
+                        .or(() -> lessons.before(exercise.id()))
+                        .filter(_ -> user.lock().round(editor.id()).isEmpty()),
+                afterFailures.isPresent());
         app.show(context, "editor/editor", exercise.name(), Section.PRACTICE, page);
     }
 

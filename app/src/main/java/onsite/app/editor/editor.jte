@@ -37,6 +37,7 @@
           @template.practice.difficulty(difficulty = view.exercise().difficulty())
           <span>${view.exercise().minutes()} min</span>
           <span>${view.exercise().group()}</span>
+          @if(view.lesson().isPresent())@template.practice.lesson-offer(lesson = view.lesson().get(), stuck = view.stuck())@endif
         </div>
         <div class="blocks" id="statement-text" data-fresh>${editor.statement()}</div>
       </div>

@@ -11,7 +11,7 @@
   @elseif(view.topics().isEmpty())
   @template.web.empty(title = "No roadmap", text = "The content folder has no roadmap.yaml. You can still solve problems.", action = "See all problems", address = "/problems")
   @else
-  <p class="lead">${view.summary()} Choose one to see its problems.</p>
+  <p class="lead">${view.summary()} Choose one to see its problems, or start with a <a href="/lessons">lesson</a>.</p>
   @if(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "low")@endif
   <div class="folds guide topic-rows">
     @for(var standing : java.util.List.of(TopicStatus.BEGUN, TopicStatus.READY, TopicStatus.LATER, TopicStatus.DONE))

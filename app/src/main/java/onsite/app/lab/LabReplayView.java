@@ -37,7 +37,7 @@ public record LabReplayView(
 
     public record Field(String name, String value) {}
 
-    /// @param address of the page with the story
+    /// @param address of the page with the story; empty if its folds can't be expanded
     static LabReplayView of(ReplayNarrative story, String address) {
         var diagram = new SpaceTimeDiagram(story);
         List<Change> known = story.finalState();
@@ -61,7 +61,7 @@ public record LabReplayView(
                 StyledText.millis(row.at()),
                 row.words(),
                 row.notes(),
-                row.folded() ? address + "?unfold=" + row.line() + "#step-" + row.line() : "",
+                row.folded() && !address.isEmpty() ? address + "?unfold=" + row.line() + "#step-" + row.line() : "",
                 json(row.changes()),
                 details.toString());
     }

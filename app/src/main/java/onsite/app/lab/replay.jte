@@ -1,7 +1,13 @@
 @import onsite.app.editor.ResultView
 @import onsite.app.lab.LabReplayFigure
 @param LabReplayFigure view
-@param ResultView<?> page
+@param ResultView<?> page = null
+@if(page == null)
+<section class="tall">
+  <p class="told"><strong>${view.title()}</strong></p>
+  @template.lab.story(view = view.diagram("", null))
+</section>
+@else
 !{var story = view.diagram(page.address(), page.request().context().queryParam("unfold")); String id = page.stored().id().text();}
 <section class="tall">
   <h2 class="told">${view.title()}</h2>
@@ -16,3 +22,4 @@
   </div>
   @template.lab.story(view = story)
 </section>
+@endif

@@ -20,6 +20,8 @@ import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.app.practice.LazyContent;
+import onsite.app.practice.Lesson;
+import onsite.app.practice.LessonCatalog;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.ProblemQuery.State;
@@ -59,6 +61,9 @@ public final class SearchPages implements Routes {
     private List<ExerciseInfo> pages(LoadedContent content) {
         return Stream.of(
                         ReferencePage.read(content.root()).stream().map(SearchPages::page),
+                        LessonCatalog.of(content).byChapter().values().stream()
+                                .flatMap(List::stream)
+                                .map(SearchPages::page),
                         app.interview().companies().values().stream().map(SearchPages::page),
                         CuratedProblemList.of(content).stream().map(SearchPages::page))
                 .flatMap(each -> each)
@@ -181,8 +186,18 @@ public final class SearchPages implements Routes {
     }
 
     private static ExerciseInfo page(ReferencePage handout) {
-        String text = handout.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#]|---", "");
-        return page(handout.title(), "Handouts", handout.address(), handout.about(), text);
+        return page(handout.title(), "Handouts", handout.address(), handout.about(), plain(handout));
+    }
+
+    /// The text of a worked design would give its interview away.
+    private static ExerciseInfo page(Lesson lesson) {
+        return lesson.id().is(Lesson.WORKED)
+                ? page("Worked example: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), "")
+                : page("Lesson: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), plain(lesson.prose()));
+    }
+
+    private static String plain(ReferencePage page) {
+        return page.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#*]|---", "");
     }
 
     private static ExerciseInfo page(CuratedProblemList list) {

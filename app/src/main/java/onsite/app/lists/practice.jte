@@ -27,5 +27,6 @@
     <li><a href="${tile.address()}">@template.web.sketch(sketch = tile.sketch())<b>${tile.name()} <small>${tile.tally()}<span class="unseen"> ${tile.unit()}</span></small></b><span>${tile.summary()}</span></a></li>
     @endfor
   </ul>
+  <p class="tomorrow">${onsite.app.web.Icons.of("book-open")}<span>New to a topic? <a href="/lessons">Start with a ten-minute lesson</a></span></p>
 </div>
 `)

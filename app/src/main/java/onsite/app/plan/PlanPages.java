@@ -63,7 +63,8 @@ public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, 
                 interviews(user).notice(target),
                 lists.of(user).fixed(),
                 plans.of(user).reasons(target, user.journal()),
-                target.flatMap(plans.of(user)::progress));
+                target.flatMap(plans.of(user)::progress),
+                app.lessons(user));
         app.templates().show(context, "plan/plan", "Plan", Section.TODAY, view);
     }
 

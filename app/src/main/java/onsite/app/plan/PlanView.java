@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.Lesson;
+import onsite.app.practice.LessonProgress;
 import onsite.app.practice.Recommendation;
 import onsite.app.store.CustomExercise;
 import onsite.app.store.DailyTodoList.Step;
@@ -46,7 +48,8 @@ public record PlanView(
         Optional<UpcomingInterviews.Notice> interview,
         UpcomingDates dates,
         RecommendationReasons reasons,
-        Optional<ProblemListProgress> list) {
+        Optional<ProblemListProgress> list,
+        LessonProgress lessons) {
 
     /// Such as `Google: 84 days until your interview on May 25, 2026`.
     public static String heading(Plan plan, InterviewTarget.Interview interview) {
@@ -107,6 +110,11 @@ public record PlanView(
 
     public List<Step> steps(Plan plan, PlanDay day) {
         return day.date().equals(plan.from()) ? today : TodaysList.steps(day.sessions(), exercises);
+    }
+
+    /// The lessons, by the step that each comes before.
+    public Map<Step, Lesson> lessons(Plan plan) {
+        return lessons.before(plan.days().stream().flatMap(day -> steps(plan, day).stream()));
     }
 
     public String kind(Step step) {

@@ -21,6 +21,7 @@ import onsite.app.context.UserContext;
 import onsite.app.plan.TodaysList.Line;
 import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.Lesson;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
@@ -93,6 +94,7 @@ public final class TodayPages implements Routes {
                 .filter(step -> next.map(Recommendation::address).equals(Optional.of(step.address())));
         Optional<Step> own = now.filter(step -> !step.kind().equals(TodaysList.FOLLOW_UP));
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
+        Map<Step, Lesson> lessons = app.lessons(user).before(lists.of(user).open());
         var view = new TodayView(
                 next,
                 now.map(plans.of(user).reasons(target, user.journal())::of).orElse(""),
@@ -103,7 +105,7 @@ public final class TodayPages implements Routes {
                 own.filter(step -> step.exercises().isEmpty()).isPresent(),
                 lists.of(user).fixed().withinAWeek(),
                 lines.stream()
-                        .map(line -> row(user, line, now, remembered, today))
+                        .map(line -> row(user, line, now, remembered, today, lessons))
                         .toList(),
                 summary(lines),
                 target.map(there -> tomorrow(user, there, today)).orElse(""),
@@ -154,7 +156,12 @@ public final class TodayPages implements Routes {
     }
 
     private TodayView.Row row(
-            UserContext user, Line line, Optional<Step> next, PracticeSnapshot remembered, LocalDate today) {
+            UserContext user,
+            Line line,
+            Optional<Step> next,
+            PracticeSnapshot remembered,
+            LocalDate today,
+            Map<Step, Lesson> lessons) {
         Step step = line.step();
         return new TodayView.Row(
                 line.done() ? "done" : next.filter(step::equals).isPresent() ? "now" : "",
@@ -165,7 +172,8 @@ public final class TodayPages implements Routes {
                         : exercise(user, step)
                                 .map(user.exercises()::label)
                                 .orElseGet(() -> lists.of(user).urgency(step)),
-                HumanFormat.minutes(step.minutes()));
+                HumanFormat.minutes(step.minutes()),
+                Optional.ofNullable(lessons.get(step)));
     }
 
     private static String cards(DailyPracticeTotals day) {

@@ -2,6 +2,7 @@ package onsite.app.plan;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.app.practice.Lesson;
 import onsite.app.practice.Recommendation;
 import onsite.app.web.Html;
 
@@ -43,7 +44,8 @@ public record TodayView(
 
     /// @param state `done`, `now` or empty
     /// @param address may be empty
-    public record Row(String state, String address, String name, String note, String time) {}
+    /// @param lesson to read first
+    public record Row(String state, String address, String name, String note, String time, Optional<Lesson> lesson) {}
 
     public record Link(String address, String name, String note) {}
 

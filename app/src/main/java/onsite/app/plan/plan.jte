@@ -35,6 +35,7 @@
   @template.plan.dates(dates = view.dates())
   @if(outcome instanceof Plan plan)
   @if(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "low")@endif
+  !{var lessons = view.lessons(plan);}
   <div class="folds" id="weeks">
     @for(var week : PlanView.weeks(plan).entrySet())
     @template.web.fold(title = PlanView.week(plan, week.getKey()), note = PlanView.phases(week.getValue()), open = week.getValue().contains(plan.days().getFirst()), content = @`
@@ -44,6 +45,7 @@
         <h3>${day.date().equals(plan.from()) ? "Today" : PlanView.date(day.date(), "EEEE")} <small>${PlanView.date(day.date(), "MMM d")}</small></h3>
         <ul class="tasks">
           @for(var step : steps)
+          @if(lessons.containsKey(step))@template.practice.lesson-row(lesson = lessons.remove(step))@endif
           <li><a href="${step.address()}">!{var why = view.reasons().of(step);}<span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span> <small>${view.kind(step)}</small> <span class="time">${step.minutes()} min</span></a></li>
           @endfor
           @if(steps.isEmpty())<li class="done"><div>${Icons.of("circle-check")}<span class="name">You're done for the day</span></div></li>@endif

@@ -10,6 +10,7 @@
   @template.practice.next(next = view.next().get(), also = @`
     @if(view.replaceable())<form method="post" action="/today/another"><button class="link or">Pick another</button></form>@endif
     @if(view.finishable())<form method="post" action="/today/finished"><button class="link or">Mark as done</button></form>@endif
+    @for(var row : view.list())@if(row.state().equals("now") && row.lesson().isPresent())<a class="or" href="${row.lesson().get().address()}">Read the lesson first</a>@endif@endfor
     @if(!view.why().isEmpty())<p class="hint-line why-now">Why now? ${view.why()}</p>@endif
   `)
   @elseif(view.next().isPresent())
@@ -42,6 +43,7 @@
     <div class="list-head"><h2 id="list">Today’s list</h2><p class="muted">${view.summary()}</p></div>
     <ol class="tasks">
       @for(var row : view.list())
+      @if(row.lesson().isPresent())@template.practice.lesson-row(lesson = row.lesson().get(), icon = true)@endif
       <li class="${row.state()}">
         !{var inside = @`
           ${Icons.of(row.state().equals("done") ? "circle-check" : row.state().equals("now") ? "circle-dot" : "circle")}

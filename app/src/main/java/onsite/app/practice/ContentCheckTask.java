@@ -21,7 +21,12 @@ public record ContentCheckTask(String name, Optional<Inputs> inputs, Run run, Ru
     ///
     /// @param prover the class that calls the engine. A cached pass expires when this class changes, or a module
     ///     that it uses
-    public record Inputs(Path folder, Class<?> prover) {}
+    /// @param uses other files and folders that the check reads
+    public record Inputs(Path folder, Class<?> prover, List<Path> uses) {
+        public Inputs(Path folder, Class<?> prover) {
+            this(folder, prover, List.of());
+        }
+    }
 
     @FunctionalInterface
     public interface Run {

@@ -37,7 +37,7 @@ public record ReferencePage(String id, String title, String text) {
         return handouts;
     }
 
-    private static ReferencePage of(String id, String markdown) {
+    static ReferencePage of(String id, String markdown) {
         String[] parts = markdown.strip().split("\\R", 2);
         return new ReferencePage(id, parts[0].replaceFirst("^\\W+", ""), parts.length == 2 ? parts[1].strip() : "");
     }

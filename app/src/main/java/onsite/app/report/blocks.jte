@@ -5,8 +5,9 @@
 @import onsite.app.web.Html
 @param List<ReportBlock> blocks
 @param Function<ReportBlock.Figure, Html> figures
+@param String prefix = "evidence-"
 @for(int i = 0; i < blocks.size(); i++)
-!{ReportBlock block = blocks.get(i); String heading = "evidence-" + i;}
+!{ReportBlock block = blocks.get(i); String heading = prefix + i;}
 @if(block instanceof ReportBlock.Paragraph paragraph)
 <p class="say">${DisplaySanitizer.of(paragraph.text())}</p>
 @elseif(block instanceof ReportBlock.Note note)

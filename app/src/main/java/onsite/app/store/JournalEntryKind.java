@@ -74,6 +74,9 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     /// The time zone that the person was in from then on.
     static final JournalEntryKind<Text> ZONE = kind("zone", Text.class);
 
+    /// A finished lesson, or a worked design that was read before its interview, keyed by the page's id.
+    public static final JournalEntryKind<Text> LESSON = kind("lesson", Text.class);
+
     /// The person's list of things that went well.
     public static final JournalEntryKind<Text> WIN = kind("win", Text.class);
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.app.context.UserContext;
 import onsite.app.drawing.DesignCanvas;
+import onsite.app.practice.LessonProgress;
 import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
@@ -29,6 +30,8 @@ import onsite.design.MetricFormat;
 import onsite.design.ReferenceDesign;
 import onsite.design.SimulationOutcome;
 import onsite.design.WalkthroughQuiz;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
 
@@ -67,7 +70,8 @@ public record DesignDebrief(
             Session<DesignEvent, DesignSession> session,
             UserContext user,
             MockRoundLinker rounds,
-            Optional<String> onward) {
+            Optional<String> onward,
+            LessonProgress lessons) {
         DesignSession over = session.state();
         DesignScorecard marks = DesignScorecard.of(over);
         Optional<DeepDiveQuestion> dive = marks.weakest().flatMap(Flaw::dive);
@@ -75,15 +79,17 @@ public record DesignDebrief(
                 dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
         Optional<String> fix =
                 Optional.of(dive.map(DeepDiveQuestion::id).orElse("")).filter(_ -> needsRepair(over, marks));
-        DebriefView measured = shared(over, marks);
+        DebriefView measured = shared(over, marks, lessons);
         return new DesignDebrief(
                 session.address(),
-                over.needsReader()
-                        ? rounds.withWords(over.mockRound(), measured, marks.points())
-                        : stored(session, user)
-                                .or(() -> withoutRound(over, marks))
-                                .map(result -> asStored(measured, marks, result))
-                                .orElse(measured),
+                over.isRehearsal()
+                        ? measured
+                        : over.needsReader()
+                                ? rounds.withWords(over.mockRound(), measured, marks.points())
+                                : stored(session, user)
+                                        .or(() -> withoutRound(over, marks))
+                                        .map(result -> asStored(measured, marks, result))
+                                        .orElse(measured),
                 onward,
                 fix,
                 onward.isEmpty() && fix.isEmpty() ? user.next().now() : Optional.empty(),
@@ -150,7 +156,7 @@ public record DesignDebrief(
                         row -> OF_THE_DESIGN.contains(row.topic()) && row.flaw().isPresent());
     }
 
-    private static DebriefView shared(DesignSession over, DesignScorecard marks) {
+    private static DebriefView shared(DesignSession over, DesignScorecard marks, LessonProgress lessons) {
         List<ScoreRow> rows = new ArrayList<>();
         marks.rows()
                 .forEach(row -> rows.add(new ScoreRow(row.topic().label(), row.points(), row.most(), row.measured())));
@@ -158,6 +164,12 @@ public record DesignDebrief(
                 ? "Only your estimates count until you have a design that works, and the math behind it."
                 : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
         List<Link> links = new ArrayList<>();
+        Slug design = over.interview().slug();
+        lessons.catalog()
+                .worked(design)
+                .ifPresent(worked -> links.add(new Link("Read a worked design", worked.address(), "")));
+        lessons.about(new ExerciseId(SystemDesignType.KIND, design))
+                .ifPresent(lesson -> links.add(new Link("Lesson: " + lesson.title(), lesson.address(), "")));
         over.interview().system().ifPresent(slug -> links.add(new Link("Break a real one", "/systems/" + slug, "")));
         links.add(new Link(
                 "Try again with new numbers",
@@ -172,7 +184,7 @@ public record DesignDebrief(
                                 flaw.measured(),
                                 flaw.advice())),
                 result(over, marks),
-                marks.works() || over.isRepair() ? marks.withheld() : rest,
+                marks.works() || over.isRepair() || over.isRehearsal() ? marks.withheld() : rest,
                 DebriefView.guess(over.guess()),
                 rows,
                 links);

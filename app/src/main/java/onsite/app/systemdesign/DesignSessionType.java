@@ -11,6 +11,7 @@ import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.models.StoredRemark;
+import onsite.app.practice.LessonProgress;
 import onsite.app.rounds.RoundState;
 import onsite.app.session.EventCodec;
 import onsite.app.session.Session;
@@ -109,13 +110,20 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 .map(WalkthroughQuiz.Question::id)
                 .toList();
         String slug = interview.slug().text();
+        LessonProgress lessons = app.lessons(user);
+        boolean hasReadFirst = !lessons.practiced().isDone(exercise.id())
+                && lessons.catalog()
+                        .worked(interview.slug())
+                        .filter(lessons::isFinished)
+                        .isPresent();
         return round -> {
             // A round that predates readers still relies on the multiple-choice questions.
             boolean reader =
                     round(user, round).filter(it -> !it.plan().rubrics()).isEmpty();
             List<String> graded = reader ? List.of() : questions;
-            return List.of(new Begin(
-                    slug, Optional.of(level), numbers, String.valueOf(seed), true, graded, round, "", "", reader));
+            var begin = new Begin(
+                    slug, Optional.of(level), numbers, String.valueOf(seed), true, graded, round, "", "", reader);
+            return hasReadFirst ? List.of(begin, new DesignEvent.Rehearse()) : List.of(begin);
         };
     }
 
@@ -160,7 +168,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 ? new DesignInterviewActions(app, simulations).end(session)
                 : session;
         String title = "Debrief: " + session.state().interview().title();
-        var view = DesignDebrief.of(measured, user, app.rooms().apply(user.person()), onward);
+        var view = DesignDebrief.of(measured, user, app.rooms().apply(user.person()), onward, app.lessons(user));
         app.show(request, "systemdesign/debrief", title, Section.MOCK, view);
     }
 }

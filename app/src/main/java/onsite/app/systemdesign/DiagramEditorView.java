@@ -23,14 +23,12 @@ import onsite.simulation.design.ComponentKind;
 
 /// The view model of the design editor: the diagram, its cost, and its unmet requirements.
 ///
-/// @param at the name of the selected component
+/// @param at the name of the selected component or arrow
 /// @param drawing empty if the design is invalid
 /// @param mistakes its validation errors
 public record DiagramEditorView(
         DesignSession now, List<Shape> shapes, String at, Optional<CandidateDesign> drawing, List<String> mistakes) {
     private static final Set<String> CALLERS = Set.of("balancer", "service", "sockets", "worker", "queue");
-
-    private static final Set<String> STORES = Set.of("database", "index", "storage", "external");
 
     /// @param hint empty unless the interviewer has pointed this out
     public record Requirement(String says, boolean met, String hint) {}
@@ -100,6 +98,17 @@ public record DiagramEditorView(
         return shapes.stream().filter(shape -> shape.name().equals(at)).findFirst();
     }
 
+    /// A call with the component that makes it.
+    public record Connection(String from, Arrow arrow) {}
+
+    public Optional<Connection> selectedCall() {
+        return shapes.stream()
+                .flatMap(shape -> shape.arrows().stream().map(arrow -> new Connection(shape.name(), arrow)))
+                .filter(call ->
+                        DesignCanvas.arrow(call.from(), call.arrow().to()).equals(at))
+                .findFirst();
+    }
+
     /// The likely caller of the next component: the selected one, or else the last that isn't just a store.
     public String caller() {
         return selected()
@@ -109,13 +118,6 @@ public record DiagramEditorView(
                 .or(() -> shapes.reversed().stream().findFirst())
                 .map(Shape::name)
                 .orElse("");
-    }
-
-    /// Whether the selected component calls others, or is of a kind that usually does.
-    public boolean isCaller() {
-        return selected()
-                .filter(it -> !it.arrows().isEmpty() || !STORES.contains(it.setting("kind")))
-                .isPresent();
     }
 
     /// The components that the selected one can call.
@@ -186,7 +188,7 @@ public record DiagramEditorView(
         };
         return new Price(
                 kind.id(),
-                note,
+                speeds.effect(kind).map(effect -> "each call " + effect).orElse(note),
                 SimulationUnitFormat.time(seconds),
                 isFree ? "" : SimulationUnitFormat.rate(kind.slots() / seconds),
                 isFree ? "free" : MetricFormat.dollars(kind.dollars()));

@@ -3,6 +3,7 @@ package onsite.app.systemdesign;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.drawing.DesignCanvas;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
 import onsite.design.DiagramEditor;
@@ -50,9 +51,20 @@ final class DiagramFormEdits {
         return switch (text(context, "what")) {
             case "remove" -> new Edited(DiagramEditor.remove(text, at), "");
             case "connect" -> new Edited(DiagramEditor.connect(text, at, text(context, "to")), at);
-            case "call" -> new Edited(call(context, text, at), at);
+            case "link" ->
+                new Edited(linked(text, at, text(context, "to")), DesignCanvas.arrow(at, text(context, "to")));
+            case "call" -> new Edited(call(context, text, at), DesignCanvas.arrow(at, text(context, "to")));
             default -> settings(context, text, at);
         };
+    }
+
+    /// Adds a call unless it exists.
+    private static String linked(String text, String from, String to) {
+        boolean exists = DiagramShapeExtractor.of(text).orElse(List.of()).stream()
+                .filter(shape -> shape.name().equals(from))
+                .anyMatch(shape ->
+                        shape.arrows().stream().anyMatch(arrow -> arrow.to().equals(to)));
+        return exists ? text : DiagramEditor.connect(text, from, to);
     }
 
     private static Edited settings(Context context, String old, String at) {
@@ -75,6 +87,16 @@ final class DiagramFormEdits {
         text = DiagramEditor.setCall(text, at, to, "required", waits.equals("optional") ? "false" : "");
         for (String key : List.of("for", "share", "timeout", "fallback")) {
             text = DiagramEditor.setCall(text, at, to, key, text(context, key));
+        }
+        if (context.formParam("retries") == null) {
+            return text;
+        }
+        // The other settings of a retry are mistakes without one.
+        boolean retries = !text(context, "retries").isEmpty();
+        for (String key : retries
+                ? List.of("retries", "key", "backoff")
+                : List.of("retries", "key", "backoff", "jitter", "budget")) {
+            text = DiagramEditor.setCall(text, at, to, key, retries || key.equals("key") ? text(context, key) : "");
         }
         return text;
     }

@@ -20,12 +20,16 @@ final class SimulationExplainer {
     private SimulationExplainer() {}
 
     static String of(SimulationResult run, Bottleneck bottleneck) {
+        if (run.misses().stream().anyMatch(miss -> miss.measure() == ObjectiveViolation.Measure.TWICE)) {
+            return "A call that timed out can still take effect. A retry needs key: true, and a fallback can't know the key.";
+        }
         if (bottleneck.isFull()) {
             return full(run, bottleneck);
         }
         if (!run.misses().isEmpty()) {
             ObjectiveViolation miss = run.misses().getFirst();
             return miss.measure() == ObjectiveViolation.Measure.ERRORS
+                            || miss.measure() == ObjectiveViolation.Measure.UNRECORDED
                     ? failures(run, miss, bottleneck)
                     : slowest(SlowestComponent.of(run.architecture(), miss));
         }

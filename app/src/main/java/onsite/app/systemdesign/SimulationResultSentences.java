@@ -27,6 +27,8 @@ final class SimulationResultSentences {
     /// Whether the design states an objective or a budget. Otherwise, it only has to keep up with the load.
     static boolean hasObjective(Architecture architecture) {
         return architecture.budget().isPresent()
+                || architecture.components().values().stream()
+                        .anyMatch(part -> part.effect().isPresent())
                 || architecture.requests().stream()
                         .anyMatch(kind -> !kind.objective().equals(Objective.KEEP_UP));
     }
@@ -87,6 +89,9 @@ final class SimulationResultSentences {
             case DONE ->
                 "it took %s instead of %s until 99%% of %s had finished all their work"
                         .formatted(time(miss.measured()), time(miss.limit()), name);
+            case TWICE -> "%s %s took effect twice".formatted(digits(miss.measured()), name);
+            case UNRECORDED ->
+                "%s %s took effect, but were reported as failed".formatted(digits(miss.measured()), name);
             case BACKLOG ->
                 "%s %s arrived per second, but only %s finished"
                         .formatted(digits(miss.limit()), name, digits(miss.measured()));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
+import onsite.app.drawing.ThroughputChart;
 import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignSession;
 import onsite.design.DesignSession.DiveRun;
@@ -22,14 +23,14 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
 
     /// `good`, `bad`, or empty if there was no objective to meet.
     public String tone() {
-        return dive.isGrowth() ? "" : now.failed(run) ? "bad" : "good";
+        return dive.isGrowth() ? "" : now.failed(dive, run) ? "bad" : "good";
     }
 
     public String headline() {
         if (dive.isGrowth()) {
             return "Bottleneck: " + MetricFormat.label(run.outcome().bottleneck());
         }
-        return !run.unmet().isEmpty() ? "Something is missing" : now.failed(run) ? "Objective missed" : "It held";
+        return !run.unmet().isEmpty() ? "Something is missing" : now.failed(dive, run) ? "Objective missed" : "It held";
     }
 
     public String summary() {
@@ -39,7 +40,7 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
                     .orElse("It maxes out at "
                             + MetricFormat.count(run.outcome().capacity()) + " requests a second.");
         }
-        String clause = MetricFormat.clause(dive, run.outcome(), now.interview().objectives(), now.scale());
+        String clause = MetricFormat.clause(dive, run.outcome(), now.interview().objectives(dive), now.scale());
         return run.unmet().isEmpty() ? MetricFormat.sentence(clause) : run.unmet();
     }
 
@@ -59,7 +60,7 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
 
     /// One measurement, beside the candidate's prediction and the objective.
     private Optional<Row> row(DeepDiveQuestion.Measure measure) {
-        ServiceObjectives goals = now.interview().objectives();
+        ServiceObjectives goals = now.interview().objectives(dive);
         Optional<DeepDiveQuestion.Prediction> prediction = dive.predict().stream()
                 .filter(each -> each.measure() == measure)
                 .findFirst();
@@ -68,8 +69,10 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
                 .filter(each -> !dive.isGrowth() && goals.of(each).isPresent())
                 .filter(each -> each != ServiceObjective.Measure.FRESHNESS
                         || run.outcome().freshness() > 0);
+        boolean isRepeated =
+                measure == DeepDiveQuestion.Measure.TWICE && run.outcome().twice() > 0;
         return Optional.ofNullable(MetricFormat.words(run.outcome()).get(measure.id()))
-                .filter(_ -> prediction.isPresent() || goal.isPresent())
+                .filter(_ -> prediction.isPresent() || goal.isPresent() || isRepeated)
                 .map(measured -> new Row(
                         measure.label(),
                         prediction
@@ -78,8 +81,9 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
                         measured,
                         goal.flatMap(goals::of)
                                 .map(each -> "Under " + each.under().replaceFirst("(?<=\\d)(?=m?s$)", " "))
-                                .orElse(""),
-                        goal.filter(each -> !run.outcome().meets(goals, each, now.scale()))
-                                .isPresent()));
+                                .orElse(measure == DeepDiveQuestion.Measure.TWICE ? "Never" : ""),
+                        isRepeated
+                                || goal.filter(each -> !run.outcome().meets(goals, each, now.scale()))
+                                        .isPresent()));
     }
 }

@@ -6,6 +6,7 @@
   <tr><td><code>{to: a, for: KIND}</code>, <code>{to: a, share: 0.3}</code></td><td>A call for only some requests</td></tr>
   <tr><td><code>{to: a, timeout: 50ms, required: false}</code></td><td>Gives up, and goes on without the answer@if(sketch). A request can't go on without its data@endif</td></tr>
   <tr><td><code>{to: a, fallback: b}</code></td><td>Asks another part if the call fails</td></tr>
+  <tr><td><code>{to: a, timeout: 2s, retries: 2, key: true}</code></td><td>Tries again, with the same idempotency key</td></tr>
   @if(sketch)
   <tr><td><code>requests: {KIND: {entry: cdn}}</code></td><td>Where one kind of request begins, if not at <code>entry</code></td></tr>
   @else

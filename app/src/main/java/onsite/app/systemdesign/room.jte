@@ -59,10 +59,9 @@
     @elseif(now.step() == DesignPhase.DESIGN)
     @template.systemdesign.board(board = view.board(), address = view.address())
     <div class="extras">
-      @template.systemdesign.calls(board = view.board(), address = view.address())
       @template.systemdesign.parts(prices = view.board().prices())
       <details class="more"><summary>Your design as text</summary>
-        <form method="post" action="${view.address()}/draw" data-parts="canvas calls needs" data-live="true" id="text-form" class="stack">
+        <form method="post" action="${view.address()}/draw" data-parts="canvas needs" data-live="true" id="text-form" class="stack">
           <textarea id="drawing" name="text" class="code" rows="12" wrap="off" spellcheck="false" autocomplete="off" aria-label="Your design as text" placeholder="entry: web&#10;components:&#10;  web: {kind: service, machines: 2}">${now.drawing()}</textarea>
           <p class="hint-line">Kinds of request: ${String.join(", ", view.board().kinds())}. <button class="small without-script">Draw it</button></p>
         </form>

@@ -1,5 +1,5 @@
 @import onsite.app.editor.ResultView
 @import onsite.app.threads.InterleavingFigure
 @param InterleavingFigure view
-@param ResultView<?> page
-@template.threads.order(table = view.table(), language = page.stored().submission().language().id())
+@param ResultView<?> page = null
+@template.threads.order(table = view.table(), language = page == null ? "plain" : page.stored().submission().language().id())

@@ -42,6 +42,7 @@ public final class Assets {
             "assisted.css",
             "speaking.css",
             "teaching.css",
+            "lesson.css",
             "career.css",
             "people.css");
 
@@ -54,6 +55,7 @@ public final class Assets {
             "search.js",
             "submitting.js",
             "interview.js",
+            "connecting.js",
             "incident.js",
             "shop-line.js",
             "editor.js",
@@ -99,6 +101,7 @@ public final class Assets {
             "breathing.js",
             "submission.js",
             "story.js",
+            "lesson.js",
             "system.js",
             "pattern.js",
             "write.js",

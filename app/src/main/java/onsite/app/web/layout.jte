@@ -21,7 +21,7 @@
 <link rel="stylesheet" href="${url}">
 @endfor
 <script src="${chrome.assets().url("early.js")}"></script>
-@if(bench || "submission.js".equals(script) || "session.js".equals(script) || "shared-round.js".equals(script) || "system.js".equals(script) || "reviewing.js".equals(script) || "assisted.js".equals(script))
+@if(bench || "submission.js".equals(script) || "session.js".equals(script) || "shared-round.js".equals(script) || "system.js".equals(script) || "lesson.js".equals(script) || "reviewing.js".equals(script) || "assisted.js".equals(script))
 <script type="importmap" nonce="${chrome.nonce()}">${chrome.assets().importMap()}</script>
 @for(String url : chrome.assets().moduleUrls())
 <link rel="modulepreload" href="${url}">

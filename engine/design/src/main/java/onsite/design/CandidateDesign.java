@@ -1,7 +1,9 @@
 package onsite.design;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,7 +74,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 design = design.with(each.with(new CacheModel.Hits(0)));
             }
         }
-        design = CallsByRequestType.split(design, rates);
+        design = CallsByRequestType.split(withSharedEffects(design), rates);
         List<RequestPathRequirement> unmet = new ArrayList<>();
         for (int i = 0; i < interview.requests().size(); i++) {
             RequestType type = interview.requests().get(i);
@@ -118,7 +120,41 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                         .filter(_ -> isCache && drawn.allCalls().findAny().isPresent()),
                 part.calls(),
                 part.misses(),
+                speeds.effect(kind).map(_ -> drawn.name()),
                 Optional.of(kind.dollars()));
+    }
+
+    /// Each part has an effect of its own, because two in a row do different things. A fallback does the same
+    /// thing as the part that it stands in for.
+    private static Architecture withSharedEffects(Architecture drawn) {
+        Architecture design = drawn;
+        for (Call call : drawn.components().values().stream()
+                .flatMap(Component::allCalls)
+                .toList()) {
+            Optional<String> effect =
+                    effectsFrom(design, call.to()).stream().findFirst().flatMap(Component::effect);
+            Optional<String> fallback = call.patience().fallback().filter(_ -> effect.isPresent());
+            for (Component other : fallback.isPresent() ? effectsFrom(design, fallback.get()) : List.<Component>of()) {
+                design = design.with(other.withEffect(effect));
+            }
+        }
+        return design;
+    }
+
+    /// The parts with an effect that a call to this one can reach, callers first.
+    private static List<Component> effectsFrom(Architecture design, String name) {
+        Set<String> reached = new LinkedHashSet<>();
+        var open = new ArrayDeque<>(List.of(name));
+        while (!open.isEmpty()) {
+            String next = open.remove();
+            if (reached.add(next)) {
+                design.component(next).allCalls().forEach(call -> open.add(call.to()));
+            }
+        }
+        return reached.stream()
+                .map(design::component)
+                .filter(each -> each.effect().isPresent())
+                .toList();
     }
 
     /// Returns a component's queue capacity. Further requests are rejected.

@@ -13,7 +13,8 @@ public record ComponentServiceTimes(List<Known> known) {
     ///
     /// @param takes the mean service time in milliseconds
     /// @param hits the cache hit rate
-    public record Known(String kind, Optional<Double> takes, Optional<Double> hits) {
+    /// @param effect what a call does that mustn't happen twice, to follow "Each call": `charges a card`
+    public record Known(String kind, Optional<Double> takes, Optional<Double> hits, Optional<String> effect) {
         public Known {
             RequestPathRequirement.kind(kind);
         }
@@ -37,6 +38,10 @@ public record ComponentServiceTimes(List<Known> known) {
     public double hits(ComponentKind kind) {
         return of(kind).flatMap(Known::hits)
                 .orElse(kind == ComponentKind.CACHE ? 0.9 : kind == ComponentKind.MEMORY ? 0.5 : 0);
+    }
+
+    public Optional<String> effect(ComponentKind kind) {
+        return of(kind).flatMap(Known::effect);
     }
 
     private Optional<Known> of(ComponentKind kind) {

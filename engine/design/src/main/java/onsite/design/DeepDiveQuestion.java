@@ -1,6 +1,7 @@
 package onsite.design;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.KebabCaseEnum;
@@ -47,6 +48,7 @@ public record DeepDiveQuestion(
         BOTTLENECK("Maxes out first", ""),
         CAPACITY("Maxes out at", ""),
         LOAD("Requests sent", "a load of"),
+        TWICE("Done twice", "duplicates at"),
         WORDS("", "");
 
         private final String label;
@@ -80,6 +82,8 @@ public record DeepDiveQuestion(
     /// @param start the fraction of the peak load before the event; all of it if empty
     /// @param load the traffic growth, such as `10x`
     /// @param retries the number of client retries
+    /// @param lasts how long until `set` is undone, such as `10s`; for the rest of the run if empty
+    /// @param done the freshness objective during this fault, if it's more lenient than usual
     public record Event(
             Optional<String> at,
             Optional<String> component,
@@ -91,14 +95,32 @@ public record DeepDiveQuestion(
             Optional<String> unless,
             Optional<Double> start,
             Optional<String> load,
-            Optional<Integer> retries) {}
+            Optional<Integer> retries,
+            Optional<String> lasts,
+            Optional<String> done) {
+        /// Seconds.
+        double duration() {
+            return lasts.map(Event::seconds).orElse(Double.POSITIVE_INFINITY);
+        }
+
+        /// Seconds that a design gets to catch up after a fault that ends.
+        double recovery() {
+            return Math.max(duration(), done.map(Event::seconds).orElse(0.0));
+        }
+
+        static double seconds(String text) {
+            return UnitCalculator.calculate(text, Map.of()).inBaseUnits();
+        }
+    }
 
     /// The change that an event makes to a component.
     ///
     /// @param hits 0 to flush the cache
     /// @param servers 0 if it hangs, 1 if one of its servers has a hot key
     /// @param errors the fraction of its keys that a cache loses. With `hits`, caches without a backing store fail
-    public record Setting(Optional<Double> hits, Optional<Integer> servers, Optional<Double> errors) {}
+    /// @param slower how many times as long each request takes
+    public record Setting(
+            Optional<Double> hits, Optional<Integer> servers, Optional<Double> errors, Optional<Double> slower) {}
 
     public record Reply(List<String> to, String say) {
         public Reply {

@@ -112,5 +112,8 @@ public sealed interface DesignEvent {
     /// @param points for lists; empty if the interview ended without a measurement
     record End(String points) implements DesignEvent {}
 
+    /// Follows [Begin] if the candidate read the worked design before their first interview.
+    record Rehearse() implements DesignEvent {}
+
     record Guess(Grade guess) implements DesignEvent {}
 }

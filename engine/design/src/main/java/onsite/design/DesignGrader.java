@@ -69,8 +69,10 @@ final class DesignGrader {
 
     private String praise(Topic topic) {
         boolean repaired = over.interview().faults().stream()
-                .flatMap(dive -> over.runs().first(dive).stream())
-                .anyMatch(over::failed);
+                .anyMatch(dive -> over.runs()
+                        .first(dive)
+                        .filter(run -> over.failed(dive, run))
+                        .isPresent());
         if (topic == Topic.FAULTS
                 && over.interview().deepDives().stream()
                         .anyMatch(dive -> !dive.isGrowth()

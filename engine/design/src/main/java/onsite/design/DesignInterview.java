@@ -80,6 +80,18 @@ public record DesignInterview(
                 .toList();
     }
 
+    /// The objectives during a deep dive, which may allow more time to finish.
+    public ServiceObjectives objectives(DeepDiveQuestion dive) {
+        return dive.event()
+                .flatMap(DeepDiveQuestion.Event::done)
+                .map(limit -> new ServiceObjectives(
+                        objectives.latency(),
+                        objectives.errors(),
+                        Optional.of(new ServiceObjective(Optional.empty(), Optional.empty(), limit, Optional.empty())),
+                        objectives.cost()))
+                .orElse(objectives);
+    }
+
     public Optional<DeepDiveQuestion> dive(String id) {
         return deepDives.stream().filter(dive -> dive.id().equals(id)).findFirst();
     }

@@ -226,6 +226,10 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 at.of(type, "rate").built(() -> UnitCalculator.calculate(type.rate(), names));
             }
         });
+        whole.deepDives().stream().flatMap(dive -> dive.event().stream()).forEach(event -> {
+            event.lasts().ifPresent(time -> at.of(event, "lasts").built(() -> DeepDiveQuestion.Event.seconds(time)));
+            event.done().ifPresent(time -> at.of(event, "done").built(() -> DeepDiveQuestion.Event.seconds(time)));
+        });
         if (whole.estimates().stream().filter(Estimate::load).count() != 1) {
             at.of(whole, "estimates").mistake("exactly one estimate needs load: true");
         }

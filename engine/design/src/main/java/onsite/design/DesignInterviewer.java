@@ -261,7 +261,7 @@ final class DesignInterviewer {
                 : !run.unmet().isEmpty()
                         ? "That run doesn't count, because something is missing. " + run.unmet()
                         : failed ? dive.missed().orElse("It didn't hold. What would you change?") : "It held.";
-        String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(), scale));
+        String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(dive), scale));
         String explain = dive.isGrowth()
                 ? " Tell me why that part runs out first, and what you'd do about it."
                 : !run.unmet().isEmpty()

@@ -22,6 +22,8 @@ public record DesignScorecard(
         Optional<Grade> vote,
         boolean works,
         String withheld) {
+    private static final String REHEARSED =
+            "You read the worked design first, so this interview gets no vote. The next one will.";
 
     /// Score categories, in order of preference for the headline.
     public enum Topic {
@@ -71,7 +73,11 @@ public record DesignScorecard(
 
     /// @param over a finished interview, whose final design was measured if it can run
     public static DesignScorecard of(DesignSession over) {
-        return new DesignGrader(over).marks();
+        DesignScorecard marks = new DesignGrader(over).marks();
+        return over.isRehearsal()
+                ? new DesignScorecard(
+                        marks.rows, marks.headline, marks.weakest, Optional.empty(), marks.works, REHEARSED)
+                : marks;
     }
 
     public int points() {

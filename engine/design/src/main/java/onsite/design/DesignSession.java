@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.catalog.yaml.ErrorSink;
+import onsite.coach.memory.Rating;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
@@ -42,6 +43,7 @@ public final class DesignSession implements SessionState {
 
     private DesignPhase step = DesignPhase.CLARIFY;
     private String drawing;
+    private boolean isRehearsal;
     private Instant latest;
     private Optional<Known> beforeDrawing = Optional.empty();
     private Optional<DiveRun> atPeak = Optional.empty();
@@ -127,6 +129,7 @@ public final class DesignSession implements SessionState {
             }
             case DesignEvent.Measure measure -> measured.putAll(measure.outcomes());
             case DesignEvent.End ended -> end = Optional.of(ended);
+            case DesignEvent.Rehearse _ -> isRehearsal = true;
             case DesignEvent.Guess guessed -> guess = Optional.of(guessed.guess());
         }
     }
@@ -225,7 +228,8 @@ public final class DesignSession implements SessionState {
         runs.add(dive.get(), run, () -> fitted(dive.get()));
         current = dive;
         step = DesignPhase.DEEP_DIVE; // where its result is shown
-        interviewer.comment(dive.get(), run, failed(run), needsReader() && (failed(run) || !isAnswered(dive.get())));
+        boolean failed = failed(dive.get(), run);
+        interviewer.comment(dive.get(), run, failed, needsReader() && (failed || !isAnswered(dive.get())));
     }
 
     /// Rewords a deep dive to match the current design.
@@ -256,6 +260,11 @@ public final class DesignSession implements SessionState {
         return practice;
     }
 
+    /// Whether the candidate read the worked design first, so that they get no vote.
+    public boolean isRehearsal() {
+        return isRehearsal;
+    }
+
     /// Whether its vote waits for a reader. False for repairs, and for interviews that predate readers.
     public boolean needsReader() {
         return first.reader();
@@ -266,20 +275,20 @@ public final class DesignSession implements SessionState {
         SimulationOutcome outcome = run.outcome();
         return dive.isGrowth()
                 ? scale.fill(DesignInterviewer.BOTTLENECK, MetricFormat.words(outcome))
-                : (failed(run) ? "It didn't hold. " : "It held. ")
+                : (failed(dive, run) ? "It didn't hold. " : "It held. ")
                         + (run.unmet().isEmpty()
                                 ? MetricFormat.sentence(
-                                        MetricFormat.clause(dive, outcome, interview.objectives(), scale))
+                                        MetricFormat.clause(dive, outcome, interview.objectives(dive), scale))
                                 : run.unmet());
     }
 
-    public boolean failed(DiveRun run) {
-        return !run.unmet().isEmpty() || !run.outcome().survives(interview.objectives(), scale);
+    public boolean failed(DeepDiveQuestion dive, DiveRun run) {
+        return !run.unmet().isEmpty() || !run.outcome().survives(interview.objectives(dive), scale);
     }
 
     /// Whether the design didn't survive the latest run of a deep dive.
     public boolean failed(DeepDiveQuestion dive) {
-        return last(dive).filter(this::failed).isPresent();
+        return last(dive).filter(run -> failed(dive, run)).isPresent();
     }
 
     public Optional<DiveRun> last(DeepDiveQuestion dive) {
@@ -476,7 +485,8 @@ public final class DesignSession implements SessionState {
     public SessionResult result() {
         DesignScorecard marks = DesignScorecard.of(this);
         Duration spent = Duration.ofMinutes(Math.clamp(used(latest).toMinutes(), 1, MINUTES_MAX));
-        return new SessionResult(marks.points(), marks.vote(), marks.headline(), marks.rating(), "", spent, latest);
+        Rating rating = isRehearsal && marks.rating() != Rating.AGAIN ? Rating.HARD : marks.rating();
+        return new SessionResult(marks.points(), marks.vote(), marks.headline(), rating, "", spent, latest);
     }
 
     public Instant began() {

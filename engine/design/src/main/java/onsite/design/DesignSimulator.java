@@ -59,8 +59,25 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         }
         Event event = dive.event().get();
         InjectedFault fault = InjectedFault.of(event, drawing.architecture(), interview, scale);
-        return run(
-                event.retries().map(fault::retried).orElse(fault), event.start().orElse(1.0));
+        InjectedFault retried = event.retries().map(fault::retried).orElse(fault);
+        return event.lasts().isPresent()
+                ? runUntilRecovered(retried, event)
+                : run(retried, event.start().orElse(1.0));
+    }
+
+    /// Runs a fault that ends, and the time that the design has to catch up. Everything from its start counts.
+    private SimulationOutcome runUntilRecovered(InjectedFault fault, Event event) {
+        double at = event.duration() / 4;
+        List<ScheduledChange> events = fault.hit().stream()
+                .<ScheduledChange>map(
+                        hit -> new ScheduledChange.Setting(at, event.duration(), hit.component(), hit.settings(), ""))
+                .toList();
+        SimulationResult run =
+                Simulation.run(fault.design().during(events, at, at + event.duration() + event.recovery()));
+        PhaseReport after = run.timeline().getLast().from() < at ? run.whole() : run.between(at, FOREVER);
+        SimulationOutcome outcome = outcome(InjectedFault.none(fault.design()), run, after, at);
+        // Work that's still waiting at the end has no time yet, so it isn't in the percentile.
+        return after.all().keepsUp() ? outcome : outcome.withFreshness(FOREVER);
     }
 
     /// Runs all the simulations that [DesignScorecard] needs for a final design.
@@ -153,7 +170,8 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
                         .map(part -> Math.rint(part.all().throughput()))
                         .toList(),
                 run.timeline().stream().map(part -> part.to() - part.from()).toList(),
-                drawing.cost());
+                drawing.cost(),
+                after.all().twice() / (after.to() - after.from()));
     }
 
     /// Returns the p99 time to finish all work, for the slowest request type. Work for a hung component is expected

@@ -166,6 +166,25 @@ public final class DiagramEditor {
         return drawn.text();
     }
 
+    /// Applies the changes under one key of another YAML text: mappings merge, and everything else replaces.
+    public static String patched(String text, String patch, String key) {
+        DiagramEditor drawn = of(text);
+        merge(drawn.root, child(parsed(patch), key));
+        return drawn.text();
+    }
+
+    private static void merge(MappingNode into, MappingNode changes) {
+        for (NodeTuple each : changes.getValue()) {
+            String key = word(each.getKeyNode());
+            if (each.getValueNode() instanceof MappingNode inner
+                    && value(into, key).orElse(null) instanceof MappingNode old) {
+                merge(old, inner);
+            } else {
+                put(into, key, each.getValueNode());
+            }
+        }
+    }
+
     /// Renames a component everywhere.
     public static String rename(String text, String old, String name) {
         DiagramEditor drawn = of(text);

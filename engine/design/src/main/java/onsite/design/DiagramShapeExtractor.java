@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.catalog.yaml.YamlValue;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -54,6 +55,23 @@ public final class DiagramShapeExtractor {
         /// Whether the caller fails if this call does.
         public boolean isRequired() {
             return YamlValue.truthOf(setting("required")).orElse(true);
+        }
+
+        /// Whether every attempt carries the same idempotency key.
+        public boolean isKeyed() {
+            return YamlValue.truthOf(setting("key")).orElse(false);
+        }
+
+        /// What happens when the call is slow or fails, such as `5ms, optional`; may be empty.
+        public String policy() {
+            String retries = setting("retries");
+            return Stream.of(
+                            setting("timeout"),
+                            retries.matches("0?") ? "" : retries + (retries.equals("1") ? " retry" : " retries"),
+                            isKeyed() ? "key" : "",
+                            isRequired() ? "" : "optional")
+                    .filter(word -> !word.isEmpty())
+                    .collect(Collectors.joining(", "));
         }
 
         /// Such as `click`, `98%` or `misses`; may be empty.

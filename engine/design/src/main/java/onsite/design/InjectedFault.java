@@ -58,6 +58,9 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         Setting set = event.set().get();
         ComponentKind kind = CandidateDesign.kind(
                 interview.reference().architecture().component(event.component().orElseThrow()));
+        if (set.slower().isPresent()) {
+            return slowed(design, kind, set.slower().get());
+        }
         if (set.hits().isPresent()) {
             Set<ComponentKind> kinds = new HashSet<>(
                     event.also().map(RequestPathRequirement::kinds).orElse(Set.of()));
@@ -152,6 +155,25 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 Optional.empty());
     }
 
+    /// Slows down the parts of a kind, except those that only serve as a fallback.
+    private static InjectedFault slowed(Architecture design, ComponentKind kind, double times) {
+        OfferedLoad demand = OfferedLoad.of(design);
+        List<Hit> hit = new ArrayList<>();
+        for (Component each : parts(design, it -> CandidateDesign.kind(it) == kind && demand.rate(it.name()) > 0)) {
+            Distribution slow =
+                    new Distribution.Exponential(times * each.service().mean());
+            hit.add(new Hit(
+                    each.name(),
+                    new ComponentOverrides(
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(slow),
+                            Optional.empty(),
+                            Optional.empty())));
+        }
+        return new InjectedFault(design, hit, Optional.empty());
+    }
+
     private static Optional<Component> busiestCache(Architecture design, Predicate<Component> which) {
         OfferedLoad demand = OfferedLoad.of(design);
         return parts(
@@ -225,6 +247,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 Optional.empty(),
                 steps,
                 List.of(),
+                Optional.empty(),
                 Optional.of(0.0));
         int slots = CandidateDesign.kind(cache).slots();
         Component one = cache.named(hot.to()).withServers(slots);

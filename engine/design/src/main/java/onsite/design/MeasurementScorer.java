@@ -18,6 +18,8 @@ final class MeasurementScorer {
     static final String DIVIDE =
             "Divide the requests per second by what one machine can do. That's how many machines you need.";
 
+    private static final String TWICE = "It did the same work twice.";
+
     /// Four of the five requirements are enough, because the interviewer may misunderstand one.
     private static final int QUESTIONS = 4;
 
@@ -42,6 +44,7 @@ final class MeasurementScorer {
 
     private boolean keepsUp() {
         return meets(Measure.ERRORS)
+                && peak.twice() == 0
                 && peak.capacity() >= peak.load()
                 && drawing.unmet(RequestPathRequirement.PEAK).isEmpty();
     }
@@ -54,7 +57,7 @@ final class MeasurementScorer {
         SimulationOutcome outcome = over.measured().get(dive.id());
         return outcome != null
                 && drawing.unmet(dive.id()).isEmpty()
-                && outcome.survives(interview.objectives(), over.scale());
+                && outcome.survives(interview.objectives(dive), over.scale());
     }
 
     private String clause(SimulationOutcome outcome) {
@@ -67,9 +70,11 @@ final class MeasurementScorer {
         Optional<RequestPathRequirement> unmet = drawing.unmet(RequestPathRequirement.PEAK);
         Flaw flaw = unmet.map(need -> missing(need, Optional.empty()))
                 .orElse(new Flaw(
-                        "It fell behind at the busiest hour.",
+                        peak.twice() > 0 ? TWICE : "It fell behind at the busiest hour.",
                         measured,
-                        "The busiest part was %s.".formatted(MetricFormat.label(peak.bottleneck())),
+                        peak.twice() > 0
+                                ? "A call that timed out can still take effect. Retry it with an idempotency key, and never somewhere else."
+                                : "The busiest part was %s.".formatted(MetricFormat.label(peak.bottleneck())),
                         over.latest()));
         return row(
                 Topic.PEAK,
@@ -120,7 +125,7 @@ final class MeasurementScorer {
                         "When %s, %s."
                                 .formatted(
                                         dive.happened(),
-                                        MetricFormat.clause(dive, outcome, interview.objectives(), over.scale())),
+                                        MetricFormat.clause(dive, outcome, interview.objectives(dive), over.scale())),
                         dive.strong(),
                         over.runs().first(dive).map(DiveRun::at).orElse(over.latest()),
                         Optional.of(dive)));
@@ -128,8 +133,11 @@ final class MeasurementScorer {
 
     /// A deep dive's own headline describes an outage, so a design that was only slow gets a different one.
     private String headline(DeepDiveQuestion dive, SimulationOutcome outcome) {
+        if (outcome.twice() > 0) {
+            return TWICE;
+        }
         boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
-                && outcome.meets(interview.objectives(), Measure.FRESHNESS, over.scale());
+                && outcome.meets(interview.objectives(dive), Measure.FRESHNESS, over.scale());
         return isOnlySlow
                 ? "It was too slow when " + dive.happened() + "."
                 : dive.headline().orElse("It failed when " + dive.happened() + ".");

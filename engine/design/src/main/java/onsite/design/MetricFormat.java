@@ -16,7 +16,8 @@ public final class MetricFormat {
                 "freshness", time(outcome.freshness()),
                 "bottleneck", label(outcome.bottleneck()),
                 "capacity", count(outcome.capacity()),
-                "load", count(outcome.load()));
+                "load", count(outcome.load()),
+                "twice", rate(outcome.twice()) + "/s");
     }
 
     /// `post-database` → `Post database`.
@@ -52,6 +53,11 @@ public final class MetricFormat {
         return Quantity.of(Math.rint(value / unit) * unit).toString();
     }
 
+    /// Like [#count], but a rare event doesn't round to zero.
+    private static String rate(double value) {
+        return value < 1 ? Quantity.of(value).toString() : count(value);
+    }
+
     /// Capitalizes a clause and adds a period.
     public static String sentence(String clause) {
         return HumanFormat.capitalize(clause) + ".";
@@ -71,6 +77,11 @@ public final class MetricFormat {
 
     /// Summarizes a run's most important result as a clause: `54% of requests failed`.
     public static String clause(SimulationOutcome outcome, ServiceObjectives goals, ScaleParameters scale) {
+        if (outcome.twice() > 0) {
+            return outcome.twice() < 1.5
+                    ? "some requests took effect twice"
+                    : count(outcome.twice()) + " requests a second took effect twice";
+        }
         if (!outcome.meets(goals, ServiceObjective.Measure.ERRORS, scale)) {
             return share(outcome.errors()).toLowerCase(Locale.ROOT) + " of requests failed";
         }

@@ -22,7 +22,7 @@ public final class PredictionComparison {
         SimulationOutcome outcome = run.outcome();
         double predicted = number(typed, prediction.measure());
         double within = number(prediction.within().orElse("2").replaceAll("[^0-9.]", ""), Measure.ERRORS);
-        ServiceObjectives goals = now.interview().objectives();
+        ServiceObjectives goals = now.interview().objectives(dive);
         return switch (prediction.measure()) {
             case BOTTLENECK ->
                 typed.equals(outcome.bottleneck())
@@ -45,6 +45,9 @@ public final class PredictionComparison {
                                         .orElse(0.0);
             case CAPACITY -> isWithin(predicted, outcome.capacity(), within);
             case LOAD -> isWithin(predicted, outcome.load(), within);
+            case TWICE ->
+                isWithin(predicted, outcome.twice(), within)
+                        || (predicted > 0 && outcome.twice() > 0 && Math.max(predicted, outcome.twice()) <= 1);
             case WORDS -> false;
         };
     }

@@ -134,7 +134,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
     }
 
     /// Returns the value in base units: bytes and seconds.
-    double inBaseUnits() {
+    public double inBaseUnits() {
         return value * factor();
     }
 

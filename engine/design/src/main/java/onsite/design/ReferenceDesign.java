@@ -20,8 +20,10 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
         String text = interview.reference().text();
         Architecture design = read(text, interview, scale).architecture();
         List<OfferedLoad> demands = new ArrayList<>(List.of(OfferedLoad.of(design)));
+        // During a fault that ends and has a deadline of its own, work may pile up.
         for (DeepDiveQuestion dive : interview.faults()) {
             dive.event()
+                    .filter(event -> event.lasts().isEmpty() || event.done().isEmpty())
                     .map(event -> InjectedFault.of(event, design, interview, scale))
                     .ifPresent(fault -> demands.add(OfferedLoad.of(fault.afterward())));
         }

@@ -80,7 +80,7 @@ public final class SampleDesignVerifier {
         for (DeepDiveQuestion dive : interview.faults()) {
             SimulationOutcome outcome = trial.run(dive);
             boolean shouldFail = fails.equals(Optional.of(dive.id()));
-            if (outcome.survives(interview.objectives(), scale) == shouldFail) {
+            if (outcome.survives(interview.objectives(dive), scale) == shouldFail) {
                 complain(file, (shouldFail ? "it survives " : "it fails in ") + dive.id(), outcome);
             }
         }

@@ -15,6 +15,7 @@ import java.util.Map;
 /// @param served successful requests per second, in each interval of the run
 /// @param seconds the length of each interval
 /// @param cost dollars per month
+/// @param twice requests per second that took effect more than once
 public record SimulationOutcome(
         double event,
         double load,
@@ -26,11 +27,17 @@ public record SimulationOutcome(
         Map<String, Double> busy,
         List<Double> served,
         List<Double> seconds,
-        double cost) {
+        double cost,
+        double twice) {
     public SimulationOutcome {
         busy = Map.copyOf(busy);
         served = List.copyOf(served);
         seconds = List.copyOf(seconds);
+    }
+
+    SimulationOutcome withFreshness(double changed) {
+        return new SimulationOutcome(
+                event, load, errors, latency, changed, bottleneck, capacity, busy, served, seconds, cost, twice);
     }
 
     public double of(ServiceObjective.Measure measure) {
@@ -52,9 +59,10 @@ public record SimulationOutcome(
         return goals.of(measure).map(goal -> of(measure) <= goal.limit(scale)).orElse(true);
     }
 
-    /// Whether it met every objective except cost, which an event doesn't change.
+    /// Whether it met every objective except cost, which an event doesn't change, and did nothing twice.
     public boolean survives(ServiceObjectives goals, ScaleParameters scale) {
-        return meets(goals, ServiceObjective.Measure.LATENCY, scale)
+        return twice == 0
+                && meets(goals, ServiceObjective.Measure.LATENCY, scale)
                 && meets(goals, ServiceObjective.Measure.ERRORS, scale)
                 && meets(goals, ServiceObjective.Measure.FRESHNESS, scale);
     }

@@ -29,7 +29,7 @@ class DesignSessionTest {
     @Test
     void whenEverybodyGaveUpTheLatencyIsOverTwoSeconds() {
         var drowned = new SimulationOutcome(
-                0, 7_000, 1, Double.POSITIVE_INFINITY, 0, "db", 100, Map.of(), List.of(), List.of(), 0);
+                0, 7_000, 1, Double.POSITIVE_INFINITY, 0, "db", 100, Map.of(), List.of(), List.of(), 0, 0);
         assertThat(MetricFormat.words(drowned)).containsEntry("latency", "over 2 s");
     }
 
@@ -150,8 +150,8 @@ class DesignSessionTest {
     @CsvSource({"20, true", "20 ms, true", "0.02 s, true", "15ms, true", "200, false", "fast, false"})
     void aPredictionCanHaveAnyUnit(String typed, boolean close) {
         DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
-        var outcome =
-                new SimulationOutcome(-1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(), 500);
+        var outcome = new SimulationOutcome(
+                -1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(), 500, 0);
         var run = new DesignSession.DiveRun(Map.of("latency", typed), outcome, "", Instant.EPOCH);
         assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isEqualTo(close);

@@ -85,7 +85,7 @@ class UnearnedPointsTest {
     @Test
     void failuresDontMakeAnyP99Right() {
         DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
-        var outcome = new SimulationOutcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
+        var outcome = new SimulationOutcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1, 0);
         var run = new DesignSession.DiveRun(Map.of("latency", "1000"), outcome, "", Instant.EPOCH);
         assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isFalse();
@@ -94,7 +94,7 @@ class UnearnedPointsTest {
     @Test
     void aQuestionAboutTheDelayGetsTheDelay() {
         DesignInterview feed = Candidate.interview("news-feed");
-        var outcome = new SimulationOutcome(1, 470, 0, 0.027, 1.25, "web", 900, Map.of(), List.of(), List.of(), 1);
+        var outcome = new SimulationOutcome(1, 470, 0, 0.027, 1.25, "web", 900, Map.of(), List.of(), List.of(), 1, 0);
         assertThat(MetricFormat.clause(
                         feed.dive("celebrity").orElseThrow(),
                         outcome,

@@ -17,6 +17,7 @@ import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.labs.program.CodeRejectedException;
 import onsite.labs.program.LabCompiler;
+import onsite.labs.program.LabSource;
 import onsite.labs.search.FailureSearch;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
@@ -31,6 +32,7 @@ import onsite.workshop.sandbox.HostFailure;
 /// Samples are a few stories without injected faults, and a custom input is one [story][Story#json]. Each story counts
 /// as a test. A judgement's cases hold the story that's shown, the measurements, and the number of undecided stories.
 public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> workshop) implements Grader {
+    private static final String EXTENDED = "solution.py";
     private static final String STORY = "story";
     private static final String UNDECIDED = "undecided";
     private static final String VARIES = "The same story doesn't always end this way.";
@@ -49,11 +51,15 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
                 .getOrDefault(
                         lab.file(submission.language()),
                         submission.files().firstEntry().getValue());
+        // The editor sends one file. A lesson sends a broken version with the solution that it extends.
+        Optional<String> extended = Optional.ofNullable(submission.files().get(EXTENDED))
+                .filter(_ -> submission.files().size() > 1);
+        var source = new LabSource(submission.language(), lab.type(), text, extended);
         try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             LabResult result;
-            try (var judge = LabJudge.open(slot, stage, lab.source(submission.language(), text))) {
+            try (var judge = LabJudge.open(slot, stage, source)) {
                 LabJudge.FailureListener found = first -> {
                     slot.explain(judgement(submission, first, start));
                     return true;

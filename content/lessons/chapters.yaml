@@ -1,0 +1,13 @@
+# Lessons in learning order. One that isn't listed appears at the end.
+- name: Coding patterns
+  lessons: [hashing, two-pointers, sliding-window, prefix-sums, stacks, binary-search, intervals, linked-lists, trees, graphs, topological-sort, heaps, shortest-paths, union-find, backtracking, dynamic-programming, tries, bits]
+- name: Design concepts
+  lessons: [estimates, load-balancing, caching, cache-invalidation, sharding, queues, retries, rate-limiting]
+- name: Concurrency and distributed systems
+  lessons: [races-and-deadlocks, replication, consensus, idempotency, sagas]
+- name: Databases
+  lessons: [durability, indexes, isolation]
+- name: Production and object design
+  lessons: [timeouts, reading-metrics, next-requirement]
+- name: Behavioral rounds and offers
+  lessons: [telling-a-story, conflict-and-failure, project-deep-dive, reading-an-offer, negotiating]
