@@ -147,9 +147,8 @@ final class MirrorContacts implements Rules {
             } else if (data.isEmpty() ? books.strikes(thing, Mishap.EMPTY_PAGE) : thing.has(Mishap.EMPTY_PAGE)) {
                 break;
             } else if (entry.updatedAt < oldestAllowed) {
-                String message =
-                        "You listed %s again, but it's over an hour older than your last sync's latest change."
-                                .formatted(entry.id);
+                String message = "You listed %s again, but it's over an hour older than your last sync's latest change."
+                        .formatted(entry.id);
                 books.fail("listed-again", thing, message, exchange);
             }
             data.add(entry);

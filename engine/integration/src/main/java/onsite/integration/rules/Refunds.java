@@ -90,8 +90,9 @@ final class Refunds implements Rules {
         long total = paidOut.merge(payment, request.json().path("amount").asLong(), Long::sum);
         exchange.note("the bank has paid out %s of %s".formatted(total, thing.data()));
         if (total > thing.data()) {
-            String message = "You paid out %s for %s, but the customer paid only %s.";
-            books.fail("overpaid", thing, message.formatted(total, payment, thing.data()), exchange);
+            String message =
+                    "You paid out %s for %s, but the customer paid only %s.".formatted(total, payment, thing.data());
+            books.fail("overpaid", thing, message, exchange);
         }
         return Response.of(201, "status", "paid");
     }
@@ -274,8 +275,9 @@ final class Refunds implements Rules {
             long sum = refunded.getOrDefault(payment, 0L);
             long paid = paidOut.getOrDefault(payment, 0L);
             if (paid != sum) {
-                String message = "The refunds of %s add up to %s, but you had the bank pay out %s.";
-                books.fail("payouts", thing, message.formatted(payment, sum, paid));
+                String message = "The refunds of %s add up to %s, but you had the bank pay out %s."
+                        .formatted(payment, sum, paid);
+                books.fail("payouts", thing, message);
             }
             var balance = Message.object("id", payment, "amount", thing.data(), "refunded", sum);
             check(new Expectation("balance", "Reading " + payment, 200, balance), get("/payments/" + payment));

@@ -234,8 +234,9 @@ final class UploadArchive implements Rules {
         Exchange before = polls.put(backup, exchange.showResponse("processing check_after=" + seconds));
         long told = before == null ? 0 : Long.parseLong(before.response().field("check_after"));
         if (before != null && Duration.between(before.at(), exchange.at()).toMillis() < told * 1_000 - 500) {
-            String message = "You were told to wait %s seconds, but asked about %s sooner.";
-            books.fail("too-early", backup, message.formatted(told, PREFIX + backup.number()), before, exchange);
+            String message = "You were told to wait %s seconds, but asked about %s sooner."
+                    .formatted(told, PREFIX + backup.number());
+            books.fail("too-early", backup, message, before, exchange);
         }
         return Optional.of(Response.of(200, "status", "processing", "check_after", seconds));
     }
