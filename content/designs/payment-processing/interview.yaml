@@ -192,8 +192,7 @@ estimates:
       - {id: average, formula: requests / peak, say: "That's the average. What about the busiest hour?"}
       - {formula: requests / 4, say: "That's only the payments. What about the lookups?"}
   - {id: storage, label: Storage for 7 years, formula: payments * 2 KB * 2555, unit: TB, accept: [0.3, 3], expected: {junior: 5.11, senior: 51.1, staff: 204}}
-  - {id: waiting, label: Calls waiting for the provider at peak, formula: charges * 0.25 s, unit: calls, accept: [0.5, 2], expected: {junior: 14.5, senior: 145, staff: 579}}
-counted: [requests, storage, waiting]
+counted: [requests, charges, storage]
 
 objectives:
   latency: {of: requests, percentile: 99, under: 1s}

@@ -35,6 +35,14 @@ document.addEventListener("input", (event) => {
     setTimeout(() => (form.dataset.draws ? draw(form) : form.requestSubmit()), PAUSE),
   );
 });
+// A call's settings count as soon as they're chosen. Only the picture changes, so that the next field keeps its focus.
+document.addEventListener("change", async (event) => {
+  const form = event.target.closest("form[data-at-once]");
+  if (!form) return;
+  timers.set(form, 0);
+  const html = await fetchPage(form.action, { method: "post", body: new URLSearchParams(new FormData(form)), keepalive: true }).catch(() => null);
+  if (html && form.isConnected) takeParts(html, ["board", "needs", "text-form"]);
+});
 /** The simulator's picture follows its text. If that fails, the next run says why. */
 async function draw(form) {
   const { value } = byId("drawing");
@@ -72,7 +80,7 @@ document.addEventListener(
   "submit",
   async (event) => {
     const form = event.target;
-    const unsent = form.dataset.parts ? [] : [...document.querySelectorAll("form[data-live]")].filter((each) => timers.has(each));
+    const unsent = form.dataset.parts ? [] : [...document.querySelectorAll("form[data-live], form[data-at-once]")].filter((each) => timers.has(each));
     if (unsent.length === 0) return;
     event.preventDefault();
     for (const each of unsent) {

@@ -93,7 +93,8 @@ class LessonsTest {
         write(
                 "lessons/wrong.md",
                 (SIMULATED.replace("600/s", "60/s") + JUDGED.replace("[0, 0]\"", "[0, 1]\"")
-                        + "```calculate\nday = 24 * 60 | 1,400\n```\n\n[Gone](/lab/gone)\n"));
+                        + "```calculate\nday = 24 * 60 | 1,400\n```\n"));
+        write("lessons/links.md", "# Links\n\n[Gone](/lab/gone)\n\n" + QUIZ);
         write("designs/url-shortener/worked.md", "# Design a shortener\n\nLinks get short. Use a counter.\n");
         context = new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
@@ -207,8 +208,8 @@ class LessonsTest {
     @Tag("slow")
     void judgedCodeIsNoSubmission() throws Exception {
         assertThat(RecordedVersion.readable(sent("/lesson/pairs/run", Map.of("line", "9"))))
-                .contains("Wrong Answer", "This code returns [0, 0]", "The right answer [0, 1]");
-        assertThat(page("/submissions")).doesNotContain("Two Sum");
+                .contains("Wrong Answer", "This code returns [0,0]", "The right answer [0,1]");
+        assertThat(page("/submissions")).contains("Nothing here yet");
     }
 
     @Test
@@ -231,10 +232,10 @@ class LessonsTest {
                         "✓ lesson:queues",
                         "lessons/wrong.md:5: calls to db is ",
                         "with seed 3, not 60/s",
-                        "lessons/wrong.md:23: in Java, returns is “[0, 0]”, not “[0, 1]”",
-                        "lessons/wrong.md:29: day is 1,440, not 1,400",
+                        "lessons/wrong.md:23: in Java, returns is “[0,0]”, not “[0, 1]”",
+                        "lessons/wrong.md:30: day is 1,440, not 1,400",
                         "a lesson needs one check block",
                         "Its link to /lab/gone fails with status 404.",
-                        "2 passed, 1 failed");
+                        "2 passed, 2 failed");
     }
 }

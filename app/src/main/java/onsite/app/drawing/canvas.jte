@@ -2,7 +2,7 @@
 @param DesignCanvas canvas
 @param String address = ""
 @param String arrow = "arrow"
-<div class="drawn" tabindex="${address.isEmpty() ? "0" : null}" role="${address.isEmpty() ? "img" : "group"}" aria-label="${canvas.words()}">
+<div class="drawn" id="${address.isEmpty() ? null : "board"}" tabindex="${address.isEmpty() ? "0" : null}" role="${address.isEmpty() ? "img" : "group"}" aria-label="${canvas.words()}">
 <svg class="canvas" viewBox="0 0 ${canvas.width()} ${canvas.height()}" width="${canvas.width()}" height="${canvas.height()}">
   <defs><marker id="${arrow}" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M1,1 L7,4 L1,7"/></marker></defs>
   @for(var line : canvas.lines())

@@ -94,7 +94,7 @@ public final class LessonPages implements Routes {
     /// Whether it would give away an interview that they haven't had, and they haven't agreed to that.
     private boolean isSpoiler(UserContext user, Lesson lesson) {
         return lesson.id().is(Lesson.WORKED)
-                && !user.practice().now().isDone(interview(lesson))
+                && user.lock().everyRound(interview(lesson)).isEmpty()
                 && !app.lessons(user).isFinished(lesson);
     }
 

@@ -111,7 +111,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 .toList();
         String slug = interview.slug().text();
         LessonProgress lessons = app.lessons(user);
-        boolean hasReadFirst = !lessons.practiced().isDone(exercise.id())
+        boolean hasReadFirst = sessions.all().noneMatch(each -> each.state().isOver())
                 && lessons.catalog()
                         .worked(interview.slug())
                         .filter(lessons::isFinished)
