@@ -57,6 +57,8 @@ facts:
       - What scale should I plan for?
       - How many transactions per second?
       - What's the payment volume?
+      - How many payments a day do we handle?
+      - How much traffic do we get?
       - How many charges do we process?
       - What's the write volume?
     answer: "We process {payments} payments a day."
@@ -110,12 +112,14 @@ facts:
       - Do we talk to the card networks ourselves?
       - Does the provider support idempotency keys?
       - Is there a second provider?
+      - What should happen when the provider is down?
     answer: A charge takes 250 ms on average, and seconds on a bad day. The provider recognizes an idempotency key for 24 hours. We could sign up with a second one.
     confirmed: The provider takes 250 ms, is sometimes slow, and accepts idempotency keys
     shows: {dive: slow-provider}
   - id: twice
     asks:
       - Is a double charge ever acceptable?
+      - Is it ever OK to charge a customer twice?
       - Which is worse, a late payment or a double charge?
       - Do we need exactly-once processing?
       - How important is consistency?

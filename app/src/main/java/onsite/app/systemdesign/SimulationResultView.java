@@ -71,7 +71,8 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
                         || run.outcome().freshness() > 0);
         boolean isRepeated =
                 measure == DeepDiveQuestion.Measure.TWICE && run.outcome().twice() > 0;
-        return Optional.ofNullable(MetricFormat.words(run.outcome()).get(measure.id()))
+        return Optional.of(MetricFormat.measured(run.outcome(), measure))
+                .filter(measured -> !measured.isEmpty())
                 .filter(_ -> prediction.isPresent() || goal.isPresent() || isRepeated)
                 .map(measured -> new Row(
                         measure.label(),

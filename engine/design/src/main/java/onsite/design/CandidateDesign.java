@@ -89,7 +89,41 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 design = reach.enforced(type.writes());
             }
         }
+        failover(design, interview).ifPresent(unmet::add);
         return new CandidateDesign(design, unmet);
+    }
+
+    /// Finds a timeout after which a second part repeats the first one's effect. A run may be too short to show it, if
+    /// retries come first.
+    private static Optional<RequestPathRequirement> failover(Architecture design, DesignInterview interview) {
+        for (Call call : design.components().values().stream()
+                .flatMap(Component::allCalls)
+                .toList()) {
+            List<Component> first = effectsFrom(design, call.to());
+            Optional<Component> second = call.patience().fallback().stream()
+                    .flatMap(name -> effectsFrom(design, name).stream())
+                    .filter(part -> !first.isEmpty() && !first.contains(part))
+                    .findFirst();
+            if (second.isPresent() && Double.isFinite(call.patience().timeout())) {
+                String fault = interview.faults().stream()
+                        .map(DeepDiveQuestion::id)
+                        .findFirst()
+                        .orElse(RequestPathRequirement.PEAK);
+                return Optional.of(new RequestPathRequirement(
+                        "Nothing takes effect twice",
+                        List.of(kind(second.get()).id()),
+                        RequestPathRequirement.Timing.LATER,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(fault),
+                        Optional.of("Its fallback can do the same work twice."),
+                        "A call to %s can still go through after its timeout, and %s has never seen its idempotency key."
+                                .formatted(
+                                        MetricFormat.label(first.getFirst().name()),
+                                        MetricFormat.label(second.get().name()))));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Component standard(Component drawn, Architecture sketch, ComponentServiceTimes speeds) {

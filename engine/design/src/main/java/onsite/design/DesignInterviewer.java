@@ -260,7 +260,7 @@ final class DesignInterviewer {
                 ? BOTTLENECK
                 : !run.unmet().isEmpty()
                         ? "That run doesn't count, because something is missing. " + run.unmet()
-                        : failed ? dive.missed().orElse("It didn't hold. What would you change?") : "It held.";
+                        : failed ? missed(dive, run) : "It held.";
         String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(dive), scale));
         String explain = dive.isGrowth()
                 ? " Tell me why that part runs out first, and what you'd do about it."
@@ -271,5 +271,12 @@ final class DesignInterviewer {
                                 : " Tell me what could have gone wrong, and what in your design prevents it.";
         String said = text.replace("{result}", result) + (unexplained ? explain : "");
         say(scale.fill(said, MetricFormat.words(run.outcome())), run.at());
+    }
+
+    /// A deep dive's own follow-up wouldn't fit a design that failed for another reason.
+    private static String missed(DeepDiveQuestion dive, DiveRun run) {
+        return run.outcome().twice() > 0 && !dive.predicts(DeepDiveQuestion.Measure.TWICE)
+                ? "{result} What makes it safe to repeat a call?"
+                : dive.missed().orElse("It didn't hold. What would you change?");
     }
 }

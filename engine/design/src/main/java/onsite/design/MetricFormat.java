@@ -20,6 +20,13 @@ public final class MetricFormat {
                 "twice", rate(outcome.twice()) + "/s");
     }
 
+    /// Formats one metric for a table or a comparison; empty if it isn't a number or a part.
+    public static String measured(SimulationOutcome outcome, DeepDiveQuestion.Measure measure) {
+        return measure == DeepDiveQuestion.Measure.FRESHNESS && Double.isInfinite(outcome.freshness())
+                ? "too long to measure"
+                : words(outcome).getOrDefault(measure.id(), "");
+    }
+
     /// `post-database` → `Post database`.
     public static String label(String component) {
         String words = component.replace('-', ' ').replace('_', ' ');

@@ -75,7 +75,7 @@ final class PredictionScorer {
                                         dive.happened(),
                                         one.measure().noun(),
                                         PredictionComparison.typed(one, run),
-                                        words.getOrDefault(one.measure().id(), ""),
+                                        MetricFormat.measured(run.outcome(), one.measure()),
                                         isPartial ? " for the requests that succeeded" : "");
         String next = dive.isGrowth()
                 ? drawing.limit(run.outcome()).orElse(dive.strong())

@@ -57,4 +57,15 @@ class DoubleChargeTest {
         assertThat(marks.points(DesignScorecard.Topic.PEAK)).isEqualTo(1);
         assertThat(marks.headline()).contains("It did the same work twice.");
     }
+
+    @ParameterizedTest
+    @CsvSource({"other, true", "again, false"})
+    void aSecondProviderLosesTheFaultEvenIfNoRunIsSlowEnoughToReachIt(String fallback, boolean loses) {
+        String text =
+                design("false", "false", "{to: bank, timeout: 10s, retries: 2, key: true, fallback: " + fallback + "}")
+                        + "  again: {kind: worker, machines: 2, calls: [{to: bank, key: true}]}";
+
+        assertThat(ReferenceDesign.read(text, PAYMENTS, SCALE).unmet(SLOW.id()).isPresent())
+                .isEqualTo(loses);
+    }
 }
