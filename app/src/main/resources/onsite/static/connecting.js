@@ -3,23 +3,28 @@ import { isTyping, say } from "./page.js";
 
 /** Pixels that a pointer may move during a click. */
 const SLACK = 6;
-const partAt = (element) => element?.closest?.("#canvas [data-component]") ?? null;
+/** @type {(element: EventTarget | null) => SVGElement | null} */
+const partAt = (element) => (element instanceof Element ? element.closest("#canvas [data-component]") : null);
 
+/** @type {SVGElement | null} */
 let source = null;
+/** @type {{part: SVGElement, x: number, y: number, line: Element | null} | null} */
 let drag = null;
 let draggedAt = -Infinity;
 
+/** @param {SVGElement | null} part */
 function begin(part) {
   source?.classList.remove("source");
   source = part;
   source?.classList.add("source");
 }
 
+/** @param {SVGElement | null} target */
 function connect(target) {
   const form = document.getElementById("connecting");
-  if (form && source && target && target !== source) {
-    form.elements.at.value = source.dataset.component;
-    form.elements.to.value = target.dataset.component;
+  if (form instanceof HTMLFormElement && source && target && target !== source) {
+    form.at.value = source.dataset.component;
+    form.to.value = target.dataset.component;
     form.requestSubmit();
   }
   begin(null);
@@ -46,7 +51,8 @@ document.addEventListener("pointermove", (event) => {
     drag.line.classList.add("dragged");
     begin(drag.part);
   }
-  const inside = (x, y) => new DOMPoint(x, y).matrixTransform(picture.getScreenCTM().inverse());
+  /** @type {(x: number, y: number) => DOMPoint} */
+  const inside = (x, y) => new DOMPoint(x, y).matrixTransform(picture.getScreenCTM()?.inverse());
   const [from, to] = [inside(drag.x, drag.y), inside(event.clientX, event.clientY)];
   drag.line.setAttribute("d", `M${from.x} ${from.y}L${to.x} ${to.y}`);
 });
@@ -74,7 +80,7 @@ document.addEventListener("click", (event) => {
 
 document.addEventListener("keydown", (event) => {
   if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
-  const part = partAt(event.target) ?? document.querySelector("#canvas [data-component].selected");
+  const part = partAt(event.target) ?? partAt(document.querySelector("#canvas .selected"));
   if (event.key === "Escape") {
     endDrag();
     begin(null);
