@@ -36,12 +36,16 @@ document.addEventListener("input", (event) => {
   );
 });
 // A call's settings count as soon as they're chosen. Only the picture changes, so that the next field keeps its focus.
-document.addEventListener("change", async (event) => {
+let saving = Promise.resolve(); // one at a time, or an older setting could overtake a newer one
+document.addEventListener("change", (event) => {
   const form = event.target.closest("form[data-at-once]");
   if (!form) return;
   timers.set(form, 0);
-  const html = await fetchPage(form.action, { method: "post", body: new URLSearchParams(new FormData(form)), keepalive: true }).catch(() => null);
-  if (html && form.isConnected) takeParts(html, ["board", "needs", "text-form"]);
+  saving = saving.then(async () => {
+    if (!form.isConnected) return;
+    const html = await fetchPage(form.action, { method: "post", body: new URLSearchParams(new FormData(form)), keepalive: true }).catch(() => null);
+    if (html && form.isConnected) takeParts(html, ["board", "needs", "text-form"]);
+  });
 });
 /** The simulator's picture follows its text. If that fails, the next run says why. */
 async function draw(form) {
