@@ -26,7 +26,7 @@ import onsite.simulation.design.RetryPolicy;
 ///
 /// @param unmet the requirements that the design misses
 public record CandidateDesign(Architecture architecture, List<RequestPathRequirement> unmet) {
-    /// The client timeout. Without it, hanging requests wouldn't count as failed.
+    /// The shortest client timeout. Without one, hanging requests wouldn't count as failed.
     static final double CLIENT_TIMEOUT_SECONDS = 2;
 
     /// An effectively unlimited server count.
@@ -62,8 +62,16 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
 
     private static CandidateDesign of(
             Architecture sketch, DesignInterview interview, ScaleParameters scale, Map<String, Double> rates) {
-        Architecture design = sketch.withRequests(kind -> kind.times(rates.getOrDefault(kind.name(), 0.0))
-                .with(RetryPolicy.ENDLESS.within(CLIENT_TIMEOUT_SECONDS)));
+        double timeout = Math.max(
+                CLIENT_TIMEOUT_SECONDS,
+                2
+                        * interview
+                                .objectives()
+                                .of(ServiceObjective.Measure.LATENCY)
+                                .map(it -> it.limit(scale))
+                                .orElse(0.0));
+        Architecture design = sketch.withRequests(
+                kind -> kind.times(rates.getOrDefault(kind.name(), 0.0)).with(RetryPolicy.ENDLESS.within(timeout)));
         for (Component each : sketch.components().values()) {
             design = design.with(standard(each, sketch, interview.speeds()));
         }
@@ -177,6 +185,13 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
 
     /// The parts with an effect that a call to this one can reach, callers first.
     private static List<Component> effectsFrom(Architecture design, String name) {
+        return reachable(design, name).stream()
+                .filter(each -> each.effect().isPresent())
+                .toList();
+    }
+
+    /// This part, and those that a call to it can reach, callers first.
+    static List<Component> reachable(Architecture design, String name) {
         Set<String> reached = new LinkedHashSet<>();
         var open = new ArrayDeque<>(List.of(name));
         while (!open.isEmpty()) {
@@ -185,10 +200,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 design.component(next).allCalls().forEach(call -> open.add(call.to()));
             }
         }
-        return reached.stream()
-                .map(design::component)
-                .filter(each -> each.effect().isPresent())
-                .toList();
+        return reached.stream().map(design::component).toList();
     }
 
     /// Returns a component's queue capacity. Further requests are rejected.

@@ -73,10 +73,11 @@ public record DeepDiveQuestion(
     ///
     /// @param at ignored: runs are as short as possible
     /// @param component a component of the reference design; other designs are matched by its kind
-    /// @param also other kinds of cache to flush, such as `memory`
-    /// @param share the fraction of reads that go to a hot key; half if empty
+    /// @param also other kinds that can do the component's job, such as `memory or storage`
+    /// @param share the fraction of reads that go to a hot key, half if empty; or of calls that get slower
     /// @param add a formula for the size of a burst of requests
-    /// @param of the request type of that burst
+    /// @param of the request type of that burst; or the one whose parts hang or get slower
+    /// @param bulk whether the burst's request type may take any time to finish
     /// @param unless the component of the reference design that avoids the burst by merging at read time. In other
     ///     designs, any second source of reads does
     /// @param start the fraction of the peak load before the event; all of it if empty
@@ -92,6 +93,7 @@ public record DeepDiveQuestion(
             Optional<Double> share,
             Optional<String> add,
             Optional<String> of,
+            boolean bulk,
             Optional<String> unless,
             Optional<Double> start,
             Optional<String> load,

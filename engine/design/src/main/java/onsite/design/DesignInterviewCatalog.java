@@ -195,6 +195,7 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 .defaultValue("counted", List.of())
                 .defaultValue("tradeOffs", List.of())
                 .defaultValue("writes", false)
+                .defaultValue("bulk", false)
                 .defaultValue("timing", RequestPathRequirement.Timing.WAITS)
                 .defaultValue("slips", List.of())
                 .defaultValue("replies", List.of())

@@ -127,7 +127,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             events.add(new ScheduledChange.Traffic(at, FOREVER, 1 / start, Set.of()));
         }
         // Hanging requests fail only at the client timeout.
-        double settled = at + (fault.hangs() ? 1.1 * CandidateDesign.CLIENT_TIMEOUT_SECONDS : 0);
+        double settled = at + (fault.hangs() ? 1.1 * fault.clientTimeout() : 0);
         SimulationResult run = Simulation.run(design.withRequests(kind -> kind.times(start))
                 .during(events, Math.max(0.3, seconds / 10), settled + seconds - at));
         boolean isOver = run.timeline().getLast().from() < settled;
@@ -181,16 +181,19 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             return 0;
         }
         Architecture design = fault.design();
+        boolean isBulk = fault.burst().filter(InjectedFault.Burst::bulk).isPresent();
+        List<RequestKind> urgent =
+                design.requests().stream().skip(isBulk ? 1 : 0).toList();
         double backlog = 0;
         if (fault.burst().isPresent()) {
             Component workers = design.component(fault.burst().get().component());
-            double share = OfferedLoad.of(design).rate(workers.name())
-                    / rate(design.requests().getFirst());
-            backlog = share > 0.05
-                    ? fault.burst().get().jobs() * workers.service().mean() / workers.servers()
-                    : 0;
+            boolean isShared = urgent.stream()
+                    .anyMatch(
+                            kind -> InjectedFault.demand(design, kind.name()).rate(workers.name()) > 0.05 * rate(kind));
+            backlog = isShared ? fault.burst().get().jobs() * workers.service().mean() / workers.servers() : 0;
         }
-        return after.requests().values().stream()
+        return urgent.stream()
+                .map(kind -> after.request(kind.name()))
                 .filter(answers -> answers.throughput() > 0)
                 .mapToDouble(answers -> answers.done(99))
                 .reduce(backlog, Math::max);

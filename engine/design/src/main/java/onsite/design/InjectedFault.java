@@ -38,7 +38,8 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
 
     record Hit(String component, ComponentOverrides settings) {}
 
-    record Burst(String component, int jobs) {}
+    /// @param bulk whether requests of the burst's type, the design's first, may take any time to finish
+    record Burst(String component, int jobs, boolean bulk) {}
 
     static InjectedFault none(Architecture design) {
         return new InjectedFault(design, List.of(), Optional.empty());
@@ -46,7 +47,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
 
     static InjectedFault of(Event event, Architecture design, DesignInterview interview, ScaleParameters scale) {
         if (event.add().isPresent()) {
-            return burst(event, design, interview.value(event.add().get(), scale));
+            return burst(event, design, interview, interview.value(event.add().get(), scale));
         }
         if (event.set().isEmpty()) {
             return none(design);
@@ -58,20 +59,23 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         Setting set = event.set().get();
         ComponentKind kind = CandidateDesign.kind(
                 interview.reference().architecture().component(event.component().orElseThrow()));
+        Set<ComponentKind> kinds =
+                new HashSet<>(event.also().map(RequestPathRequirement::kinds).orElse(Set.of()));
+        kinds.add(kind);
+        OfferedLoad demand = event.of().map(type -> demand(design, type)).orElseGet(() -> OfferedLoad.of(design));
+        Predicate<Component> used = each -> demand.rate(each.name()) > 0;
         if (set.slower().isPresent()) {
-            return slowed(design, kind, set.slower().get());
+            List<Component> slow = parts(design, used.and(each -> kinds.contains(CandidateDesign.kind(each))));
+            return slowed(design, slow, set.slower().get(), event.share());
         }
         if (set.hits().isPresent()) {
-            Set<ComponentKind> kinds = new HashSet<>(
-                    event.also().map(RequestPathRequirement::kinds).orElse(Set.of()));
-            kinds.add(kind);
             return emptied(design, kinds, set.errors().isPresent());
         }
         if (set.errors().isPresent()) {
             return lostNode(design, set.errors().get());
         }
         return set.servers().equals(Optional.of(0))
-                ? hung(design, kind)
+                ? hung(design, kinds, used)
                 : hotKey(design, event.share().orElse(0.5));
     }
 
@@ -96,6 +100,16 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
 
     private static List<Component> parts(Architecture design, Predicate<Component> which) {
         return design.components().values().stream().filter(which).toList();
+    }
+
+    /// The load that one type of request causes.
+    static OfferedLoad demand(Architecture design, String type) {
+        return OfferedLoad.of(design.withRequests(each -> each.times(each.name().equals(type) ? 1 : 0)));
+    }
+
+    /// Seconds.
+    double clientTimeout() {
+        return design.requests().getFirst().patience().timeout();
     }
 
     private static ComponentOverrides hits(double share) {
@@ -134,16 +148,16 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         return new InjectedFault(design, hit, Optional.empty());
     }
 
-    /// Hangs the components of a kind. For a counter store, prefers a cache without a backing store, then any
+    /// Hangs the components of these kinds. For a counter store, prefers a cache without a backing store, then any
     /// cache, then a database.
-    private static InjectedFault hung(Architecture design, ComponentKind kind) {
-        OfferedLoad demand = OfferedLoad.of(design);
-        Predicate<Component> same = each -> CandidateDesign.kind(each) == kind;
+    private static InjectedFault hung(Architecture design, Set<ComponentKind> kinds, Predicate<Component> used) {
+        Predicate<Component> same = each -> kinds.contains(CandidateDesign.kind(each));
+        boolean isCache = kinds.contains(ComponentKind.CACHE);
         List<Component> hung = Stream.<Predicate<Component>>of(
                         same.and(each -> each.cache().isEmpty()),
                         same,
-                        each -> kind == ComponentKind.CACHE && CandidateDesign.kind(each) == ComponentKind.DATABASE)
-                .map(which -> parts(design, which.and(each -> demand.rate(each.name()) > 0)))
+                        each -> isCache && CandidateDesign.kind(each) == ComponentKind.DATABASE)
+                .map(which -> parts(design, which.and(used)))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
@@ -155,11 +169,11 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 Optional.empty());
     }
 
-    /// Slows down the parts of a kind, except those that only serve as a fallback.
-    private static InjectedFault slowed(Architecture design, ComponentKind kind, double times) {
-        OfferedLoad demand = OfferedLoad.of(design);
+    /// Slows down every call to these parts, or a share of them.
+    private static InjectedFault slowed(
+            Architecture design, List<Component> parts, double times, Optional<Double> share) {
         List<Hit> hit = new ArrayList<>();
-        for (Component each : parts(design, it -> CandidateDesign.kind(it) == kind && demand.rate(it.name()) > 0)) {
+        for (Component each : parts) {
             Distribution slow =
                     new Distribution.Exponential(times * each.service().mean());
             hit.add(new Hit(
@@ -167,7 +181,10 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                     new ComponentOverrides(
                             Optional.empty(),
                             Optional.empty(),
-                            Optional.of(slow),
+                            Optional.of(
+                                    share.isEmpty()
+                                            ? slow
+                                            : new Distribution.Mixture(each.service(), share.get(), slow)),
                             Optional.empty(),
                             Optional.empty())));
         }
@@ -256,9 +273,9 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 .with(cache.named(others.to()).withServers(cache.servers() - slots)));
     }
 
-    /// Sends a burst of jobs to the least busy workers that handle this request type. Without workers, it arrives
+    /// Sends a burst of jobs to the least busy workers that do this request type's job. Without workers, it arrives
     /// as ordinary requests.
-    private static InjectedFault burst(Event event, Architecture design, double jobs) {
+    private static InjectedFault burst(Event event, Architecture design, DesignInterview interview, double jobs) {
         RequestKind kind = design.requests().stream()
                 .filter(each -> event.of().equals(Optional.of(each.name())))
                 .findFirst()
@@ -266,9 +283,15 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         if (event.unless().isPresent() && merges(design)) {
             return none(design);
         }
-        OfferedLoad demand = OfferedLoad.of(design.withRequests(each -> each.times(each.equals(kind) ? 1 : 0)));
+        OfferedLoad demand = demand(design, kind.name());
+        List<RequestPathRequirement> needs = interview.requests().stream()
+                .filter(type -> type.id().equals(kind.name()))
+                .flatMap(type -> type.needs().stream())
+                .filter(need -> need.timing() == RequestPathRequirement.Timing.LATER)
+                .toList();
         Optional<Component> workers = parts(design, each -> CandidateDesign.kind(each) == ComponentKind.WORKER).stream()
                 .filter(each -> demand.rate(each.name()) > 0)
+                .filter(each -> needs.isEmpty() || needs.stream().anyMatch(need -> worksOn(need, each, design)))
                 .min(Comparator.comparingDouble(each -> demand.rate(each.name())));
         if (workers.isEmpty()) {
             double factor = 1 + jobs / BURST_SECONDS / DesignSimulator.rate(kind);
@@ -281,7 +304,14 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         return new InjectedFault(
                 new Architecture(requests, design.components(), List.of(), 0, 1, 1, Optional.empty()),
                 List.of(),
-                Optional.of(new Burst(workers.get().name(), (int) Math.round(jobs))));
+                Optional.of(new Burst(workers.get().name(), (int) Math.round(jobs), event.bulk())));
+    }
+
+    /// Whether these workers are the end of a requirement's path, or lead to it.
+    private static boolean worksOn(RequestPathRequirement need, Component workers, Architecture design) {
+        Set<ComponentKind> ends = RequestPathRequirement.kinds(need.path().getLast());
+        return CandidateDesign.reachable(design, workers.name()).stream()
+                .anyMatch(each -> ends.contains(CandidateDesign.kind(each)));
     }
 
     /// Whether a service merges two sources on nearly every read. A cache and its backing database count as one
@@ -311,14 +341,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
     /// Returns this fault with clients that retry immediately.
     InjectedFault retried(int retries) {
         var patience = new RetryPolicy(
-                CandidateDesign.CLIENT_TIMEOUT_SECONDS,
-                retries,
-                0,
-                false,
-                Double.POSITIVE_INFINITY,
-                Optional.empty(),
-                Optional.empty(),
-                true);
+                clientTimeout(), retries, 0, false, Double.POSITIVE_INFINITY, Optional.empty(), Optional.empty(), true);
         return new InjectedFault(design.withRequests(kind -> kind.with(patience)), hit, burst);
     }
 }

@@ -20,6 +20,7 @@ public enum PaletteComponent implements KebabCaseEnum {
     PUB_SUB("Pub/sub", "topic", ComponentKind.QUEUE),
     OBJECT_STORAGE("Object storage", "files", ComponentKind.STORAGE),
     SEARCH_INDEX("Search index", "search", ComponentKind.INDEX),
+    MODEL_SERVER("Model server", "model", ComponentKind.MODEL),
     WEBSOCKET_GATEWAY("WebSocket gateway", "sockets", ComponentKind.SOCKETS),
     EXTERNAL("External service", "external", ComponentKind.EXTERNAL);
 

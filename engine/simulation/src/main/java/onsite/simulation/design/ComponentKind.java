@@ -17,6 +17,8 @@ public enum ComponentKind implements KebabCaseEnum {
     DATABASE(32, 1000, 5),
     /// A search index, or a geospatial one.
     INDEX(8, 250, 20),
+    /// A server with a GPU, which runs a trained model.
+    MODEL(8, 1500, 20),
     STORAGE(32, 500, 30),
     /// Connections or threads, which cost nothing.
     POOL(1, 0, 0),

@@ -73,6 +73,28 @@ public sealed interface Distribution {
         }
     }
 
+    /// A `share` of the times come from `slow`, and the others from `usual`.
+    record Mixture(Distribution usual, double share, Distribution slow) implements Distribution {
+        @Override
+        public double sample(RandomGenerator random) {
+            return (random.nextDouble() < share ? slow : usual).sample(random);
+        }
+
+        @Override
+        public double mean() {
+            return (1 - share) * usual.mean() + share * slow.mean();
+        }
+
+        @Override
+        public double variation() {
+            return ((1 - share) * meanSquare(usual) + share * meanSquare(slow)) / (mean() * mean()) - 1;
+        }
+
+        private static double meanSquare(Distribution times) {
+            return (1 + times.variation()) * times.mean() * times.mean();
+        }
+    }
+
     /// A mix of short and long exponential times. Both kinds add the same amount to the mean ("balanced means").
     ///
     /// @param variation at least 1
