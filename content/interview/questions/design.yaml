@@ -101,6 +101,40 @@ questions:
       - Fast storage for recent aggregates, and cheap columnar files for history.
       - Backpressure, monitoring the consumer lag, and a dead-letter queue for events that nobody can parse.
 
+  - slug: metrics-alerts
+    name: Metrics and alerts
+    theme: infrastructure
+    difficulty: hard
+    asks: Design the monitoring for a company's servers. They report numbers every few seconds, engineers look at
+      dashboards, and rules page whoever is on call.
+    followUps:
+      - The database for samples stops responding. Do alerts still fire?
+      - Someone adds the user's ID as a label. What happens?
+      - Who notices when the monitoring itself is down?
+    touches:
+      - Counting time series, not only samples, because every combination of labels is a series of its own.
+      - Pulling vs. pushing samples, and a buffer in front of storage.
+      - Compressed blocks by time, and downsampling old data.
+      - Evaluating alerts on a path that dashboards can't overload.
+      - Grouping alerts, and a heartbeat that pages when it stops.
+
+  - slug: job-scheduler
+    name: Job scheduler
+    theme: infrastructure
+    difficulty: medium
+    asks: Design a service that runs other teams' jobs, either once at a given time or on a schedule. Jobs start
+      within seconds of their time, and their owners can see the result of each run.
+    followUps:
+      - A million jobs are due at midnight. Which ones start late?
+      - A worker goes silent. Is it dead, or only slow?
+      - The scheduler was down for an hour. What happens to the runs that it missed?
+    touches:
+      - Separate records for a job and for each of its runs, with an index on the due time.
+      - Claiming a run with a lease, which the worker renews while it's busy.
+      - At-least-once execution, with the run's ID as an idempotency key.
+      - Separate queues for urgent and bulk work, and jitter for jobs that can start late.
+      - Retries with backoff, and what to do with a job that always fails.
+
   - slug: news-feed
     name: News feed
     theme: social
@@ -298,6 +332,23 @@ questions:
       - A saga of hold, payment, and confirmation, with a compensating action for each step.
       - Idempotent steps, because each one will be retried.
       - Strong consistency for bookings, high availability for search, and why they differ.
+
+  - slug: order-processing
+    name: Orders and inventory
+    theme: marketplace
+    difficulty: hard
+    asks: Design the checkout of an online store. Orders, inventory, and payments are separate services, each with
+      its own database. Never sell an item that you don't have, and never charge for an order that you can't fill.
+    followUps:
+      - A server crashes after it reserves the item, and before it charges the card. What happens?
+      - Everyone wants the same item at noon. What limits the orders per second?
+      - The refund for a canceled order fails, too. What now?
+    touches:
+      - A saga whose state is saved before each step, with idempotent steps and compensations.
+      - The outbox pattern, which saves a change and its message in one transaction.
+      - Reserving stock with a conditional update, and reservations that expire.
+      - Putting the step that's hardest to undo last.
+      - Keeping a popular item's traffic away from its row.
 
   - slug: price-suggestions
     name: Price suggestions
