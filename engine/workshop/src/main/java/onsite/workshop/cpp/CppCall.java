@@ -24,10 +24,6 @@ final class CppCall {
     /// An adapter comes after the solution, so it declares what the solution calls like this.
     private static final Pattern GIVEN_FUNCTION = Pattern.compile("(?m)^extern bool \\w+\\(int \\w+\\);");
 
-    /// The headers that `prelude.hpp` leaves out. Each has the name of what it declares.
-    private static final String RARE_HEADERS =
-            "any atomic chrono complex forward_list fstream future mutex numbers ranges regex span thread valarray variant";
-
     final StringBuilder code = new StringBuilder();
 
     /// What the submission has to change. Aliases can make them wrong, so they only explain a failed compilation.
@@ -37,7 +33,7 @@ final class CppCall {
 
     CppCall(Signature signature, Set<String> files, CppOutline source) {
         this.source = source;
-        Stream.of(RARE_HEADERS.split(" "))
+        Stream.of(CppCompiler.RARE_HEADERS.split(" "))
                 .filter(header -> source.mentions(header.equals("ranges") ? "(?:ranges|views)" : "[ioj]?" + header))
                 .forEach(header -> line("#include <%s>", header));
         line("using namespace std;");

@@ -19,6 +19,16 @@ import onsite.workshop.sandbox.ShellQuoting;
 
 /// The machine's g++ or clang++, with its flags and what it compiles in advance.
 record CppCompiler(Path program, String version, boolean isClang) {
+    /// Every submission gets these. `bits/stdc++.h` would make each compilation take 40% longer.
+    private static final String USUAL_HEADERS =
+            "algorithm array bit bitset cassert cfloat charconv climits cmath cstring deque"
+                    + " functional iomanip iostream list map memory numeric optional queue random set sstream stack"
+                    + " unordered_map unordered_set vector";
+
+    /// Included when a submission mentions them. Each has the name of what it declares.
+    static final String RARE_HEADERS =
+            "any atomic chrono complex forward_list fstream future mutex numbers ranges regex span thread valarray variant";
+
     private static final Pattern VERSION = Pattern.compile("#define __VERSION__ \"\\D*([\\d.]+)");
     private static final String STANDARD = "-std=gnu++2b";
     private static final String CHECKS = " -w -pthread -fno-finite-loops -D_GLIBCXX_ASSERTIONS"
@@ -42,16 +52,16 @@ record CppCompiler(Path program, String version, boolean isClang) {
                 .findFirst();
     }
 
-    /// The folders of the toolchain. Nothing else can be included: neither `/usr/share` nor `/usr/local`.
+    /// The toolchain and the shell. Nothing else can be included: neither `/usr/share` nor `/usr/local`.
     List<Mount> mounts() {
         return Stream.concat(
                         Stream.of(Path.of("/usr"), program.resolveSibling("..").normalize())
                                 .flatMap(root -> Stream.of("bin", "include", "lib", "lib64", "libexec")
                                         .map(root::resolve)),
-                        Stream.of("/lib", "/Library/Developer", "/Applications/Xcode.app")
+                        Stream.of("/lib", "/bin/sh", "/Library/Developer", "/Applications/Xcode.app")
                                 .map(Path::of))
                 .distinct()
-                .filter(Files::isDirectory)
+                .filter(Files::exists)
                 .map(Mount::same)
                 .toList();
     }
@@ -85,15 +95,12 @@ record CppCompiler(Path program, String version, boolean isClang) {
     ///
     /// @return their folder
     Path prepare(boolean isChecked, Path toolchains) throws IOException, InterruptedException {
-        String prelude = Jars.resource("/onsite/workshop/cpp/prelude.hpp");
+        String prelude = USUAL_HEADERS.replaceAll(" ?(\\w+)", "#include <$1>\n")
+                + Jars.resource("/onsite/workshop/cpp/prelude.hpp");
         String harness = Jars.resource("/onsite/workshop/cpp/harness.cpp");
         // A precompiled header fits only the compiler's very binary, and clang's only its own path.
-        int key = Objects.hash(
-                command(isChecked),
-                Files.getLastModifiedTime(program).toMillis(),
-                toolchains.toString(),
-                prelude,
-                harness);
+        long installed = Files.getLastModifiedTime(program).toMillis();
+        int key = Objects.hash(command(isChecked), installed, toolchains.toString(), prelude, harness);
         Path folder = toolchains.resolve("cpp-" + version + "-" + Integer.toHexString(key));
         String script =
                 "%1$s -xc++-header prelude.hpp -o prelude.hpp.gch && %1$s -include prelude.hpp -c onsite_harness.cpp -o harness.o && %2$s"

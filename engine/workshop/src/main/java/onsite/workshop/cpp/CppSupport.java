@@ -1,7 +1,6 @@
 package onsite.workshop.cpp;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,6 @@ import onsite.workshop.sandbox.SandboxSpec.Mount;
 record CppSupport(LanguageHost host, SandboxedCompiler confined, Lazy<Optional<CppCompiler>> found)
         implements LanguageSupport {
     private static final long RUNTIME_BYTES = 32L << 20;
-    private static final Path SHELL = Path.of("/bin/sh");
 
     @Override
     public Language language() {
@@ -35,15 +33,11 @@ record CppSupport(LanguageHost host, SandboxedCompiler confined, Lazy<Optional<C
 
     @Override
     public Toolchain toolchain() {
-        try {
-            return found.get()
-                    .map(each -> Toolchain.found(
-                            Language.CPP, (each.isClang() ? "clang " : "g++ ") + each.version(), each.program()))
-                    .orElseGet(() ->
-                            Toolchain.missing(Language.CPP, InstallAdvice.CPP.install("g++ 11, clang 13 or newer")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return found.getUnchecked()
+                .map(each -> Toolchain.found(
+                        Language.CPP, (each.isClang() ? "clang " : "g++ ") + each.version(), each.program()))
+                .orElseGet(
+                        () -> Toolchain.missing(Language.CPP, InstallAdvice.CPP.install("g++ 11, clang 13 or newer")));
     }
 
     @Override
@@ -69,7 +63,7 @@ record CppSupport(LanguageHost host, SandboxedCompiler confined, Lazy<Optional<C
         var files = new TreeMap<>(submission.files());
         files.put(CppCall.FILE, call.code.toString());
         var tools = new ArrayList<>(compiler.mounts());
-        tools.addAll(List.of(Mount.same(prepared), Mount.same(SHELL)));
+        tools.add(Mount.same(prepared));
         String script = compiler.build(isChecked, prepared, "src/" + CppCall.FILE, "out/program") + " 1>&2";
         var environment = Map.of("PATH", "/usr/bin:/bin", "TMPDIR", "/tmp", "LC_ALL", "C");
         SandboxedCompiler.Outcome outcome =
@@ -95,7 +89,4 @@ record CppSupport(LanguageHost host, SandboxedCompiler confined, Lazy<Optional<C
                 _ -> Map.of("PATH", "/usr/bin"),
                 Optional.of(() -> compile(submission, signature, true))));
     }
-
-    @Override
-    public void close() {} // every program deletes its own files
 }

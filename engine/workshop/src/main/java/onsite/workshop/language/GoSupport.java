@@ -1,7 +1,6 @@
 package onsite.workshop.language;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,15 +41,7 @@ public final class GoSupport implements LanguageSupport {
     }
 
     Optional<GoToolchain> go() {
-        return installation().go();
-    }
-
-    private Installation installation() {
-        try {
-            return installation.get();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return installation.getUnchecked().go();
     }
 
     @Override
@@ -60,7 +51,7 @@ public final class GoSupport implements LanguageSupport {
 
     @Override
     public Toolchain toolchain() {
-        return installation().releases().toolchain();
+        return installation.getUnchecked().releases().toolchain();
     }
 
     @Override

@@ -26,5 +26,5 @@ public interface LanguageSupport extends AutoCloseable {
     void warmUp() throws IOException, InterruptedException;
 
     @Override
-    void close();
+    default void close() {}
 }

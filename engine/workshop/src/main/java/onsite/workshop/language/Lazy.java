@@ -1,6 +1,7 @@
 package onsite.workshop.language;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,5 +35,14 @@ public final class Lazy<T> {
             }
         }
         return known;
+    }
+
+    /// For callers that can't throw an [IOException].
+    public T getUnchecked() {
+        try {
+            return get();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,11 +161,7 @@ public final class PythonSupport implements LanguageSupport {
 
     @Override
     public Toolchain toolchain() {
-        try {
-            return installation.get().toolchain();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return installation.getUnchecked().toolchain();
     }
 
     /// Compiles nothing. The interpreter reports syntax errors when it loads the submission.

@@ -1,34 +1,6 @@
 // What every C++ submission sees: the standard library, the given nodes, and the templates that the generated call
 // uses. It's precompiled once for each compiler and set of flags. harness.cpp has everything that isn't a template.
-//
-// bits/stdc++.h would make every compilation take 40% longer, so CppCall adds the rarer headers when they're needed.
-#include <algorithm>
-#include <array>
-#include <bit>
-#include <bitset>
-#include <cassert>
-#include <cfloat>
-#include <charconv>
-#include <climits>
-#include <cmath>
-#include <cstring>
-#include <deque>
-#include <functional>
-#include <iomanip>
-#include <iostream>
-#include <list>
-#include <map>
-#include <memory>
-#include <numeric>
-#include <optional>
-#include <queue>
-#include <random>
-#include <set>
-#include <sstream>
-#include <stack>
-#include <unordered_map>
-#include <unordered_set>
-#include <vector>
+// CppCompiler puts the includes in front of it.
 
 // Macros, because a submission may define a node itself, or know it by another name.
 #define ONSITE_ListNode(N) struct N { int val; N* next; \
