@@ -20,9 +20,12 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 
 /// Records a submission's run on one input, for the debugger. [onsite.workshop.recording] describes the result.
-public record SubmissionRecorder(ProgramRunner programRunner) {
-    private static final Duration CPU = Duration.ofSeconds(3);
-    private static final Duration WALL = Duration.ofSeconds(5);
+///
+/// @param cpu how much processor time a run may take
+public record SubmissionRecorder(ProgramRunner programRunner, Duration cpu) {
+    public SubmissionRecorder(ProgramRunner programRunner) {
+        this(programRunner, Duration.ofSeconds(3));
+    }
 
     /// Waits for a free slot.
     ///
@@ -47,7 +50,7 @@ public record SubmissionRecorder(ProgramRunner programRunner) {
                 }
                 case Compilation.Done(Program program) -> {
                     try (program) {
-                        yield record(program, problem.limits().withWall(WALL), submission, input);
+                        yield record(program, problem.limits().withWall(cpu.plusSeconds(2)), submission, input);
                     }
                 }
             };
@@ -64,7 +67,7 @@ public record SubmissionRecorder(ProgramRunner programRunner) {
                 .lines()
                 .count());
         var runner = new FunctionSubmissionRunner(programRunner.sandbox().contains("cgroup"));
-        RunLog log = runner.record(program, limits, CPU, input, recording::add);
+        RunLog log = runner.record(program, limits, cpu, input, recording::add);
         return log.unloadable()
                 .filter(_ -> log.outcomes().isEmpty())
                 .map(why -> error(why.message(), why.line()))

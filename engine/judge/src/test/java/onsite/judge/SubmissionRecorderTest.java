@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +34,8 @@ class SubmissionRecorderTest {
     private static ObjectNode record(String slug, Language language, String source, String input) throws Exception {
         Fixture.assumeInstalled(language);
         Problem problem = Fixture.problem(slug);
-        return new SubmissionRecorder(Fixture.workshop())
+        // With this much time, a busy machine reaches the same bound as an idle one.
+        return new SubmissionRecorder(Fixture.workshop(), Duration.ofMinutes(1))
                 .record(problem, Submission.of(problem.slug(), language, source), input, JudgingListener.NONE);
     }
 
