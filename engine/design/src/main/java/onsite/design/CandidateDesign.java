@@ -29,6 +29,9 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
     /// The shortest client timeout. Without one, hanging requests wouldn't count as failed.
     static final double CLIENT_TIMEOUT_SECONDS = 2;
 
+    /// The requirement that a fallback to a second part with the same effect misses.
+    static final String ONCE = "Nothing takes effect twice";
+
     /// An effectively unlimited server count.
     private static final int PLENTY = 1_000_000;
 
@@ -118,7 +121,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                         .findFirst()
                         .orElse(RequestPathRequirement.PEAK);
                 return Optional.of(new RequestPathRequirement(
-                        "Nothing takes effect twice",
+                        ONCE,
                         List.of(kind(second.get()).id()),
                         RequestPathRequirement.Timing.LATER,
                         Optional.empty(),

@@ -61,10 +61,20 @@ final class DesignGrader {
         weakest.map(Flaw::headline).ifPresent(headline::add);
         int points = rows.stream().mapToInt(Row::points).sum();
         List<String> lacks = lacks(rows);
+        Grade earned = Scorecard.vote(points, lacks.isEmpty());
+        boolean isVetoed = !over.isRepair() && (earned == Grade.YES || earned == Grade.STRONG_YES) && repeats();
         // A repair gets no hiring vote, because the debrief has already shown a working design.
-        Optional<Grade> vote =
-                Optional.of(Scorecard.vote(points, lacks.isEmpty())).filter(_ -> !over.isRepair());
-        return new DesignScorecard(rows, headline, weakest, vote, true, Scorecard.withheld(points, lacks));
+        Optional<Grade> vote = Optional.of(isVetoed ? Grade.NO : earned).filter(_ -> !over.isRepair());
+        String withheld = isVetoed
+                ? "A yes takes a design that never does the same work twice."
+                : Scorecard.withheld(points, lacks);
+        return new DesignScorecard(rows, headline, weakest, vote, true, withheld);
+    }
+
+    private boolean repeats() {
+        return over.measured().values().stream().anyMatch(outcome -> outcome.twice() > 0)
+                || drawing.orElseThrow().unmet().stream()
+                        .anyMatch(need -> need.says().equals(CandidateDesign.ONCE));
     }
 
     private String praise(Topic topic) {

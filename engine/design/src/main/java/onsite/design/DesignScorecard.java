@@ -14,7 +14,7 @@ import onsite.exercise.interview.Grade;
 /// @param weakest empty if nothing was missing
 /// @param vote for the measurements alone; empty if there's too little evidence
 /// @param works whether the rows other than the estimates count
-/// @param withheld a sentence on why a high score isn't a strong yes; may be empty
+/// @param withheld a sentence on why the vote is lower than the points suggest; may be empty
 public record DesignScorecard(
         List<Row> rows,
         List<String> headline,
@@ -85,7 +85,7 @@ public record DesignScorecard(
     }
 
     Rating rating() {
-        return switch (Scorecard.vote(points(), true)) {
+        return switch (vote.filter(Grade.NO::equals).orElseGet(() -> Scorecard.vote(points(), true))) {
             case STRONG_YES -> Rating.EASY;
             case YES -> Rating.GOOD;
             case NO, STRONG_NO -> 2 * points() >= Scorecard.MOST ? Rating.HARD : Rating.AGAIN;

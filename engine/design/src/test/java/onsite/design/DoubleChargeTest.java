@@ -2,6 +2,7 @@ package onsite.design;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,20 @@ class DoubleChargeTest {
 
         assertThat(marks.points(DesignScorecard.Topic.PEAK)).isEqualTo(1);
         assertThat(marks.headline()).contains("It did the same work twice.");
+    }
+
+    @Test
+    void enoughPointsAreNoYesForADesignThatChargesTwice() {
+        DesignScorecard marks = new Candidate("payment-processing")
+                .prepares()
+                .draws(PAYMENTS.flawed().getFirst().text())
+                .runsFaults()
+                .at(30)
+                .ends();
+
+        assertThat(marks.points()).isGreaterThanOrEqualTo(14);
+        assertThat(marks.vote()).contains(Grade.NO);
+        assertThat(marks.withheld()).contains("never does the same work twice");
     }
 
     @ParameterizedTest
