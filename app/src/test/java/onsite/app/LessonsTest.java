@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +95,9 @@ class LessonsTest {
                 "lessons/wrong.md",
                 (SIMULATED.replace("600/s", "60/s") + JUDGED.replace("[0, 0]\"", "[0, 1]\"")
                         + "```calculate\nday = 24 * 60 | 1,400\n```\n"));
-        write("lessons/links.md", "# Links\n\n[Gone](/lab/gone)\n\n" + QUIZ);
+        write(
+                "lessons/links.md",
+                "# Links\n\n[Gone](/lab/gone)\n\n" + QUIZ + "\n## Practice\n\n[Shorten](/design/url-shortener)\n");
         write("designs/url-shortener/worked.md", "# Design a shortener\n\nLinks get short. Use a counter.\n");
         context = new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
@@ -172,6 +175,16 @@ class LessonsTest {
         assertThat(page("/problems/valid-anagram")).contains("New to this? Pairs");
         assertThat(page("/problems/two-sum")).doesNotContain("New to this?");
         assertThat(page("/search?q=pairs")).contains("Lesson: Pairs");
+    }
+
+    @Test
+    void thePlanPutsALessonBeforeItsFirstExercise() throws Exception {
+        String date = LocalDate.now(Clock.systemUTC()).plusDays(20).toString();
+        api.form("/plan", Map.of("date", date, "hours", "3", "level", "junior"));
+
+        assertThat(page("/plan"))
+                .containsOnlyOnce("Lesson: Links")
+                .contains("Lesson: Links I know this 10 min Design a URL shortener");
     }
 
     @Test
