@@ -15,7 +15,7 @@ public final class TestContent {
     /// A few exercises of each kind, for slow tests and for those that start the program.
     ///
     /// The build copies them from `src/test/catalog`, most of which are links into `content`. To
-    /// use another one, add a link.
+    /// use another one, add a link to its folder. A link to a file stays a link, which turns off the snapshot.
     public static final Path FEW = Path.of("target/test-classes/catalog").toAbsolutePath();
 
     /// Everything in `content`, for tests that need all of it.
