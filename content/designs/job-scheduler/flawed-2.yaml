@@ -1,0 +1,14 @@
+# Urgent runs wait behind the nightly ones, because they share workers.
+requests:
+  status: {rate: 417/s}
+  schedule: {rate: 521/s}
+  urgent: {rate: 1042/s}
+  flexible: {rate: 104/s}
+run: {warmup: 5s, duration: 60s}
+entry: balancer
+components:
+  balancer:  {kind: balancer, machines: 2, calls: [scheduler]}
+  scheduler: {kind: service, machines: 3, calls: [runs, {to: workers, for: urgent, wait: false}, {to: workers, for: flexible, wait: false}]}
+  workers:   {kind: worker, machines: 9, service: exponential 20ms, calls: [{to: owners, timeout: 3s, retries: 2, key: true}, runs]}
+  runs:      {kind: database, machines: 2}
+  owners:    {kind: external, servers: 100000, service: exponential 300ms, effect: job}
