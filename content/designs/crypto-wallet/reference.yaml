@@ -1,0 +1,24 @@
+# The API reserves the coins. Senders screen a withdrawal, save its nonce, and call the signer. Deposits have their own workers.
+requests:
+  deposit: {rate: 116/s}
+  balance: {rate: 2315/s}
+  withdraw: {rate: 58/s}
+run: {warmup: 2s, duration: 45s}
+entry: balancer
+components:
+  balancer: {kind: balancer, machines: 2, calls: [api]}
+  api:
+    kind: service
+    machines: 3
+    calls:
+      - {to: replicas, for: balance}
+      - {to: ledger, for: withdraw}
+      - {to: senders, for: withdraw, wait: false}
+      - {to: blocks, for: deposit}
+  blocks:    {kind: queue, machines: 2, calls: [{to: indexer, wait: false}]}
+  indexer:   {kind: worker, machines: 2, calls: [ledger]}
+  senders:   {kind: worker, machines: 2, calls: [screening, ledger, {to: signer, timeout: 10s, retries: 2, backoff: 1s, key: true}, ledger]}
+  screening: {kind: service, machines: 2}
+  ledger:    {kind: database, machines: 2}
+  replicas:  {kind: database, machines: 2}
+  signer:    {kind: external, servers: 100000, service: exponential 400ms, effect: send}
