@@ -1,0 +1,22 @@
+# The newest pair shares its log and matchers with all the others.
+requests:
+  listing: {rate: 46/s}
+  book: {rate: 4630/s}
+  order: {rate: 2315/s}
+run: {warmup: 1s, duration: 15s}
+entry: balancer
+components:
+  balancer: {kind: balancer, machines: 2, calls: [gateway]}
+  gateway:
+    kind: service
+    machines: 6
+    calls:
+      - {to: books, for: book}
+      - {to: accounts, for: order}
+      - {to: accounts, for: listing}
+  accounts:    {kind: service, machines: 3, calls: [log]}
+  log:         {kind: queue, machines: 3, calls: [{to: matchers, wait: false}]}
+  matchers:           {kind: worker, machines: 5, calls: [books, {to: settlement, wait: false}]}
+  settlement:         {kind: worker, machines: 5, calls: [{to: ledger, retries: 2, backoff: 1s}]}
+  books:  {kind: cache, machines: 3}
+  ledger: {kind: database, machines: 2}

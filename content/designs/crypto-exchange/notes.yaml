@@ -1,0 +1,43 @@
+# What a reader needs to know about this system. Nobody sees these notes during the interview.
+context: "The trading core of an exchange with 300 currency pairs. Orders match by price and then by time, and an
+  acknowledged order is never lost. A customer's balance is shared by all pairs and never goes negative. Trading must go
+  on while the databases stall. A replicated log with state in memory counts as a kind of database. Records are kept for
+  five years. Deposits, withdrawals, margin and charts are out of scope."
+design-api:
+  write: places an order with a pair, a side, a quantity and, for a limit order, a price
+  read: returns or streams a pair's order book, or an order's status
+  errors: funds are too low, an order is invalid, or a cancellation comes too late
+  options: choose a limit or market order, cancel one, or repeat a request safely with their own order ID
+  choice: why prices are integers or strings, why fills arrive after the response, or why updates have sequence numbers
+design-data:
+  record: an order's customer, pair, side, price and remaining quantity
+  key: the order's ID, or the pair with a sequence number
+  writes: applies each pair's orders in one order from a durable log, or settles both sides of a trade atomically
+  lifetime: keeps orders and trades for years, or takes snapshots and archives the log behind them
+design-dive:
+  database-stall:
+    effect: every order or price request that waits for a database stops, so customers can't trade or cancel
+    fix: Keeping balances and books in memory, backed by a replicated log, works, with the database updated afterward.
+      Funds may be checked before or after the log, as long as it's before matching. Skipping the check doesn't work, and
+      neither does a replica on the same storage.
+  new-listing:
+    effect: orders for other pairs wait behind the burst, in a shared log, matcher or settlement queue
+    fix: A separate partition and matcher for that pair works, and so does taking turns between per-pair queues. An
+      opening auction works, too. Several matchers for one pair don't, because they break its order.
+  growth:
+    effect: which part reaches its limit first, and which resource runs out
+    fix: Adding capacity to that part, or taking load off it, works. Enlarging a different part doesn't, and neither does
+      splitting one pair between matchers.
+  matcher-crash:
+    effect: the book in memory is gone, and the outside world has seen only part of the order's trades
+    fix: Replaying a durable log deterministically works, from a snapshot or on a standby, if repeated trades are
+      recognized by their IDs or sequence numbers. So does committing all of an order's trades atomically before
+      publishing any. Reloading open orders from a database that lags doesn't.
+  double-spend:
+    effect: each matcher can see the same $1,000, so the balance goes negative after both trade
+    fix: Reserving funds atomically before matching works, through one owner per account, one sequencer for all pairs,
+      or a conditional update. Reading a cached balance doesn't, and neither does checking at settlement.
+  fairness:
+    effect: clocks and network delays differ, so timestamps can't say which command came first
+    fix: One sequence per pair for orders and cancellations works, with a retained log that anyone can replay to the
+      same result. Timestamps from clients or from different gateways don't.
