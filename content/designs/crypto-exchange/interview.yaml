@@ -34,7 +34,7 @@ requests:
         path: [worker, database]
         timing: later
         missing: Trades are never settled.
-        hint: The matchers, or something that they feed, have to write to a database. Give that arrow retries with backoff.
+        hint: The matchers, or something that they feed, have to write to a database.
   - id: listing
     rate: listings
     writes: true
@@ -190,7 +190,7 @@ flawed: [database-stall, new-listing]
 deepDives:
   - id: database-stall
     when: the databases stalled
-    ask: Every database stalls for 3 seconds, while the logs and caches keep working. For a moment afterward, they reject new writes, so give background writes retries with a second of backoff. We measure for 10 seconds more. Can customers still trade and see prices?
+    ask: Every database stalls for 3 seconds, while the logs and caches keep working. We measure for 10 seconds more. Can customers still trade and see prices?
     predict: [{measure: errors, ask: "How many of all those requests fail?", unit: "%", within: 5 points}, {measure: latency, ask: "What's the p99?", unit: ms, within: 2x}]
     event: {component: ledger, also: storage or index, set: {servers: 0}, lasts: 3s, done: 10s}
     replies:
@@ -201,7 +201,7 @@ deepDives:
     strong: The log is the record. Balances and books live in memory, and can be rebuilt from it. The ledger database only follows the log, so it can fall behind, retry, and catch up.
   - id: new-listing
     when: a new pair opened
-    ask: A new pair opens, and gets {rush} orders at once. They can pile up at any workers that listing orders use, so draw a separate partition as separate workers for every step. What happens to the other pairs?
+    ask: A new pair opens, and gets {rush} orders at once. They pile up at the first workers that they reach. What happens to the other pairs?
     predict: [{measure: freshness, ask: "How long does an order for another pair take?", unit: s, within: 2x}]
     event: {component: listing-matcher, add: rush, of: listing, bulk: true}
     replies:

@@ -206,7 +206,7 @@ deepDives:
       - {to: ["Skip to the latest block.", "Drop the old ones."], say: "Those blocks hold customers' money. Who credits it?"}
       - {to: ["Add more workers.", "Process the blocks in parallel."], say: "They all write to the ledger that withdrawals need. How fast can it go?"}
     headline: Old deposits held up everything else.
-    missed: "{result} Do deposits have workers of their own, for every step?"
+    missed: "{result} Do deposits have workers of their own?"
     strong: Give deposits their own workers, which go through the blocks at a pace that the ledger can take. Crediting late is safe, and withdrawals never share that line.
   - id: growth
     ask: Traffic grows tenfold. Which of your parts breaks first?

@@ -61,7 +61,7 @@ requests:
         timing: later
         costs: storage-hangs
         missing: Alerts go blind when storage hangs.
-        hint: Every report also has to get to a cache or an in-process cache with nothing behind it, where rule checks can read it.
+        hint: Every report also has to get to a cache or an in-process cache with nothing behind it, where rule checks can read it. Nothing on its way there may wait for storage.
 
 facts:
   - id: scope

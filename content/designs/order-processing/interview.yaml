@@ -204,7 +204,7 @@ deepDives:
     strong: Save the order, respond, and let workers run the remaining steps. The stock stays reserved while they retry the payment with the same idempotency key.
   - id: launch
     when: everyone ordered the same item
-    ask: At noon, {rush} launch orders arrive at once, and we have stock for nearly all of them. Queues here are first come, first served, so draw a lower priority as separate workers for every step. What happens to ordinary orders?
+    ask: At noon, {rush} launch orders arrive at once, and we have stock for nearly all of them. Workers take jobs in the order they arrive. What happens to ordinary orders?
     predict: [{measure: freshness, ask: "How long does an ordinary order wait for its decision?", unit: s, within: 2x}]
     event: {component: launch-saga, add: rush, of: launch, bulk: true}
     replies:

@@ -204,7 +204,7 @@ deepDives:
     strong: Send from workers, and end each attempt after 10 seconds. Try again a second later, and back off from there. The merchant may have handled the first one, so the retry carries the same event ID.
   - id: billing-run
     when: a billing run flooded the queue
-    ask: A billing run adds {billing} batch events at once. Queues here are first come, first served, so draw a lower priority as separate workers for every step. What happens to live events?
+    ask: A billing run adds {billing} batch events at once. Workers take jobs in the order they arrive. What happens to live events?
     predict: [{measure: freshness, ask: "How long does a live event wait?", unit: s, within: 2x}]
     event: {component: batch-senders, add: billing, of: batch, bulk: true}
     replies:

@@ -94,7 +94,10 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 var reach = new RequestPathCheck(design, request, need);
                 double machines =
                         need.machines().map(it -> interview.value(it, scale)).orElse(0.0);
-                if (!reach.isMet() || reach.machines() < machines) {
+                if (!reach.isMet()
+                        || reach.machines() < machines
+                        || !new RequestPathCheck(duringItsHang(design, need, interview, scale), request, need)
+                                .isMet()) {
                     unmet.add(need);
                 }
                 design = reach.enforced(type.writes());
@@ -102,6 +105,20 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
         }
         failover(design, interview).ifPresent(unmet::add);
         return new CandidateDesign(design, unmet);
+    }
+
+    /// A run can't tell which background work a hang holds up, so a path for that fault has to avoid it.
+    private static Architecture duringItsHang(
+            Architecture design, RequestPathRequirement need, DesignInterview interview, ScaleParameters scale) {
+        return need.costs()
+                .filter(_ -> need.timing() == RequestPathRequirement.Timing.LATER)
+                .flatMap(interview::dive)
+                .flatMap(DeepDiveQuestion::event)
+                .filter(event -> event.lasts().isEmpty())
+                .map(event -> InjectedFault.of(event, design, interview, scale))
+                .filter(InjectedFault::hangs)
+                .map(StalledCalls::removedFrom)
+                .orElse(design);
     }
 
     /// Finds a timeout after which a second part repeats the first one's effect. A run may be too short to show it, if

@@ -73,7 +73,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
                         hit -> new ScheduledChange.Setting(at, event.duration(), hit.component(), hit.settings(), ""))
                 .toList();
         SimulationResult run =
-                Simulation.run(fault.design().during(events, at, at + event.duration() + event.recovery()));
+                Simulation.run(fault.withRoomToCatchUp().during(events, at, at + event.duration() + event.recovery()));
         PhaseReport after = run.timeline().getLast().from() < at ? run.whole() : run.between(at, FOREVER);
         SimulationOutcome outcome = outcome(InjectedFault.none(fault.design()), run, after, at);
         // Work that's still waiting at the end has no time yet, so it isn't in the percentile.

@@ -94,6 +94,17 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         return changed;
     }
 
+    /// Returns the design with room for everything that piles up in a hung part. Otherwise, it would reject new
+    /// requests when it comes back.
+    Architecture withRoomToCatchUp() {
+        Architecture changed = design;
+        for (Hit each : hangs() ? hit : List.<Hit>of()) {
+            Component part = design.component(each.component());
+            changed = changed.with(servers(part.servers(), Component.UNLIMITED).appliedTo(part));
+        }
+        return changed;
+    }
+
     boolean hangs() {
         return hit.stream().anyMatch(each -> each.settings().servers().equals(Optional.of(0)));
     }
@@ -273,7 +284,8 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 .with(cache.named(others.to()).withServers(cache.servers() - slots)));
     }
 
-    /// Sends a burst of jobs to the least busy workers that do this request type's job. Without workers, it arrives
+    /// Sends a burst of jobs to the least busy workers that do this request type's job, or the first of several
+    /// stages. Without workers, it arrives
     /// as ordinary requests.
     private static InjectedFault burst(Event event, Architecture design, DesignInterview interview, double jobs) {
         RequestKind kind = design.requests().stream()
@@ -289,10 +301,11 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 .flatMap(type -> type.needs().stream())
                 .filter(need -> need.timing() == RequestPathRequirement.Timing.LATER)
                 .toList();
-        Optional<Component> workers = parts(design, each -> CandidateDesign.kind(each) == ComponentKind.WORKER).stream()
-                .filter(each -> demand.rate(each.name()) > 0)
+        Optional<Component> workers = demand.callersFirst().stream()
+                .filter(each -> CandidateDesign.kind(each) == ComponentKind.WORKER && demand.rate(each.name()) > 0)
                 .filter(each -> needs.isEmpty() || needs.stream().anyMatch(need -> worksOn(need, each, design)))
-                .min(Comparator.comparingDouble(each -> demand.rate(each.name())));
+                .min(Comparator.comparingDouble(
+                        each -> Math.rint(1e6 * demand.rate(each.name()) / DesignSimulator.rate(kind))));
         if (workers.isEmpty()) {
             double factor = 1 + jobs / BURST_SECONDS / DesignSimulator.rate(kind);
             return none(design.withRequests(each -> each.equals(kind) ? each.times(factor) : each));

@@ -19,18 +19,19 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     public static ReferenceDesign of(DesignInterview interview, ScaleParameters scale) {
         String text = interview.reference().text();
         Architecture design = read(text, interview, scale).architecture();
-        List<OfferedLoad> demands = new ArrayList<>(List.of(OfferedLoad.of(design)));
+        List<Architecture> states = new ArrayList<>(List.of(design));
         // During a fault that ends and has a deadline of its own, work may pile up.
         for (DeepDiveQuestion dive : interview.faults()) {
             dive.event()
                     .filter(event -> event.lasts().isEmpty() || event.done().isEmpty())
                     .map(event -> InjectedFault.of(event, design, interview, scale))
-                    .ifPresent(fault -> demands.add(OfferedLoad.of(fault.afterward())));
+                    .ifPresent(fault -> states.add(fault.afterward()));
         }
+        List<OfferedLoad> demands = states.stream().map(OfferedLoad::of).toList();
         Map<String, Integer> machines = new HashMap<>();
         for (Component part : design.components().values()) {
             if (part.cost().orElse(0.0) > 0) {
-                machines.put(part.name(), Math.max(least(part, interview, scale), needed(part, demands)));
+                machines.put(part.name(), Math.max(least(part, interview, scale), needed(part, states, demands)));
             }
         }
         // A fallback takes part of its primary's load, so give it at least half as many machines.
@@ -44,9 +45,13 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
         return new ReferenceDesign(sized, read(sized, interview, scale));
     }
 
-    private static int needed(Component part, List<OfferedLoad> demands) {
-        double worst =
-                demands.stream().mapToDouble(it -> it.busyServers(part)).max().orElse(0);
+    private static int needed(Component part, List<Architecture> states, List<OfferedLoad> demands) {
+        double worst = 0;
+        for (int i = 0; i < states.size(); i++) {
+            // A fault can slow the part down, or replace it with a router that takes no time.
+            double slowed = demands.get(i).busyServers(states.get(i).component(part.name()));
+            worst = Math.max(worst, Math.max(slowed, demands.get(i).busyServers(part)));
+        }
         double usual = demands.getFirst().busyServers(part);
         return (int) Math.max(
                 Math.ceil(worst / BUSY / part.slots()), Math.ceil(usual / BUSY_WITHOUT_ONE / part.slots()) + 1);

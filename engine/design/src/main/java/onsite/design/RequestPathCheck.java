@@ -65,10 +65,20 @@ final class RequestPathCheck {
             return design;
         }
         boolean through = writes && !new RequestPathCheck(design, request, need, true).isMet();
-        return enforce(design, start(), through, new HashSet<>());
+        return enforce(design, start(), through, false, new HashSet<>());
     }
 
-    private Architecture enforce(Architecture in, Place at, boolean through, Set<Place> seen) {
+    /// Whether the requirement is still met if every optional call fails.
+    private boolean isMetByRequiredCalls() {
+        Architecture required = design;
+        for (Component each : design.components().values()) {
+            required = required.with(each.withCalls(call -> call.patience().required() ? call : call.withShare(0)));
+        }
+        return new RequestPathCheck(required, request, need).isMet();
+    }
+
+    /// @param isBackground whether the client has stopped waiting, so that a failure loses work instead of the request
+    private Architecture enforce(Architecture in, Place at, boolean through, boolean isBackground, Set<Place> seen) {
         Place here = entered(at);
         if (here.passed() == path.size() || !seen.add(at)) {
             return in;
@@ -76,14 +86,14 @@ final class RequestPathCheck {
         Component component = in.component(at.component());
         List<Call> useful =
                 component.allCalls().filter(call -> share(here, call) > 0).toList();
-        boolean mayFail = here.queued()
+        boolean mayFail = (here.queued() && (!isBackground || isMetByRequiredCalls()))
                 || need.timing() == Timing.OPTIONAL
                 || useful.stream().anyMatch(call -> share(here, call) >= NEARLY_ALL && isHonest(here, call));
         Architecture changed = in.with(component.withCalls(call -> useful.contains(call)
                 ? (mayFail ? call : honest(here, call)).withWrite(through || call.write())
                 : call));
         for (Call call : useful) {
-            changed = enforce(changed, next(here, call.to()), through, seen);
+            changed = enforce(changed, next(here, call.to()), through, isBackground || !call.waits(), seen);
         }
         return changed;
     }

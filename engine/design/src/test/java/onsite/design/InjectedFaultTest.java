@@ -28,7 +28,8 @@ class InjectedFaultTest {
                   - {to: files, for: lookup}
                   - {to: workers, for: pay, wait: false}
                   - {to: idle, for: pay, share: 0.01, wait: false}
-              workers: {kind: worker, machines: 2, calls: [bank]}
+              second: {kind: worker, machines: 2, calls: [bank]}
+              workers: {kind: worker, machines: 2, calls: [{to: second, wait: false}]}
               idle: {kind: worker, machines: 2}
               db: {kind: database, machines: 2}
               files: {kind: storage, machines: 2}
@@ -90,7 +91,7 @@ class InjectedFaultTest {
     }
 
     @Test
-    void workersThatNeverCallTheProviderDontAbsorbABillingRun() {
+    void aBillingRunReachesTheFirstWorkersOnTheWayToTheProvider() {
         Event billingRun = PAYMENTS.dive("billing-run").orElseThrow().event().orElseThrow();
 
         assertThat(inject(billingRun).burst().map(InjectedFault.Burst::component))
