@@ -67,7 +67,7 @@ typical:
   topics: [hash-map, strings, intervals, design, sorting]
   problems: [time-map, merge-intervals, group-anagrams, lru-cache, top-k-frequent]
   themes: [payments, apis, ownership, problem-solving, teamwork, mission]
-  questions: [payment-processing, idempotent-api, transfer-between-services, webhook-delivery]
+  questions: [payment-processing, idempotent-api, transfer-between-services, webhook-delivery, order-processing]
 culture:
   - name: Craft
     meaning: Clean code and good documentation, made for developers.

@@ -197,7 +197,7 @@ deepDives:
       - {to: ["Skip the balance check.", "Make the database call optional."], say: "Then I can buy with money that I don't have. What else knows my balance?"}
       - {to: ["Fail over to a replica.", "Use a standby database."], say: "It's on the same storage. What does an order need a database for?"}
     headline: A database stall stopped trading or lost ledger writes.
-    missed: "{result} Does any request wait for a database? Do rejected ledger writes get another try?"
+    missed: "{result} Does any request wait for a database?"
     strong: The log is the record. Balances and books live in memory, and can be rebuilt from it. The ledger database only follows the log, so it can fall behind, retry, and catch up.
   - id: new-listing
     when: a new pair opened
