@@ -18,7 +18,7 @@ requests:
   - id: calendar
     rate: reads
     needs:
-      - says: A calendar view finds its nights
+      - says: A calendar view reads which nights are free
         path: [service, database]
         missing: Guests can't see a calendar.
         hint: For every calendar view, a service has to wait for a database, or for a cache that calls one on a miss.
@@ -26,9 +26,9 @@ requests:
     rate: bookings
     writes: true
     needs:
-      - says: A booking waits until the database has taken its nights
+      - says: A booking waits until the database has reserved its nights
         path: [service, database]
-        missing: Your design accepts a booking before it has the nights.
+        missing: Your design accepts a booking before it has reserved the nights.
         hint: For every booking, a service has to wait for a database. A cache or a queue alone can't promise the nights.
       - says: A booking reaches the payment provider
         path: [service, external]
@@ -125,7 +125,7 @@ facts:
       - Is overbooking ever acceptable?
       - Is eventual consistency OK?
       - Does the guest need to know right away whether they got the nights?
-    answer: A calendar may be a minute behind. A booking may not. The response has to say whether the guest got the nights, and we never overbook.
+    answer: A calendar may be a minute behind. A booking has to be exact. The response has to say whether the guest got the nights, and we never overbook.
     confirmed: Calendars may be a minute old; bookings are decided at once
   - id: upload
     asks:
@@ -222,7 +222,7 @@ deepDives:
   - id: same-night
     ask: One guest books June 3 to 6, and another June 5 to 8. Both requests arrive at the same moment, on different servers. Why does only one succeed?
     predict: [{measure: words}]
-    strong: Each booking inserts a row per night in one transaction, under a unique constraint on place and night. The second insert of June 5 fails, and takes the rest of its transaction with it.
+    strong: Each booking inserts a row per night in one transaction, under a unique constraint on place and night. The second insert of June 5 fails, and its whole transaction rolls back.
   - id: late-payment
     ask: A guest's hold expires, and somebody else books the nights. A second later, the first guest's payment goes through. What happens?
     predict: [{measure: words}]
@@ -231,7 +231,7 @@ deepDives:
     levels: [senior, staff]
     ask: Another site's hourly update says that it sold a night that we've sold, too. What do you do, and could you have prevented it?
     predict: [{measure: words}]
-    strong: No constraint of ours covers their database. Record the conflict, tell the host at once, and rehouse one guest. Checking their calendar before we confirm makes it rarer, but only a single owner of the calendar prevents it.
+    strong: No constraint of ours covers their database. Record the conflict, tell the host at once, and find one of the guests another place. Checking their calendar before we confirm makes it rarer, but only a single owner of the calendar prevents it.
 
 answers:
   api:

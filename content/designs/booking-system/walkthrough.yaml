@@ -34,7 +34,7 @@ questions:
     wrong:
       - {say: "Confirm it, since it was first", reply: "The nights belong to somebody else now."}
       - {say: "Cancel the newer booking", reply: "That guest did everything right, and has a confirmation."}
-      - {say: "Ignore the message", reply: "The money would stay blocked on their card."}
+      - {say: "Ignore the message", reply: "The money would stay tied up on their card."}
   - id: shard
     ask: The bookings outgrow one database. What do you shard by?
     right: The ID of the place that's booked

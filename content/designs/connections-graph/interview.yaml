@@ -102,7 +102,7 @@ facts:
       - Is eventual consistency OK?
       - Do members have to see their own writes?
       - What about members who block each other?
-    answer: The two members see their own change right away, and so does anyone who blocks someone. Everyone else's distances may be an hour old.
+    answer: The two members see their own change right away, and a block takes effect at once, too. Everyone else's distances may be an hour old.
     confirmed: Own changes and blocks at once; other distances within an hour
   - id: sessions
     asks:
@@ -198,7 +198,7 @@ deepDives:
     ask: Traffic grows tenfold. What breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]
     event: {load: 10x}
-    strong: For each component, multiply the number of machines by the throughput of one, and divide by its share of the requests. The component with the lowest result is the bottleneck.
+    strong: Count the calls that each part gets per lookup, including cache misses and retries, and divide its capacity by that number. The part with the lowest result breaks first.
   - id: three-steps
     ask: Two members are three steps apart. How do you find that out, and how many lists do you read? What if one of them has 30,000 connections?
     predict: [{measure: words}]

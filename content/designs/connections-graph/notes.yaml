@@ -17,7 +17,7 @@ design-data:
 design-dive:
   cold-cache:
     effect: every lookup has to expand a network from the shards, which multiplies their load
-    fix: Enough replicas for a miss on every lookup works, ideally with batched calls. So does a durable store of
+    fix: Running enough replicas for a miss on every lookup works, ideally with batched calls. So does a durable store of
       precomputed networks, if you say what it costs. Coalescing alone doesn't, because viewers have different networks,
       and neither does hiding the distance.
   slow-shard:

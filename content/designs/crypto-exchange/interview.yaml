@@ -80,7 +80,7 @@ facts:
       - How much market data do we serve?
       - How read-heavy is it?
       - How many requests for the order book do we get?
-    answer: Count two requests for the order book for every order.
+    answer: For every order, we get two requests for prices, which show the order book.
     confirmed: 2 price requests per order
   - id: peak
     asks:
@@ -131,7 +131,7 @@ facts:
       - Are there sudden bursts?
       - Is the load skewed?
       - Can one pair slow down the others?
-    answer: "When a new pair opens, it gets {rush} orders at once. They may take minutes, as long as they keep their order. The other pairs must not slow down."
+    answer: "When a new pair opens, it gets {rush} orders at once. They may take minutes, as long as they stay in sequence. The other pairs must not slow down."
     confirmed: "Up to {rush} orders at once for a new pair, which can wait"
     shows: {dive: new-listing}
   - id: fairness
@@ -190,15 +190,15 @@ flawed: [database-stall, new-listing]
 deepDives:
   - id: database-stall
     when: the databases stalled
-    ask: Every database stalls for 3 seconds, while the logs and caches keep working. We measure for 10 seconds more. Can customers still trade and see prices?
-    predict: [{measure: errors, ask: "How many of all those requests fail?", unit: "%", within: 5 points}, {measure: latency, ask: "What's the p99?", unit: ms, within: 2x}]
+    ask: Every database stalls for 3 seconds, while the logs and caches keep working. We keep measuring for another 10 seconds. Can customers still trade and see prices?
+    predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: latency, ask: "What's the p99?", unit: ms, within: 2x}]
     event: {component: ledger, also: storage or index, set: {servers: 0}, lasts: 3s, done: 10s}
     replies:
       - {to: ["Skip the balance check.", "Make the database call optional."], say: "Then I can buy with money that I don't have. What else knows my balance?"}
       - {to: ["Fail over to a replica.", "Use a standby database."], say: "It's on the same storage. What does an order need a database for?"}
     headline: A database stall stopped trading or lost ledger writes.
     missed: "{result} Does any request wait for a database?"
-    strong: The log is the record. Balances and books live in memory, and can be rebuilt from it. The ledger database only follows the log, so it can fall behind, retry, and catch up.
+    strong: The log is the source of truth. Balances and books live in memory, and can be rebuilt from it. The ledger database only follows the log, so it can fall behind, retry, and catch up.
   - id: new-listing
     when: a new pair opened
     ask: A new pair opens, and gets {rush} orders at once. They pile up at the first workers that they reach. What happens to the other pairs?
@@ -227,7 +227,7 @@ deepDives:
     levels: [senior, staff]
     ask: A trader says that they canceled before their order was filled, and that somebody jumped the line. How do you show what happened?
     predict: [{measure: words}]
-    strong: Orders and cancellations for a pair get sequence numbers in one log, and that order is the only one that counts. Matching is deterministic, so an auditor can replay the log and get the same trades.
+    strong: Orders and cancellations for a pair get sequence numbers in one log, and only those numbers decide what came first. Matching is deterministic, so an auditor can replay the log and get the same trades.
 
 answers:
   api:

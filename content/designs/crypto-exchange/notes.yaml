@@ -12,7 +12,7 @@ design-api:
 design-data:
   record: an order's customer, pair, side, price and remaining quantity
   key: the order's ID, or the pair with a sequence number
-  writes: applies each pair's orders in one order from a durable log, or settles both sides of a trade atomically
+  writes: applies each pair's orders in sequence from a durable log, or settles both sides of a trade atomically
   lifetime: keeps orders and trades for years, or takes snapshots and archives the log behind them
 design-dive:
   database-stall:
@@ -23,7 +23,7 @@ design-dive:
   new-listing:
     effect: orders for other pairs wait behind the burst, in a shared log, matcher or settlement queue
     fix: A separate partition and matcher for that pair works, and so does taking turns between per-pair queues. An
-      opening auction works, too. Several matchers for one pair don't, because they break its order.
+      opening auction works, too. Several matchers for one pair don't, because its orders would no longer run in sequence.
   growth:
     effect: which part reaches its limit first, and which resource runs out
     fix: Adding capacity to that part, or taking load off it, works. Enlarging a different part doesn't, and neither does

@@ -137,7 +137,7 @@ facts:
       - Can the chain reorganize?
       - Do we have to handle forks?
       - How deep can a reorg be?
-    answer: The last block or two get replaced every day. Our risk team treats 30 blocks as final, which is about 6 minutes, but a deeper fork is possible.
+    answer: Forks that replace the newest block or two happen every day. Our risk team treats 30 blocks as final, which is about 6 minutes, but a deeper fork is possible.
     confirmed: Shallow forks are routine; 30 blocks count as final
   - id: theft
     asks:
@@ -187,8 +187,8 @@ flawed: [slow-signer, catch-up]
 deepDives:
   - id: slow-signer
     when: the signer got slow
-    ask: For 12 seconds, the signer takes 6 seconds per call instead of 400 ms. Every call still goes through, and we measure for 30 seconds more. An idempotency key on your arrow stands for reusing the nonce. What happens to withdrawals?
-    predict: [{measure: errors, ask: "How many of all requests fail?", unit: "%", within: 5 points}, {measure: twice, ask: "How many withdrawals a second are sent twice, on average?", unit: /s, within: 3x}]
+    ask: For 12 seconds, the signer takes 6 seconds per call instead of 400 ms. Every call still goes through, and we keep measuring for another 30 seconds. An idempotency key on your arrow stands for reusing the nonce. What happens to withdrawals?
+    predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: twice, ask: "How many withdrawals a second are sent twice, on average?", unit: /s, within: 3x}]
     event: {component: signer, set: {slower: 15}, lasts: 12s, done: 30s}
     replies:
       - {to: ["We check the chain, and retry if it isn't there.", "Look for the transaction first."], say: "It isn't there yet. It shows up a second after your retry. Now what?"}
@@ -207,7 +207,7 @@ deepDives:
       - {to: ["Add more workers.", "Process the blocks in parallel."], say: "They all write to the ledger that withdrawals need. How fast can it go?"}
     headline: Old deposits held up everything else.
     missed: "{result} Do deposits have workers of their own?"
-    strong: Give deposits their own workers, which go through the blocks at a pace that the ledger can take. Crediting late is safe, and withdrawals never share that line.
+    strong: Give deposits their own workers, which go through the blocks at a pace that the ledger can take. Crediting late is safe, and withdrawals never wait behind deposits.
   - id: growth
     ask: Traffic grows tenfold. Which of your parts breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]
@@ -220,7 +220,7 @@ deepDives:
   - id: stuck
     ask: A withdrawal has been waiting for an hour, because its fee is too low. The customer wants it sent again or canceled. What do you do?
     predict: [{measure: words}]
-    strong: Sign a replacement with the same nonce and a higher fee, and watch both hashes. To cancel, the replacement pays ourselves. The coins stay reserved until one of them is final.
+    strong: Sign a replacement with the same nonce and a higher fee, and watch both hashes. To cancel, make the replacement a payment to our own wallet. The coins stay reserved until one of the two transactions is final.
   - id: break-in
     levels: [senior, staff]
     ask: An attacker controls your API servers and can write to your database. What do you check before signing, and how much can they take?
@@ -237,5 +237,5 @@ answers:
     - blocks (chain, height, hash, parent) and deposits (chain, transaction, position, block, status)
   tradeOffs:
     - Customers wait minutes for a deposit, so that a fork rarely costs us money.
-    - An unclear withdrawal stays reserved until the chain settles it.
+    - A withdrawal with an unknown result stays reserved until the chain settles it.
     - A small hot wallet limits theft, but large withdrawals wait for a refill.

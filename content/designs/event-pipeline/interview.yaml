@@ -214,7 +214,7 @@ deepDives:
       - {to: ["Kafka has exactly-once delivery.", "We turn on exactly-once."], say: "The app sent two separate requests, perhaps to two collectors. What tells the log that they're the same?"}
       - {to: ["We confirm right away, so apps don't retry.", "Acknowledge before writing."], say: "The app deletes its batch, and then your collector crashes. Where are those events?"}
     headline: A short stall broke the counts.
-    missed: "{result} Apps only try three times, so don't fail them early. Both copies carry the same ID: which arrow uses it as an idempotency key before any database?"
+    missed: "{result} Apps only try three times, so don't return errors while the log stalls. Both copies carry the same ID. Which arrow on the way to the database uses it as an idempotency key?"
     strong: Wait for the log, accept that it will hold duplicates, and drop them by batch ID. Save the IDs, the counts and the log position in one transaction.
   - id: growth
     ask: We get ten times as many events. What breaks first?

@@ -121,7 +121,7 @@ facts:
       - How precise is the schedule?
       - What p99 do we need?
       - What are the non-functional requirements?
-    answer: Apart from the nightly rush, 99% of runs of either kind should finish within 10 seconds of their time. Our own service should accept a run, or answer an owner, within 500 ms.
+    answer: Apart from the nightly rush, 99% of runs of either kind should finish within 10 seconds of their scheduled time. Our own service should accept a run, or answer an owner, within 500 ms.
     confirmed: 99% of runs finish within 10 seconds; responses take under 500 ms
     shows: {objective: latency}
   - id: silence
@@ -203,7 +203,7 @@ deepDives:
     replies:
       - {to: ["We time out and retry.", "Give the job to another worker."], say: "Then the first server wakes up and finishes. What stops the job from taking effect twice?"}
       - {to: ["We take a lock on the job.", "Only the lease holder runs it."], say: "The frozen server doesn't know that its lease has expired. Who stops it?"}
-      - {to: ["We wait until it answers.", "Use a long timeout."], say: "The run is due in 10 seconds. And how would you know if that server were dead?"}
+      - {to: ["We wait until it answers.", "Use a long timeout."], say: "The run has to finish within 10 seconds. And how would you know if that server were dead?"}
     headline: Silent calls made runs late.
     missed: "{result} You can't tell a dead server from a slow one. How long do you wait, how often do you try, and what makes another attempt safe?"
     strong: Stop waiting after about 3 seconds, and try again on another server. Every attempt carries the run's ID as its idempotency key, so a server that wakes up later changes nothing.

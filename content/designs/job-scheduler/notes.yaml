@@ -1,6 +1,6 @@
 # What a reader needs to know about this system. Nobody sees these notes during the interview.
 context: "A service that runs other teams' jobs, once or on a cron schedule. A job is a short call to its owner's
-  service, which honors idempotency keys. Urgent runs must finish within 10 seconds of their time, and flexible ones
+  service, which honors idempotency keys. Urgent runs must finish within 10 seconds of being due, and flexible ones
   that are due at midnight may take an hour. A run may not be skipped or take effect twice. Owners choose what happens
   to runs missed in an outage. History is kept for 30 days. Dependencies between jobs are out of scope."
 design-api:

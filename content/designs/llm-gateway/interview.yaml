@@ -206,7 +206,7 @@ deepDives:
       - {to: ["We time out and retry.", "Use a short timeout."], say: "After how long? Some healthy answers take 9 seconds. And who frees the stuck call's slot?"}
       - {to: ["We fall back to another provider.", "Use a third-party API."], say: "Our contracts don't allow that. What can you do with our own GPUs?"}
       - {to: ["It's only 3%.", "Most requests are fine."], say: "Each one holds a slot 15 times as long. How many more slots is that?"}
-    headline: A few stuck calls broke the promise.
+    headline: A few stuck calls made you miss the targets.
     missed: "{result} When do you give up on a call and retry it, and how many slots do the stuck ones take? Here, a timeout covers the whole answer."
     strong: Give up on a silent call and retry it on another server, without cutting off answers that are only long. Stuck calls add 42% to the slots in use, so keep that much spare capacity.
   - id: big-batch

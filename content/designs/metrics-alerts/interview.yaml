@@ -84,7 +84,7 @@ facts:
       - How often does a server report?
       - How many time series are there?
       - What's the write volume?
-    answer: "We run {servers} servers on average. Every 10 seconds, each has one report, with a sample for each of its 500 time series."
+    answer: "We run {servers} servers on average. Every 10 seconds, each produces one report, with a sample for each of its 500 time series."
     confirmed: "{servers} servers on average; a report of 500 samples every 10 seconds"
   - id: reads
     essential: true

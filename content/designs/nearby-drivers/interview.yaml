@@ -212,7 +212,7 @@ deepDives:
     ask: The fleet and its riders grow tenfold. What breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]
     event: {load: 10x}
-    strong: For each component, multiply the number of machines by the throughput of one, and divide by its share of the requests. The component with the lowest result is the bottleneck.
+    strong: Compare each part's capacity with the calls that it gets. About nine requests in ten are position updates, so start with the parts that they go through.
   - id: closest
     ask: You've looked in the rider's cell and found 20 drivers. How do you know that they're the closest 20? And what if you found only three?
     predict: [{measure: words}]

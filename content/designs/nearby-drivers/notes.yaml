@@ -1,6 +1,6 @@
 # What a reader needs to know about this system. Nobody sees these notes during the interview.
 context: "A service that takes a position from each driver every four seconds, and returns the 20 closest free drivers
-  within 5 km, in a straight line. Only the latest position matters to search. It may be lost, and mustn't be shown after
+  within 5 km, in a straight line. Only the latest position matters to search. It may be lost, and must not be shown after
   30 seconds. Positions are also archived for 30 days, where gaps are acceptable. An in-memory grid, tree or cache counts
   as a kind of database. Matching, arrival times and payments are out of scope."
 design-api:

@@ -111,8 +111,8 @@ facts:
       - Can checkout be asynchronous?
       - What p99 do we need?
       - What are the non-functional requirements?
-    answer: Respond to 99% of requests within a second. “We've received your order” is enough, if it's normally confirmed or declined within 5 seconds.
-    confirmed: 99% of responses in 1 second, and decisions in 5
+    answer: Respond to 99% of requests within a second. “We've received your order” is enough, as long as we normally confirm or decline it within 5 seconds.
+    confirmed: 99% of responses in 1 second; orders confirmed or declined in 5
     shows: {objective: latency}
   - id: provider
     asks:
@@ -194,7 +194,7 @@ deepDives:
   - id: slow-payments
     when: payments got slow
     ask: For eight seconds, the card provider takes 3 seconds per call instead of 200 ms. We keep measuring for 25 seconds after it recovers. What happens to the orders in between?
-    predict: [{measure: errors, ask: "How many of all those requests fail?", unit: "%", within: 5 points}, {measure: freshness, ask: "How long do the slowest 1% of orders take?", unit: s, within: 2x}]
+    predict: [{measure: errors, ask: "What share of all requests fails?", unit: "%", within: 5 points}, {measure: freshness, ask: "How long do the slowest 1% of orders take?", unit: s, within: 2x}]
     event: {component: provider, set: {slower: 15}, lasts: 8s, done: 25s}
     replies:
       - {to: ["We time out and release the stock.", "We roll the order back."], say: "Then the charge goes through after all. What has the customer paid for?"}

@@ -1,7 +1,7 @@
 # Practice for the debrief. The answers are shuffled.
 questions:
   - id: steps
-    ask: In which order do you run the steps?
+    ask: In what order do you run the steps?
     right: Reserve, authorize, capture
     wrong:
       - {say: "Authorize, capture, reserve", reply: "If the item is gone, you've charged for an order that you can't fill."}
@@ -39,6 +39,6 @@ questions:
     ask: A refund fails three times. What's the order's state?
     right: Refunding, with a retry scheduled
     wrong:
-      - {say: "Canceled, with an error in the log", reply: "The customer is still out of pocket, and nothing will fix that."}
+      - {say: "Canceled, with an error in the log", reply: "You still owe the customer money, and nothing will send it."}
       - {say: "Confirmed, since it's paid", reply: "You canceled it because you can't fill it."}
       - {say: "Deleted, so it can start over", reply: "You'd lose the only record that you owe money."}

@@ -117,7 +117,7 @@ facts:
       - Can many routes become invalid together?
       - What if a major highway closes?
       - Do we have to survive an empty cache?
-    answer: A storm can close so many main roads at rush hour that no saved route is any use. We still have to answer everyone on time.
+    answer: A storm can close so many main roads at rush hour that every saved route becomes useless. We still have to answer everyone on time.
     confirmed: A storm can invalidate every saved route at peak
     shows: {dive: closures}
   - id: provider
@@ -201,7 +201,7 @@ deepDives:
     ask: Requests grow tenfold. What breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]
     event: {load: 10x}
-    strong: For each component, multiply the number of machines by the throughput of one, and divide by its share of the requests. The component with the lowest result is the bottleneck.
+    strong: Divide each part's capacity by the share of requests that reach it, and take the lowest result. If it's the routing engines, add replicas, since each one holds the whole graph.
   - id: long-trip
     ask: For a trip across the country, Dijkstra's algorithm visits millions of intersections. How do you get that down to 20 ms?
     predict: [{measure: words}]

@@ -19,7 +19,7 @@ design-data:
 design-dive:
   closures:
     effect: every request needs a new search, so the engines get 2.5 times their usual load
-    fix: Enough engines for every request works, with or without a cache. So does cheaper routing under load, if it still
+    fix: Running enough engines for every request works, with or without a cache. So does cheaper routing under load, if it still
       avoids closed roads and you show that it fits. Serving the old routes doesn't. Selective invalidation and coalescing
       don't help enough, because nearly all routes are affected, and they differ.
   traffic-hangs:

@@ -26,7 +26,7 @@ requests:
     rate: booking
     writes: true
     needs:
-      - says: A booking takes its nights in the calendar database
+      - says: A booking reserves its nights in the calendar database
         path: [service, database]
         missing: Nothing checks that the nights are still free.
         hint: For every booking, a service has to wait for the database that holds the calendars.
@@ -73,7 +73,7 @@ facts:
       - Do we need reviews or messaging?
       - Is booking part of this?
       - What's in scope?
-    answer: Search by area, dates and party size, and keep it up to date as calendars change. A booking only has to take its nights. Skip payments, reviews and messages.
+    answer: Search by area, dates and party size, and keep it up to date as calendars change. A booking only has to reserve its nights. Skip payments, reviews and messages.
     confirmed: Search by area, dates and guests; keep it up to date
     shows: {drawn: [payment service, payments, review service, reviews, WebSocket gateway]}
   - id: searches
@@ -147,7 +147,7 @@ facts:
       - Are there bulk imports?
       - How urgent are imports?
       - Do property managers upload in batches?
-    answer: "After an outage, a vendor of hosts' software resends {batch} calendars at once. Few have changed, so they can take an hour to show up in search."
+    answer: "After an outage, a vendor of calendar software resends {batch} calendars at once. Few have changed, so they can take an hour to show up in search."
     confirmed: "Up to {batch} imports at once; they can take an hour"
     shows: {dive: calendar-import}
   - id: repeats
@@ -251,7 +251,7 @@ deepDives:
     ask: Traffic grows tenfold. What breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]
     event: {load: 10x}
-    strong: For each component, multiply the number of machines by the throughput of one, and divide by its share of the requests. The component with the lowest result is the bottleneck.
+    strong: Divide each part's capacity by its share of the requests, and take the lowest result. Remember that the index gets every calendar change, as well as every search that misses the cache.
   - id: nights
     ask: There are 30,000 places on the map, and most are taken on New Year's Eve. How do you find the best 20 that are free for five nights?
     predict: [{measure: words}]
@@ -259,7 +259,7 @@ deepDives:
   - id: just-booked
     ask: A guest clicks Reserve on a place that someone else booked two seconds ago. Search still shows it as free. What happens?
     predict: [{measure: words}]
-    strong: Booking ignores the index. It takes all the nights in one transaction on the calendar database, where a unique key on listing and night rejects the second guest. We then offer similar places.
+    strong: Booking ignores the index. It reserves all the nights in one transaction on the calendar database, where a unique key on listing and night rejects the second guest. We then offer similar places.
   - id: paging
     levels: [senior, staff]
     ask: While a guest reads page one, three of its places get booked. What's on page two?
@@ -275,6 +275,6 @@ answers:
     - nights (listing, date, booking or block), unique (listing, date); this is the source of truth
     - An index entry per listing, with its cell, capacity, score, a bitmap of free nights, and a version
   tradeOffs:
-    - Search can show a place that's gone for a few seconds, so it never has to touch the calendar database.
+    - Search never touches the calendar database, so for a few seconds, it can show a place that's gone.
     - A large import takes minutes, so that bookings and searches don't notice it.
     - The index is sized for an empty cache, so the cache saves time but no machines.

@@ -38,7 +38,7 @@ design-dive:
       page of results.
   just-booked:
     effect: the index is behind, so trusting it would give the same night to two guests
-    fix: Taking all the nights atomically in the calendar database works, through a constraint, a lock or a conditional
+    fix: Reserving all the nights atomically in the calendar database works, through a constraint, a lock or a conditional
       update, and the loser gets a clear answer. A faster index doesn't, and neither does a read followed by an
       unguarded write.
   paging:

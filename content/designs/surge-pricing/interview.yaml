@@ -71,7 +71,7 @@ facts:
       - What's the read volume?
       - How much traffic do we get?
     answer: "{quotes} quotes a day, and one in ten becomes an order."
-    confirmed: "{quotes} quotes a day; 1 in 10 is ordered"
+    confirmed: "{quotes} quotes a day; 1 in 10 becomes an order"
   - id: events
     essential: true
     asks:
@@ -120,7 +120,7 @@ facts:
       - How quickly must prices react?
       - How far behind can the counts be?
       - Can we process events asynchronously?
-    answer: "When a game ends, {crowd} people open the app within five seconds. Even then, we have to count each event within 30 seconds, and quotes mustn't suffer."
+    answer: "When a game ends, {crowd} people open the app within five seconds. Even then, we have to count each event within 30 seconds, and quotes can't slow down or fail."
     confirmed: "Up to {crowd} events at once; each counted within 30 seconds"
     shows: {dive: stadium}
   - id: model
@@ -227,13 +227,13 @@ deepDives:
     ask: Traffic grows tenfold. What breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]
     event: {load: 10x}
-    strong: For each component, multiply the number of machines by the throughput of one, and divide by its share of the requests. The component with the lowest result is the bottleneck.
+    strong: Find the part with the least capacity for its share of the requests. Most requests are events, so start with the parts that take them in and count them.
   - id: honor
     ask: A rider sees $18, and orders a minute later. By then, the same ride costs $27. How do you know what to charge?
     predict: [{measure: words}]
     strong: The order carries a quote that we stored or signed, with the rider, the trip, the price and an expiration time. We check it, and save $18 with the order. An expired quote needs a new confirmation.
   - id: swings
-    ask: A zone jumps to 2.5x, riders leave, it drops to 1x, and they all come back. Across the street, it's 1x the whole time. How do you calm this down?
+    ask: A zone jumps to 2.5x, riders leave, it drops to 1x, and they all come back. Across the street, it's 1x the whole time. How do you keep prices steadier?
     predict: [{measure: words}]
     strong: Count distinct riders and drivers over a sliding window, blend each zone with its neighbors, and limit how far a multiplier moves in one step. The price then reacts a little later.
   - id: suggested

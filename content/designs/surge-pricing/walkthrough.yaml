@@ -42,7 +42,7 @@ questions:
         reply: The model is healthy. Its inputs are old.
   - id: partition
     ask: How do you partition the events?
-    right: By zone, with partial counts for hot ones
+    right: By person, then add up the counts by zone
     wrong:
       - say: By city, with one worker for each
         reply: One worker would have to keep up with your largest city.

@@ -21,7 +21,7 @@ requests:
       - says: A merchant can look up past deliveries
         path: [service, database or storage or index]
         missing: Merchants can't see what you sent.
-        hint: For every look at the history, a service has to wait for a database, storage or a search index.
+        hint: For every history lookup, a service has to wait for a database, storage or a search index.
   - id: event
     rate: live
     writes: true
@@ -81,8 +81,8 @@ facts:
       - How much traffic does the dashboard get?
       - How read-heavy is it?
       - Do merchants query past deliveries?
-    answer: We get one look at the history for every 20 live events.
-    confirmed: 1 look at the history per 20 events
+    answer: Merchants look up their history once for every 20 live events.
+    confirmed: 1 history lookup per 20 events
   - id: peak
     asks:
       - What does peak traffic look like?
@@ -133,7 +133,7 @@ facts:
       - How big can a batch get?
       - Are some events more urgent than others?
       - Can one merchant flood us?
-    answer: "A billing run creates {billing} events at once. They're marked as a batch, and may take an hour. Live events must not wait for them."
+    answer: "One merchant's billing run creates {billing} events at once. They're marked as a batch, and may take an hour. Live events must not wait for them."
     confirmed: "Up to {billing} batch events at once, which can wait"
     shows: {dive: billing-run}
   - id: guarantees
@@ -169,7 +169,7 @@ facts:
 estimates:
   - {id: live, label: Live events at peak, formula: events / 86400 * peak, unit: /s, accept: [0.5, 2], expected: {junior: 231, senior: 1852, staff: 7407}}
   - {id: batched, label: Batch events at a normal peak, formula: live / 50, unit: /s, accept: [0.5, 2], expected: {junior: 4.63, senior: 37, staff: 148}}
-  - {id: reads, label: Looks at the history at peak, formula: live / 20, unit: /s, accept: [0.5, 2], expected: {junior: 11.6, senior: 92.6, staff: 370}}
+  - {id: reads, label: History lookups at peak, formula: live / 20, unit: /s, accept: [0.5, 2], expected: {junior: 11.6, senior: 92.6, staff: 370}}
   - id: requests
     label: Requests at peak
     formula: live + batched + reads
@@ -193,7 +193,7 @@ flawed: [hanging-servers, billing-run]
 deepDives:
   - id: hanging-servers
     when: merchants' servers hung
-    ask: A hosting company has an outage. For ten seconds, one in five of our calls hangs, for a minute on average. We measure for 20 seconds more. Draw scheduled retries as retries on the arrow, or as a fallback to other workers. What happens to those events?
+    ask: A hosting company has an outage. For ten seconds, one in five of our calls hangs, for a minute on average. We keep measuring for another 20 seconds. Draw scheduled retries as retries on the arrow, or as a fallback to other workers. What happens to those events?
     predict: [{measure: freshness, ask: "How long do the slowest 1% of events take?", unit: s, within: 2x}]
     event: {component: merchants, set: {slower: 300}, share: 0.2, lasts: 10s, done: 20s}
     replies:
@@ -212,7 +212,7 @@ deepDives:
       - {to: ["Partition by merchant.", "Use more Kafka partitions."], say: "What about the other merchants in that partition?"}
     headline: Live events waited behind a billing run.
     missed: "{result} Which events have an hour to spare?"
-    strong: Give batch events their own queue and senders, and limit their rate per endpoint. Live events then pass them, even those for the same merchant.
+    strong: Give batch events their own queue and senders, and limit their rate per endpoint. Live events then skip ahead of them, even those for the same merchant.
   - id: growth
     ask: We get ten times as many events. What breaks first?
     predict: [{measure: bottleneck, ask: "Which part?", unit: component}, {measure: capacity, ask: "At how many requests a second?", unit: /s, within: 1.5x}]

@@ -114,16 +114,16 @@ questions:
     touches:
       - Counting time series, not only samples, because every combination of labels is a series of its own.
       - Pulling vs. pushing samples, and a buffer in front of storage.
-      - Compressed blocks by time, and downsampling old data.
+      - Storing samples in compressed blocks by time, and downsampling old data.
       - Evaluating alerts on a path that dashboards can't overload.
-      - Grouping alerts, and a heartbeat that pages when it stops.
+      - Grouping alerts, and an outside service that pages someone when our heartbeat stops.
 
   - slug: job-scheduler
     name: Job scheduler
     theme: infrastructure
     difficulty: medium
     asks: Design a service that runs other teams' jobs, either once at a given time or on a schedule. Jobs start
-      within seconds of their time, and their owners can see the result of each run.
+      within seconds of being due, and their owners can see the result of each run.
     followUps:
       - A million jobs are due at midnight. Which ones start late?
       - A worker goes silent. Is it dead, or only slow?
@@ -340,15 +340,15 @@ questions:
     asks: Design the checkout of an online store. Orders, inventory, and payments are separate services, each with
       its own database. Never sell an item that you don't have, and never charge for an order that you can't fill.
     followUps:
-      - A server crashes after it reserves the item, and before it charges the card. What happens?
+      - A server crashes after it reserves the item but before it charges the card. What happens?
       - Everyone wants the same item at noon. What limits the orders per second?
       - The refund for a canceled order fails, too. What now?
     touches:
       - A saga whose state is saved before each step, with idempotent steps and compensations.
       - The outbox pattern, which saves a change and its message in one transaction.
-      - Reserving stock with a conditional update, and reservations that expire.
+      - Reserving stock with a conditional update, and releasing abandoned reservations.
       - Putting the step that's hardest to undo last.
-      - Keeping a popular item's traffic away from its row.
+      - Queuing or batching the orders for a popular item, because they all update the same row.
 
   - slug: price-suggestions
     name: Price suggestions
