@@ -12,7 +12,7 @@ scale:
   staff:
     values: {views: 600000000, places: 20000000, peak: 3, upload: 200000, budget: 28000}
 varies: [views]
-parts: [{kind: database, takes: 10}, {kind: memory, hits: 0.2}, {kind: external, takes: 250}]
+parts: [{kind: database, takes: 10}, {kind: memory, hits: 0.2}, {kind: external, takes: 250, effect: charges a card}]
 
 requests:
   - id: calendar

@@ -31,6 +31,12 @@ requests:
         timing: stored
         missing: Your design loses connections.
         hint: A service has to save every new connection in a database, or put it in a queue that leads to one.
+      - says: A new connection reaches the shards that lookups read
+        path: [service, database or index]
+        timing: later
+        readBy: distance
+        missing: Lookups never see a new connection.
+        hint: Every new connection has to get to the shards that lookups read. If those are replicas, draw an arrow to them that doesn't wait.
 
 facts:
   - id: scope

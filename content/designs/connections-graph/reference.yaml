@@ -13,4 +13,4 @@ components:
     calls: [{to: networks, for: distance, parallel: true}, {to: lists, for: distance}, {to: shards, for: connect, timeout: 90ms, retries: 2}, {to: lists, for: connect}]
   networks: {kind: cache, machines: 2, hits: 0.6, misses: [{to: shards, timeout: 90ms, retries: 2}]}
   lists:    {kind: cache, machines: 2, hits: 0.6, misses: [{to: shards, for: distance, timeout: 90ms, retries: 2}]}
-  shards:   {kind: database, machines: 4, service: exponential 20ms}
+  shards:   {kind: database, machines: 5, service: exponential 20ms}

@@ -28,8 +28,9 @@ requests:
     needs:
       - says: A withdrawal waits until its coins are reserved in the ledger
         path: [service, database]
+        before: external
         missing: Your design accepts a withdrawal without reserving the coins.
-        hint: For every withdrawal, a service has to wait for a database.
+        hint: For every withdrawal, a service has to wait for a database before it passes anything toward the signer. Calls happen in the order that you draw them.
       - says: A withdrawal reaches the signer, which is the only external service
         path: [service, external]
         timing: later

@@ -21,13 +21,14 @@ requests:
     needs:
       - says: A chat gets its answer from our model
         path: [service, model]
-        missing: Nobody gets an answer.
+        missing: Chats don't wait long enough for our model.
         hint: For every chat, a service has to wait for a model server. A timeout on that arrow covers the whole answer, not only the first token, so allow well over 4 seconds.
       - says: A chat is checked against its customer's limits
         path: [service, cache or memory or database]
         timing: optional
+        before: model
         missing: Nothing limits what a customer can use.
-        hint: A service has to look up the customer's limits in a cache, a database or its own memory.
+        hint: A service has to look up the customer's limits in a cache, a database or its own memory, before it calls the model. Calls happen in the order that you draw them.
       - says: A chat's tokens are recorded
         path: [service, database or storage or queue]
         timing: later

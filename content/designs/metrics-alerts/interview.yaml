@@ -42,6 +42,13 @@ requests:
         share: 0.001
         missing: Nobody is ever paged.
         hint: About 0.1% of rule checks have to reach the paging provider. Draw it as an external service.
+      - says: An alert reaches the pager without waiting for storage
+        path: [service, external]
+        timing: later
+        share: 0.001
+        costs: storage-hangs
+        missing: Nobody is paged when storage hangs.
+        hint: Nothing on the way to the paging provider may wait for a database or storage.
   - id: report
     rate: reports
     writes: true
@@ -59,6 +66,7 @@ requests:
       - says: New samples reach the rules through memory
         path: [service, cache or memory]
         timing: later
+        readBy: rule
         costs: storage-hangs
         missing: Alerts go blind when storage hangs.
         hint: Every report also has to get to a cache or an in-process cache with nothing behind it, where rule checks can read it. Nothing on its way there may wait for storage.

@@ -35,8 +35,16 @@ requests:
       - says: A position becomes searchable
         path: [service, index or cache or memory or database]
         timing: later
+        readBy: search
         missing: Your design doesn't know where the drivers are.
         hint: A service or a worker has to put every position into the store that searches read.
+      - says: A position becomes searchable without waiting for a disk
+        path: [service, index or cache or memory]
+        timing: later
+        readBy: search
+        costs: disks-stall
+        missing: Positions go stale when the disks stall.
+        hint: Put every position into the store in memory that searches read, before anything waits for a database or storage. Calls happen in the order that you draw them.
       - says: Positions are archived (in batches of 100, that's a share of 1%)
         path: [service, database or storage]
         timing: later

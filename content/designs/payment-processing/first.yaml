@@ -14,4 +14,4 @@ components:
     blocking: true
     calls: [db, {to: provider, for: pay}, {to: db, for: pay}]
   db: {kind: database, machines: 2}
-  provider: {kind: external, servers: 10000, service: lognormal 400ms 0.8, effect: charge}
+  provider: {kind: external, servers: 10000, service: lognormal 250ms 0.8, effect: charge}

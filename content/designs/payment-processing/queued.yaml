@@ -1,7 +1,7 @@
 # The API only saves the payment. Workers wait for the provider, so nobody else has to.
 #
 # The workers' queue stands for the rows that are still `processing`. A worker claims a row, calls the
-# provider, and saves the result, the ledger entries and the event in one transaction.
+# provider, and saves the result and the ledger entries in one transaction.
 # The simulator spreads queries over both database machines. A real standby takes none; one machine
 # alone is 54% busy.
 requests:
@@ -17,8 +17,6 @@ components:
     machines: 4
     slots: 150
     blocking: true
-    calls: [db, {to: provider, timeout: 10s, retries: 8, backoff: 1s, jitter: true, key: true}, db, {to: webhooks, wait: false}]
-  webhooks:  {kind: worker, machines: 2, calls: [merchants]}
+    calls: [db, {to: provider, timeout: 10s, retries: 8, backoff: 1s, jitter: true, key: true}, db]
   db:        {kind: database, machines: 2}
-  provider:  {kind: external, servers: 10000, service: lognormal 400ms 0.8, effect: charge}
-  merchants: {kind: external, servers: 10000}
+  provider:  {kind: external, servers: 10000, service: lognormal 250ms 0.8, effect: charge}

@@ -114,7 +114,7 @@ facts:
       - What p99 do we need?
       - How long can the page wait?
       - What are the non-functional requirements?
-    answer: Respond to 99% of requests within 400 ms, even on a bad day.
+    answer: Respond to 99% of requests within 400 ms, even on a bad day. A click should be stored within a minute.
     confirmed: 99% of responses in 400 ms
     shows: {objective: latency}
   - id: fresh
@@ -187,6 +187,7 @@ counted: [requests, gpus, storage]
 objectives:
   latency: {of: requests, percentile: 99, under: 400ms}
   errors: {of: requests, under: 0.1%}
+  freshness: {of: clicks, percentile: 99, under: 60s}
   cost: {under: budget, per: month}
 
 flawed: [ranker-hangs, dead-cache]

@@ -33,8 +33,9 @@ requests:
       - says: A booking updates what search knows
         path: [service, index or cache or memory]
         timing: later
+        readBy: search
         missing: Booked places stay in the results.
-        hint: A service or a worker has to pass every booking to the index, or to a cache that holds availability.
+        hint: A service or a worker has to pass every booking to the index, or to a cache of availability that searches read.
   - id: edit
     rate: editing
     writes: true
@@ -47,8 +48,9 @@ requests:
       - says: An edit updates what search knows
         path: [service, index or cache or memory]
         timing: later
+        readBy: search
         missing: Edits never show up in search.
-        hint: A service or a worker has to pass every edit to the index, or to a cache that holds availability.
+        hint: A service or a worker has to pass every edit to the index, or to a cache of availability that searches read.
   - id: import
     rate: importing
     writes: true
@@ -61,8 +63,9 @@ requests:
       - says: An import updates what search knows
         path: [service, index or cache or memory]
         timing: later
+        readBy: search
         missing: Imported calendars never show up in search.
-        hint: A service or a worker has to pass every import to the index, or to a cache that holds availability.
+        hint: A service or a worker has to pass every import to the index, or to a cache of availability that searches read.
 
 facts:
   - id: scope

@@ -45,9 +45,10 @@ requests:
       - says: Events lead to stored multipliers (a share of 1% or more)
         path: [service, cache or memory or database]
         timing: later
+        readBy: quote
         share: 0.01
-        missing: New multipliers aren't saved anywhere.
-        hint: Whatever handles events has to save the multipliers in a cache or a database. Use the same share as for the model server.
+        missing: Quotes never see new multipliers.
+        hint: Whatever handles events has to save the multipliers in the cache or database that quotes read. Use the same share as for the model server.
 
 facts:
   - id: scope
@@ -205,7 +206,7 @@ deepDives:
     when: a stadium emptied
     ask: A game ends, and {crowd} people open the app within five seconds. Each one sends a demand event. What happens to quotes, and how soon have you counted the crowd?
     predict: [{measure: errors, ask: "How many requests fail?", unit: "%", within: 10 points}, {measure: freshness, ask: "How long until an event is counted?", unit: s, within: 2x}]
-    event: {component: counters, add: crowd, of: event}
+    event: {component: counters, add: crowd, of: event, lasts: 5s, done: 30s}
     replies:
       - {to: ["We autoscale.", "Add servers when the load rises."], say: "It's over in five seconds. How long does a server take to start?"}
       - {to: ["We drop the extra events.", "Rate limit the events."], say: "Those events are the demand. What price do you get without them?"}

@@ -63,10 +63,165 @@ video-streaming:
   s3: {kind: storage, machines: 2}
   api: {kind: service, machines: 2, calls: [{to: db, wait: false}]}
   db: {kind: database, machines: 2}
-payment-processing:
-  lb: {kind: balancer, machines: 2, calls: [api]}
-  api: {kind: service, machines: 3, calls: [db, {to: queue, for: pay, wait: false}]}
-  queue: {kind: queue, machines: 2, calls: [workers]}
-  workers: {kind: worker, machines: 4, calls: [{to: bank, timeout: 8s, retries: 2, key: true}, db]}
+booking-system:
+  lb: {kind: balancer, machines: 2, calls: [{to: cal, for: calendar}, {to: booking, for: book}, {to: prices, for: price}]}
+  cal: {kind: service, machines: 6, calls: [{to: cache, timeout: 20ms, fallback: replicas}]}
+  booking: {kind: service, machines: 2, calls: [{to: db}, {to: payq}]}
+  prices: {kind: service, machines: 2, calls: [{to: priceq}]}
+  cache: {kind: cache, machines: 3, misses: [{to: replicas}]}
+  replicas: {kind: database, machines: 4}
   db: {kind: database, machines: 2}
-  bank: {kind: external}
+  payq: {kind: queue, machines: 2, calls: [{to: payers, wait: false}]}
+  priceq: {kind: queue, machines: 2, calls: [{to: pricers, wait: false}]}
+  payers: {kind: worker, machines: 2, calls: [{to: psp, key: true, timeout: 3s, retries: 2}, {to: db}]}
+  pricers: {kind: worker, machines: 2, calls: [{to: db}]}
+  psp: {kind: external, machines: 1}
+connections-graph:
+  lb: {kind: balancer, machines: 2, calls: [{to: api}]}
+  api: {kind: service, machines: 3, calls: [{to: cache, for: distance}, {to: db, for: connect}, {to: graph, for: connect, timeout: 80ms, retries: 2}]}
+  cache: {kind: cache, machines: 2, misses: [{to: graph, timeout: 80ms, retries: 2}]}
+  graph: {kind: index, machines: 14}
+  db: {kind: database, machines: 2}
+crypto-exchange:
+  lb: {kind: balancer, machines: 2, calls: [{to: prices, for: book}, {to: gw, for: order}, {to: gw, for: listing}]}
+  prices: {kind: service, machines: 4, calls: [{to: books}]}
+  books: {kind: cache, machines: 3}
+  gw: {kind: service, machines: 3, calls: [{to: log, for: order}, {to: llog, for: listing}]}
+  log: {kind: queue, machines: 2, calls: [{to: match, wait: false}]}
+  llog: {kind: queue, machines: 2, calls: [{to: lmatch, wait: false}]}
+  match: {kind: worker, machines: 5, calls: [{to: books}, {to: results}]}
+  lmatch: {kind: worker, machines: 2, calls: [{to: books}, {to: results}]}
+  results: {kind: queue, machines: 2, calls: [{to: settle, wait: false}]}
+  settle: {kind: worker, machines: 8, calls: [{to: ledger}]}
+  ledger: {kind: database, machines: 2}
+crypto-wallet:
+  lb: {kind: balancer, machines: 2, calls: [{to: api, for: balance}, {to: api, for: withdraw}, {to: watcher, for: deposit}]}
+  api: {kind: service, machines: 3, calls: [{to: ledger}, {to: outq, for: withdraw}]}
+  watcher: {kind: service, machines: 2, calls: [{to: inq}]}
+  ledger: {kind: database, machines: 3}
+  outq: {kind: queue, machines: 2, calls: [{to: senders, wait: false}]}
+  inq: {kind: queue, machines: 2, calls: [{to: crediters, wait: false}]}
+  senders: {kind: worker, machines: 2, calls: [{to: risk}, {to: signer, key: true, timeout: 10s, retries: 2, backoff: 1s}, {to: ledger}]}
+  risk: {kind: service, machines: 2}
+  crediters: {kind: worker, machines: 2, calls: [{to: ledger}]}
+  signer: {kind: external, machines: 1}
+event-pipeline:
+  lb: {kind: balancer, machines: 2, calls: [{to: ingest, for: upload}, {to: dash, for: query}]}
+  ingest: {kind: service, machines: 2, calls: [{to: log}]}
+  dash: {kind: service, machines: 2, calls: [{to: counts}]}
+  log: {kind: queue, machines: 3, calls: [{to: counters, wait: false}]}
+  counters: {kind: worker, machines: 17, calls: [{to: archive, key: true}, {to: counts, key: true}]}
+  counts: {kind: index, machines: 4}
+  archive: {kind: storage, machines: 2}
+job-scheduler:
+  lb: {kind: balancer, machines: 2, calls: [{to: api}]}
+  api: {kind: service, machines: 3, calls: [{to: db}, {to: q, for: urgent}, {to: fq, for: flexible}]}
+  db: {kind: database, machines: 2}
+  q: {kind: queue, machines: 2, calls: [{to: run, wait: false}]}
+  fq: {kind: queue, machines: 2, calls: [{to: frun, wait: false}]}
+  run: {kind: worker, machines: 8, calls: [{to: owner, timeout: 2s, retries: 2, backoff: 200ms, key: true}, {to: db}]}
+  frun: {kind: worker, machines: 2, calls: [{to: owner, timeout: 2s, retries: 2, backoff: 200ms, key: true}, {to: db}]}
+  owner: {kind: external}
+llm-gateway:
+  lb: {kind: balancer, machines: 2, calls: [{to: api}]}
+  api: {kind: service, machines: 2, calls: [{to: limits, for: chat}, {to: gpus, for: chat, timeout: 12s, retries: 2}, {to: usage, for: chat}, {to: batchq, for: batch}]}
+  limits: {kind: cache, machines: 2}
+  usage: {kind: database, machines: 2}
+  batchq: {kind: queue, machines: 2, calls: [{to: feeders, wait: false}]}
+  feeders: {kind: worker, machines: 20, calls: [{to: batchgpus, timeout: 15s, retries: 2}, {to: usage}]}
+  gpus: {kind: model, machines: 52}
+  batchgpus: {kind: model, machines: 14}
+metrics-alerts:
+  lb: {kind: balancer, machines: 2, calls: [{to: ingest, for: report}, {to: query, for: graph}, {to: rules, for: rule}]}
+  ingest: {kind: service, machines: 3, calls: [{to: recent}, {to: log}]}
+  log: {kind: queue, machines: 2, calls: [{to: cold, wait: false}]}
+  cold: {kind: worker, machines: 5, calls: [{to: tsdb, timeout: 2s, retries: 2}]}
+  recent: {kind: cache, machines: 3}
+  tsdb: {kind: database, machines: 4}
+  query: {kind: service, machines: 6, calls: [{to: results}]}
+  results: {kind: cache, machines: 3, misses: [{to: recent}, {to: tsdb, timeout: 500ms, required: false}]}
+  rules: {kind: service, machines: 2, calls: [{to: recent}, {to: pager, share: 0.001}]}
+  pager: {kind: external}
+nearby-drivers:
+  lb: {kind: balancer, machines: 2, calls: [{to: search, for: search}, {to: ingest, for: position}]}
+  search: {kind: service, machines: 7, calls: [{to: geo}]}
+  ingest: {kind: service, machines: 5, calls: [{to: geo}, {to: log, wait: false}]}
+  geo: {kind: index, machines: 6}
+  log: {kind: queue, machines: 2, calls: [{to: archivers, wait: false}]}
+  archivers: {kind: worker, machines: 3, calls: [{to: archive, share: 0.01}]}
+  archive: {kind: storage, machines: 2}
+order-processing:
+  lb: {kind: balancer, machines: 2, calls: [{to: api}]}
+  api: {kind: service, machines: 3, calls: [{to: orders}, {to: q, for: order}, {to: lq, for: launch}]}
+  orders: {kind: database, machines: 2}
+  q: {kind: queue, machines: 2, calls: [{to: saga, wait: false}]}
+  lq: {kind: queue, machines: 2, calls: [{to: lsaga, wait: false}]}
+  saga: {kind: worker, machines: 4, calls: [{to: inventory}, {to: payments}, {to: orders}]}
+  lsaga: {kind: worker, machines: 2, calls: [{to: inventory}, {to: payments}, {to: orders}]}
+  inventory: {kind: service, machines: 3, calls: [{to: stock}]}
+  stock: {kind: database, machines: 2}
+  payments: {kind: service, machines: 3, calls: [{to: paydb}, {to: card, timeout: 10s, retries: 2, backoff: 1s, key: true}]}
+  paydb: {kind: database, machines: 2}
+  card: {kind: external}
+payment-processing:
+  lb: {kind: balancer, machines: 2, calls: [{to: api}]}
+  api: {kind: service, machines: 3, calls: [{to: db}, {to: checkouts, for: pay, share: 0.995}, {to: renewals, for: pay, share: 0.005}]}
+  db: {kind: database, machines: 2}
+  checkouts: {kind: queue, machines: 2, calls: [{to: chargers, wait: false}]}
+  renewals: {kind: queue, machines: 2, calls: [{to: billers, wait: false}]}
+  chargers: {kind: worker, machines: 4, calls: [{to: psp, timeout: 10s, retries: 2, backoff: 1s, key: true}, {to: db}]}
+  billers: {kind: worker, machines: 2, calls: [{to: psp, timeout: 10s, retries: 2, backoff: 1s, key: true}, {to: db}]}
+  psp: {kind: external, machines: 1}
+recommendations:
+  lb: {kind: balancer, machines: 2, calls: [{to: pages, for: page}, {to: clicks, for: click}]}
+  pages: {kind: service, machines: 4, calls: [{to: ann}, {to: fc, timeout: 120ms, required: false}, {to: ranker, timeout: 120ms, required: false}]}
+  ann: {kind: index, machines: 14}
+  fc: {kind: cache, machines: 4, misses: [{to: fdb}]}
+  fdb: {kind: database, machines: 2}
+  ranker: {kind: model, machines: 14}
+  clicks: {kind: service, machines: 2, calls: [{to: q}]}
+  q: {kind: queue, machines: 2, calls: [{to: w, wait: false}]}
+  w: {kind: worker, machines: 2, calls: [{to: lake}]}
+  lake: {kind: storage, machines: 2}
+route-planning:
+  lb: {kind: balancer, machines: 2, calls: [{to: api, for: route}, {to: hook, for: notice}]}
+  api: {kind: service, machines: 3, calls: [{to: routes}]}
+  routes: {kind: cache, machines: 2, misses: [{to: engine}]}
+  engine: {kind: index, machines: 8}
+  hook: {kind: service, machines: 2, calls: [{to: q}]}
+  q: {kind: queue, machines: 2, calls: [{to: fetch, wait: false}]}
+  fetch: {kind: worker, machines: 2, calls: [{to: provider, timeout: 2s, required: false}, {to: speeds}]}
+  speeds: {kind: storage, machines: 2}
+  provider: {kind: external}
+stay-search:
+  lb: {kind: balancer, machines: 2, calls: [{to: search, for: search}, {to: writes, for: book}, {to: writes, for: edit}, {to: importer, for: import}]}
+  search: {kind: service, machines: 2, calls: [{to: index}]}
+  writes: {kind: service, machines: 2, calls: [{to: db}, {to: fast}]}
+  importer: {kind: service, machines: 2, calls: [{to: bulk}]}
+  fast: {kind: queue, machines: 2, calls: [{to: indexers, wait: false}]}
+  bulk: {kind: queue, machines: 2, calls: [{to: bulkers, wait: false}]}
+  indexers: {kind: worker, machines: 2, calls: [{to: index}]}
+  bulkers: {kind: worker, machines: 3, calls: [{to: db}, {to: index}]}
+  db: {kind: database, machines: 2}
+  index: {kind: index, machines: 7}
+surge-pricing:
+  lb: {kind: balancer, machines: 2, calls: [{to: api, for: quote}, {to: api, for: order}, {to: ingest, for: event}]}
+  api: {kind: service, machines: 2, calls: [{to: mult, for: quote}, {to: db, for: order}]}
+  ingest: {kind: service, machines: 8, calls: [{to: q}]}
+  q: {kind: queue, machines: 2, calls: [{to: count, wait: false}]}
+  count: {kind: worker, machines: 7, calls: [{to: pricer, share: 0.1, wait: false}]}
+  pricer: {kind: worker, machines: 2, calls: [{to: model, timeout: 200ms, required: false}, {to: mult}, {to: db}]}
+  model: {kind: model, machines: 2}
+  mult: {kind: cache, machines: 2}
+  db: {kind: database, machines: 2}
+webhook-delivery:
+  lb: {kind: balancer, machines: 2, calls: [{to: api}]}
+  api: {kind: service, machines: 3, calls: [{to: db}, {to: q, for: event}, {to: bq, for: batch}]}
+  db: {kind: database, machines: 3}
+  q: {kind: queue, machines: 2, calls: [{to: send, wait: false}]}
+  bq: {kind: queue, machines: 2, calls: [{to: bsend, wait: false}]}
+  send: {kind: worker, machines: 5, calls: [{to: merchant, timeout: 10s, fallback: rq}, {to: db}]}
+  bsend: {kind: worker, machines: 2, calls: [{to: merchant, timeout: 10s, fallback: rq}, {to: db}]}
+  merchant: {kind: external}
+  rq: {kind: queue, machines: 2, calls: [{to: resend, wait: false}]}
+  resend: {kind: worker, machines: 2, calls: [{to: merchant, timeout: 10s, retries: 2, backoff: 1s}, {to: db}]}

@@ -29,9 +29,6 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
     /// The shortest client timeout. Without one, hanging requests wouldn't count as failed.
     static final double CLIENT_TIMEOUT_SECONDS = 2;
 
-    /// The requirement that a fallback to a second part with the same effect misses.
-    static final String ONCE = "Nothing takes effect twice";
-
     /// An effectively unlimited server count.
     private static final int PLENTY = 1_000_000;
 
@@ -85,7 +82,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 design = design.with(each.with(new CacheModel.Hits(0)));
             }
         }
-        design = CallsByRequestType.split(withSharedEffects(design), rates);
+        design = CallsByRequestType.split(RepeatedEffects.shared(design), rates);
         List<RequestPathRequirement> unmet = new ArrayList<>();
         for (int i = 0; i < interview.requests().size(); i++) {
             RequestType type = interview.requests().get(i);
@@ -96,20 +93,23 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                         need.machines().map(it -> interview.value(it, scale)).orElse(0.0);
                 if (!reach.isMet()
                         || reach.machines() < machines
-                        || !new RequestPathCheck(duringItsHang(design, need, interview, scale), request, need)
-                                .isMet()) {
+                        || !new RequestPathCheck(inTime(design, need, interview, scale), request, need).isMet()) {
                     unmet.add(need);
                 }
                 design = reach.enforced(type.writes());
             }
         }
-        failover(design, interview).ifPresent(unmet::add);
+        RepeatedEffects.failover(design, interview).ifPresent(unmet::add);
         return new CandidateDesign(design, unmet);
     }
 
-    /// A run can't tell which background work a hang holds up, so a path for that fault has to avoid it.
-    private static Architecture duringItsHang(
-            Architecture design, RequestPathRequirement need, DesignInterview interview, ScaleParameters scale) {
+    /// Keeps the calls that are early enough for a requirement. A run can't tell which background work a hang holds
+    /// up, so a path for that fault has to avoid it.
+    private static Architecture inTime(
+            Architecture whole, RequestPathRequirement need, DesignInterview interview, ScaleParameters scale) {
+        Architecture design = need.before()
+                .map(kinds -> StalledCalls.before(RequestPathRequirement.kinds(kinds), whole))
+                .orElse(whole);
         return need.costs()
                 .filter(_ -> need.timing() == RequestPathRequirement.Timing.LATER)
                 .flatMap(interview::dive)
@@ -117,41 +117,8 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 .filter(event -> event.lasts().isEmpty())
                 .map(event -> InjectedFault.of(event, design, interview, scale))
                 .filter(InjectedFault::hangs)
-                .map(StalledCalls::removedFrom)
+                .map(StalledCalls::during)
                 .orElse(design);
-    }
-
-    /// Finds a timeout after which a second part repeats the first one's effect. A run may be too short to show it, if
-    /// retries come first.
-    private static Optional<RequestPathRequirement> failover(Architecture design, DesignInterview interview) {
-        for (Call call : design.components().values().stream()
-                .flatMap(Component::allCalls)
-                .toList()) {
-            List<Component> first = effectsFrom(design, call.to());
-            Optional<Component> second = call.patience().fallback().stream()
-                    .flatMap(name -> effectsFrom(design, name).stream())
-                    .filter(part -> !first.isEmpty() && !first.contains(part))
-                    .findFirst();
-            if (second.isPresent() && Double.isFinite(call.patience().timeout())) {
-                String fault = interview.faults().stream()
-                        .map(DeepDiveQuestion::id)
-                        .findFirst()
-                        .orElse(RequestPathRequirement.PEAK);
-                return Optional.of(new RequestPathRequirement(
-                        ONCE,
-                        List.of(kind(second.get()).id()),
-                        RequestPathRequirement.Timing.LATER,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(fault),
-                        Optional.of("Its fallback can do the same work twice."),
-                        "A call to %s can still go through after its timeout, and %s has never seen its idempotency key."
-                                .formatted(
-                                        MetricFormat.label(first.getFirst().name()),
-                                        MetricFormat.label(second.get().name()))));
-            }
-        }
-        return Optional.empty();
     }
 
     private static Component standard(Component drawn, Architecture sketch, ComponentServiceTimes speeds) {
@@ -186,28 +153,13 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 Optional.of(kind.dollars()));
     }
 
-    /// Each part has an effect of its own, because two in a row do different things. A fallback does the same
-    /// thing as the part that it stands in for.
-    private static Architecture withSharedEffects(Architecture drawn) {
-        Architecture design = drawn;
-        for (Call call : drawn.components().values().stream()
-                .flatMap(Component::allCalls)
-                .toList()) {
-            Optional<String> effect =
-                    effectsFrom(design, call.to()).stream().findFirst().flatMap(Component::effect);
-            Optional<String> fallback = call.patience().fallback().filter(_ -> effect.isPresent());
-            for (Component other : fallback.isPresent() ? effectsFrom(design, fallback.get()) : List.<Component>of()) {
-                design = design.with(other.withEffect(effect));
-            }
+    /// Keeps only the calls whose failure fails a request or loses background work.
+    static Architecture withoutOptionalCalls(Architecture design) {
+        Architecture required = design;
+        for (Component each : design.components().values()) {
+            required = required.with(each.withCalls(call -> call.patience().required() ? call : call.withShare(0)));
         }
-        return design;
-    }
-
-    /// The parts with an effect that a call to this one can reach, callers first.
-    private static List<Component> effectsFrom(Architecture design, String name) {
-        return reachable(design, name).stream()
-                .filter(each -> each.effect().isPresent())
-                .toList();
+        return required;
     }
 
     /// This part, and those that a call to it can reach, callers first.

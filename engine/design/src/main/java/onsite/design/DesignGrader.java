@@ -74,7 +74,9 @@ final class DesignGrader {
     private boolean repeats() {
         return over.measured().values().stream().anyMatch(outcome -> outcome.twice() > 0)
                 || drawing.orElseThrow().unmet().stream()
-                        .anyMatch(need -> need.says().equals(CandidateDesign.ONCE));
+                        .anyMatch(need -> need.says().equals(RequestPathRequirement.ONCE))
+                || RepeatedEffects.unkeyedRetry(drawing.orElseThrow().architecture(), over.interview())
+                        .isPresent();
     }
 
     private String praise(Topic topic) {

@@ -43,6 +43,8 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             "A service has to get the data from a database or from storage.");
 
     public DesignInterviewCatalog {
@@ -231,6 +233,11 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
             event.lasts().ifPresent(time -> at.of(event, "lasts").built(() -> DeepDiveQuestion.Event.seconds(time)));
             event.done().ifPresent(time -> at.of(event, "done").built(() -> DeepDiveQuestion.Event.seconds(time)));
         });
+        List<String> types = whole.requests().stream().map(RequestType::id).toList();
+        whole.requests().stream()
+                .flatMap(type -> type.needs().stream())
+                .filter(need -> !need.readBy().map(types::contains).orElse(true))
+                .forEach(need -> at.of(need, "readBy").mistake("write one of " + String.join(", ", types)));
         if (whole.estimates().stream().filter(Estimate::load).count() != 1) {
             at.of(whole, "estimates").mistake("exactly one estimate needs load: true");
         }

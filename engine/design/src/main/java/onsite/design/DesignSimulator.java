@@ -68,10 +68,11 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
     /// Runs a fault that ends, and the time that the design has to catch up. Everything from its start counts.
     private SimulationOutcome runUntilRecovered(InjectedFault fault, Event event) {
         double at = event.duration() / 4;
-        List<ScheduledChange> events = fault.hit().stream()
-                .<ScheduledChange>map(
-                        hit -> new ScheduledChange.Setting(at, event.duration(), hit.component(), hit.settings(), ""))
-                .toList();
+        List<ScheduledChange> events = new ArrayList<>();
+        for (InjectedFault.Hit hit : fault.hit()) {
+            events.add(new ScheduledChange.Setting(at, event.duration(), hit.component(), hit.settings(), ""));
+        }
+        InjectedFault.crowd(event, fault.design(), interview, scale, at).ifPresent(events::add);
         SimulationResult run =
                 Simulation.run(fault.withRoomToCatchUp().during(events, at, at + event.duration() + event.recovery()));
         PhaseReport after = run.timeline().getLast().from() < at ? run.whole() : run.between(at, FOREVER);
@@ -141,6 +142,8 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         var busy = new HashMap<String, Double>();
         String bottleneck = design.requests().getFirst().entry();
         double most = 1e-9;
+        OfferedLoad required = OfferedLoad.of(CandidateDesign.withoutOptionalCalls(design));
+        boolean pilesUp = false;
         for (Component each : design.components().values()) {
             String name = each.name().replace(InjectedFault.HOT, "").replace(InjectedFault.OTHERS, "");
             double measured = after.component(each.name()).utilization();
@@ -148,6 +151,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             // Blocking servers are also busy while they wait for downstream calls.
             double needed = demand.busyServers(each) / Math.max(1, each.servers());
             double share = each.blocking() ? Math.max(needed, measured) : needed;
+            pilesUp |= share > 1 && required.rate(each.name()) > 0;
             if (share > most) {
                 most = share;
                 bottleneck = name;
@@ -162,7 +166,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
                 run.stopped() || after.all().throughput() == 0
                         ? FOREVER
                         : after.all().latency(99).value(),
-                run.stopped() || most > 1 && !fault.hangs() ? FOREVER : freshness(fault, after),
+                run.stopped() || pilesUp && !fault.hangs() ? FOREVER : freshness(fault, after),
                 bottleneck,
                 load / most,
                 busy,

@@ -21,6 +21,7 @@ import onsite.simulation.design.Distribution;
 import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.design.RequestKind;
 import onsite.simulation.design.RetryPolicy;
+import onsite.simulation.design.ScheduledChange;
 
 /// A deep dive's event, applied to one design. Targets are chosen by kind and position, never by name.
 ///
@@ -46,7 +47,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
     }
 
     static InjectedFault of(Event event, Architecture design, DesignInterview interview, ScaleParameters scale) {
-        if (event.add().isPresent()) {
+        if (event.add().isPresent() && event.lasts().isEmpty()) {
             return burst(event, design, interview, interview.value(event.add().get(), scale));
         }
         if (event.set().isEmpty()) {
@@ -288,10 +289,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
     /// stages. Without workers, it arrives
     /// as ordinary requests.
     private static InjectedFault burst(Event event, Architecture design, DesignInterview interview, double jobs) {
-        RequestKind kind = design.requests().stream()
-                .filter(each -> event.of().equals(Optional.of(each.name())))
-                .findFirst()
-                .orElse(design.requests().getLast());
+        RequestKind kind = burstOf(event, design);
         if (event.unless().isPresent() && merges(design)) {
             return none(design);
         }
@@ -303,7 +301,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 .toList();
         Optional<Component> workers = demand.callersFirst().stream()
                 .filter(each -> CandidateDesign.kind(each) == ComponentKind.WORKER && demand.rate(each.name()) > 0)
-                .filter(each -> needs.isEmpty() || needs.stream().anyMatch(need -> worksOn(need, each, design)))
+                .filter(each -> event.of().isEmpty() || needs.stream().anyMatch(need -> worksOn(need, each, design)))
                 .min(Comparator.comparingDouble(
                         each -> Math.rint(1e6 * demand.rate(each.name()) / DesignSimulator.rate(kind))));
         if (workers.isEmpty()) {
@@ -318,6 +316,25 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
                 new Architecture(requests, design.components(), List.of(), 0, 1, 1, Optional.empty()),
                 List.of(),
                 Optional.of(new Burst(workers.get().name(), (int) Math.round(jobs), event.bulk())));
+    }
+
+    private static RequestKind burstOf(Event event, Architecture design) {
+        return design.requests().stream()
+                .filter(each -> event.of().equals(Optional.of(each.name())))
+                .findFirst()
+                .orElse(design.requests().getLast());
+    }
+
+    /// The extra traffic of a burst that `lasts`, which arrives through the entry.
+    ///
+    /// @param at seconds until it starts
+    static Optional<ScheduledChange.Traffic> crowd(
+            Event event, Architecture design, DesignInterview interview, ScaleParameters scale, double at) {
+        RequestKind kind = burstOf(event, design);
+        return event.add()
+                .filter(_ -> event.lasts().isPresent())
+                .map(formula -> 1 + interview.value(formula, scale) / event.duration() / DesignSimulator.rate(kind))
+                .map(factor -> new ScheduledChange.Traffic(at, event.duration(), factor, Set.of(kind.name())));
     }
 
     /// Whether these workers are the end of a requirement's path, or lead to it.

@@ -56,8 +56,15 @@ final class MeasurementScorer {
     private boolean survived(DeepDiveQuestion dive) {
         SimulationOutcome outcome = over.measured().get(dive.id());
         return outcome != null
-                && drawing.unmet(dive.id()).isEmpty()
+                && unmet(dive, outcome).isEmpty()
                 && outcome.survives(interview.objectives(dive), over.scale());
+    }
+
+    /// A retry without a key is left for the run to show, and named only if the run got lucky.
+    private Optional<RequestPathRequirement> unmet(DeepDiveQuestion dive, SimulationOutcome outcome) {
+        return drawing.unmet(dive.id())
+                .or(() -> RepeatedEffects.unkeyedRetry(drawing.architecture(), interview)
+                        .filter(need -> outcome.twice() == 0 && need.costs().equals(Optional.of(dive.id()))));
     }
 
     private String clause(SimulationOutcome outcome) {
@@ -118,7 +125,7 @@ final class MeasurementScorer {
                     over.latest(),
                     Optional.of(dive));
         }
-        return drawing.unmet(dive.id())
+        return unmet(dive, outcome)
                 .map(need -> missing(need, Optional.of(dive)))
                 .orElse(new Flaw(
                         headline(dive, outcome),

@@ -26,6 +26,10 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
                     .filter(event -> event.lasts().isEmpty() || event.done().isEmpty())
                     .map(event -> InjectedFault.of(event, design, interview, scale))
                     .ifPresent(fault -> states.add(fault.afterward()));
+            dive.event()
+                    .flatMap(event -> InjectedFault.crowd(event, design, interview, scale, 0))
+                    .ifPresent(crowd -> states.add(design.withRequests(
+                            kind -> kind.times(crowd.kinds().contains(kind.name()) ? crowd.factor() : 1))));
         }
         List<OfferedLoad> demands = states.stream().map(OfferedLoad::of).toList();
         Map<String, Integer> machines = new HashMap<>();

@@ -14,6 +14,7 @@ import onsite.simulation.design.Call;
 import onsite.simulation.design.CallStep;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
+import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.design.RequestKind;
 
 /// Traces one request type through a design to check that it meets a [RequestPathRequirement].
@@ -25,6 +26,7 @@ final class RequestPathCheck {
     private final RequestPathRequirement need;
     private final List<Set<ComponentKind>> path;
     private final boolean hitsEnd;
+    private final Optional<OfferedLoad> readers;
     private final Map<Place, Double> shares = new HashMap<>();
 
     /// @param passed the number of path elements already passed
@@ -43,6 +45,7 @@ final class RequestPathCheck {
         this.need = need;
         this.hitsEnd = hitsEnd;
         path = need.path().stream().map(RequestPathRequirement::kinds).toList();
+        readers = need.readBy().map(type -> InjectedFault.demand(design, type));
     }
 
     boolean isMet() {
@@ -70,11 +73,7 @@ final class RequestPathCheck {
 
     /// Whether the requirement is still met if every optional call fails.
     private boolean isMetByRequiredCalls() {
-        Architecture required = design;
-        for (Component each : design.components().values()) {
-            required = required.with(each.withCalls(call -> call.patience().required() ? call : call.withShare(0)));
-        }
-        return new RequestPathCheck(required, request, need).isMet();
+        return new RequestPathCheck(CandidateDesign.withoutOptionalCalls(design), request, need).isMet();
     }
 
     /// @param isBackground whether the client has stopped waiting, so that a failure loses work instead of the request
@@ -115,7 +114,10 @@ final class RequestPathCheck {
 
     private Place entered(Place at) {
         ComponentKind kind = CandidateDesign.kind(design.component(at.component()));
-        return new Place(at.component(), at.passed() + (path.get(at.passed()).contains(kind) ? 1 : 0), at.queued());
+        boolean isUnread = at.passed() == path.size() - 1
+                && readers.filter(load -> load.rate(at.component()) == 0).isPresent();
+        boolean passes = path.get(at.passed()).contains(kind) && !isUnread;
+        return new Place(at.component(), at.passed() + (passes ? 1 : 0), at.queued());
     }
 
     private Place next(Place here, String to) {

@@ -13,6 +13,8 @@ import onsite.simulation.design.ComponentKind;
 /// @param says the requirement, such as `A click finds its link`
 /// @param path the component kinds, in order, such as `service` and `database or storage`. Others may be in between.
 ///     Gateways and workers count as services
+/// @param readBy a request type that has to use the same last component
+/// @param before kinds of component that the request mustn't call until it has got there
 /// @param share the fraction of requests that must get there
 /// @param machines a formula for the minimum machine count of the last component
 /// @param costs the deep dive that a design fails without this, or `peak`. If empty, the design doesn't work at all
@@ -22,12 +24,15 @@ public record RequestPathRequirement(
         String says,
         List<String> path,
         Timing timing,
+        Optional<String> readBy,
+        Optional<String> before,
         Optional<Double> share,
         Optional<String> machines,
         Optional<String> costs,
         Optional<String> missing,
         String hint) {
     static final String PEAK = "peak";
+    static final String ONCE = "Nothing takes effect twice";
 
     public enum Timing implements KebabCaseEnum {
         /// Synchronous and required: the request fails without it.
@@ -43,6 +48,23 @@ public record RequestPathRequirement(
     public RequestPathRequirement {
         path = List.copyOf(path);
         path.forEach(RequestPathRequirement::kinds);
+        before.ifPresent(RequestPathRequirement::kinds);
+    }
+
+    /// A requirement that no file states, and that a design has missed.
+    static RequestPathRequirement once(String fault, String missing, String hint) {
+        Optional<String> none = Optional.empty();
+        return new RequestPathRequirement(
+                ONCE,
+                List.of(),
+                Timing.LATER,
+                none,
+                none,
+                Optional.empty(),
+                none,
+                Optional.of(fault),
+                Optional.of(missing),
+                hint);
     }
 
     /// Whether a design doesn't work without it.

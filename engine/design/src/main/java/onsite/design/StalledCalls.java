@@ -4,29 +4,56 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.CallStep;
 import onsite.simulation.design.Component;
+import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.OfferedLoad;
+import onsite.simulation.design.RetryPolicy;
 
-/// Removes the calls that never happen while a part hangs, because an earlier call fails or never returns.
+/// Removes the calls that come after a call to certain parts. It needs a design after [CallsByRequestType#split].
 final class StalledCalls {
-    /// A part that never answers this type of request.
+    /// A part that doesn't get past this type of request.
     private record Stall(String part, String request) {}
 
     private final Set<Stall> stalls = new HashSet<>();
 
-    private StalledCalls() {}
+    /// Whether a call to a stalled part stalls its caller.
+    private final Predicate<Call> spreads;
 
-    /// @param fault a hang, in a design after [CallsByRequestType#split]
-    static Architecture removedFrom(InjectedFault fault) {
-        var calls = new StalledCalls();
-        Architecture design = fault.design();
-        design.requests()
-                .forEach(kind -> fault.hit().forEach(hit -> calls.stalls.add(new Stall(hit.component(), kind.name()))));
-        for (Component part : OfferedLoad.of(design).callersFirst().reversed()) {
-            design = design.with(part.withSteps(calls.made(part, part.calls()), calls.made(part, part.misses())));
+    private StalledCalls(Predicate<Call> spreads) {
+        this.spreads = spreads;
+    }
+
+    /// Keeps what still happens during a hang.
+    static Architecture during(InjectedFault hang) {
+        return new StalledCalls(call -> call.waits() && !recovers(call.patience()))
+                .removedFrom(hang.design(), hang.hit().stream().map(InjectedFault.Hit::component));
+    }
+
+    /// Keeps what happens before a request is on its way to a part of these kinds.
+    static Architecture before(Set<ComponentKind> kinds, Architecture design) {
+        Stream<Component> parts = design.components().values().stream();
+        return new StalledCalls(_ -> true)
+                .removedFrom(
+                        design,
+                        parts.filter(each -> kinds.contains(CandidateDesign.kind(each)))
+                                .map(Component::name));
+    }
+
+    private static boolean recovers(RetryPolicy policy) {
+        return Double.isFinite(policy.timeout())
+                && (!policy.required() || policy.fallback().isPresent());
+    }
+
+    private Architecture removedFrom(Architecture whole, Stream<String> parts) {
+        parts.forEach(part -> whole.requests().forEach(kind -> stalls.add(new Stall(part, kind.name()))));
+        Architecture design = whole;
+        for (Component part : OfferedLoad.of(whole).callersFirst().reversed()) {
+            design = design.with(part.withSteps(made(part, part.calls()), made(part, part.misses())));
         }
         return design;
     }
@@ -50,8 +77,6 @@ final class StalledCalls {
     }
 
     private boolean stalls(Call call, String request) {
-        boolean recovers = Double.isFinite(call.patience().timeout())
-                && (!call.patience().required() || call.patience().fallback().isPresent());
-        return call.waits() && !recovers && stalls.contains(new Stall(call.to(), request));
+        return spreads.test(call) && stalls.contains(new Stall(call.to(), request));
     }
 }

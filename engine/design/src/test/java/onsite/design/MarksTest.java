@@ -49,9 +49,42 @@ class MarksTest {
     @MethodSource("systems")
     void aDesignFromTheTextbookGetsAYes(String system) throws IOException {
         Map<?, ?> designs = new Yaml().load(file("textbook"));
-        DesignScorecard marks =
-                marks(system, new Yaml().dump(Map.of("components", Objects.requireNonNull(designs.get(system)))));
+        DesignScorecard marks = marks(system, drawing(Objects.requireNonNull(designs.get(system))));
         assertThat(marks.points()).as("%s", marks).isGreaterThanOrEqualTo(14);
+    }
+
+    static Stream<String> temptations() throws IOException {
+        Map<String, ?> designs = new Yaml().load(file("tempting"));
+        return designs.keySet().stream();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("temptations")
+    void aTemptingDesignLosesTheFaultThatASoundOneSurvives(String system) throws IOException {
+        Map<String, ?> sound = new Yaml().load(file("textbook"));
+        Map<String, Map<String, ?>> all = new Yaml().load(file("tempting"));
+        Map<String, ?> tempting = Objects.requireNonNull(all.get(system));
+        DesignInterview interview = Candidate.interview(system);
+        DeepDiveQuestion dive =
+                interview.dive(String.valueOf(tempting.get("loses"))).orElseThrow();
+
+        DesignScorecard good = marks(system, drawing(Objects.requireNonNull(sound.get(system))));
+        DesignScorecard bad = marks(system, drawing(Objects.requireNonNull(tempting.get("components"))));
+
+        assertThat(good.points(Topic.PEAK) + good.points(Topic.FAULTS))
+                .as("%s", good)
+                .isEqualTo(6);
+        assertThat(bad.points(Topic.PEAK)).as("%s", bad).isEqualTo(2);
+        assertThat(bad.rows().stream()
+                        .filter(row -> row.topic() == Topic.FAULTS)
+                        .flatMap(row -> row.flaw().flatMap(DesignScorecard.Flaw::dive).stream()))
+                .extracting(DeepDiveQuestion::id)
+                .containsExactly(dive.id());
+    }
+
+    private static String drawing(Object components) {
+        return new Yaml().dump(Map.of("components", components));
     }
 
     @ParameterizedTest
