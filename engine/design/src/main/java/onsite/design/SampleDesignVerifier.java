@@ -73,7 +73,9 @@ public final class SampleDesignVerifier {
             String file, CandidateDesign drawing, ScaleParameters scale, Optional<String> fails) {
         var trial = new DesignSimulator(interview, scale, drawing);
         SimulationOutcome peak = trial.peak();
-        drawing.unmet().forEach(need -> complain(file, "it misses “" + need.says() + "”", peak));
+        drawing.unmet().stream()
+                .filter(need -> need.isVital() || !need.costs().equals(fails))
+                .forEach(need -> complain(file, "it misses “" + need.says() + "”", peak));
         if (!peak.survives(interview.objectives(), scale) || peak.overloaded()) {
             complain(file, "it fails at peak", peak);
         }
