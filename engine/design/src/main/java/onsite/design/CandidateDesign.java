@@ -62,14 +62,9 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
 
     private static CandidateDesign of(
             Architecture sketch, DesignInterview interview, ScaleParameters scale, Map<String, Double> rates) {
+        Optional<ServiceObjective> latency = interview.objectives().of(ServiceObjective.Measure.LATENCY);
         double timeout = Math.max(
-                CLIENT_TIMEOUT_SECONDS,
-                2
-                        * interview
-                                .objectives()
-                                .of(ServiceObjective.Measure.LATENCY)
-                                .map(it -> it.limit(scale))
-                                .orElse(0.0));
+                CLIENT_TIMEOUT_SECONDS, latency.map(it -> 2 * it.limit(scale)).orElse(0.0));
         Architecture design = sketch.withRequests(
                 kind -> kind.times(rates.getOrDefault(kind.name(), 0.0)).with(RetryPolicy.ENDLESS.within(timeout)));
         for (Component each : sketch.components().values()) {
@@ -82,7 +77,7 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 design = design.with(each.with(new CacheModel.Hits(0)));
             }
         }
-        design = CallsByRequestType.split(RepeatedEffects.shared(design), rates);
+        design = RepeatedEffects.assigned(CallsByRequestType.split(design, rates), interview);
         List<RequestPathRequirement> unmet = new ArrayList<>();
         for (int i = 0; i < interview.requests().size(); i++) {
             RequestType type = interview.requests().get(i);

@@ -1,18 +1,21 @@
 package onsite.design;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
 import onsite.simulation.design.Component;
 
 /// Finds calls that can repeat an effect, such as a charge. A run may be too short or too lucky to show them.
+/// It needs a design after [CallsByRequestType#split].
 final class RepeatedEffects {
     private RepeatedEffects() {}
 
     /// Finds a timeout after which a second part repeats the first one's effect.
     static Optional<RequestPathRequirement> failover(Architecture design, DesignInterview interview) {
-        for (Call call : calls(design)) {
+        for (Call call : writes(design, interview)) {
             List<Component> first = effectsFrom(design, call.to());
             Optional<Component> second = call.patience().fallback().stream()
                     .flatMap(name -> effectsFrom(design, name).stream())
@@ -33,10 +36,8 @@ final class RepeatedEffects {
 
     /// Finds a write that's retried without an idempotency key.
     static Optional<RequestPathRequirement> unkeyedRetry(Architecture design, DesignInterview interview) {
-        return interview.requests().stream()
-                .filter(RequestType::writes)
-                .flatMap(type -> calls(design).stream()
-                        .filter(call -> call.patience().retries() > 0 && isUnkeyed(design, call, type.id())))
+        return writes(design, interview).stream()
+                .filter(call -> call.patience().retries() > 0 && isUnkeyed(design, call, new HashSet<>()))
                 .findFirst()
                 .map(call -> RequestPathRequirement.once(
                         fault(interview),
@@ -46,14 +47,14 @@ final class RepeatedEffects {
     }
 
     /// Whether a call leads to an effect, with no key on the way.
-    private static boolean isUnkeyed(Architecture design, Call call, String request) {
-        if (call.keyed()
-                || !call.isFor(request)
-                || effectsFrom(design, call.to()).isEmpty()) {
+    private static boolean isUnkeyed(Architecture design, Call call, Set<String> seen) {
+        if (call.keyed() || !seen.add(call.to())) {
             return false;
         }
         Component callee = design.component(call.to());
-        return callee.effect().isPresent() || callee.allCalls().anyMatch(next -> isUnkeyed(design, next, request));
+        return callee.effect().isPresent()
+                || callee.allCalls()
+                        .anyMatch(next -> next.kinds().equals(call.kinds()) && isUnkeyed(design, next, seen));
     }
 
     /// The fault that asks about duplicates, or else the first.
@@ -66,17 +67,25 @@ final class RepeatedEffects {
                 .orElse(RequestPathRequirement.PEAK);
     }
 
-    private static List<Call> calls(Architecture design) {
+    private static List<Call> writes(Architecture design, DesignInterview interview) {
         return design.components().values().stream()
                 .flatMap(Component::allCalls)
+                .filter(call -> isWrite(call, interview))
                 .toList();
     }
 
+    private static boolean isWrite(Call call, DesignInterview interview) {
+        return interview.requests().stream().anyMatch(type -> type.writes() && call.isFor(type.id()));
+    }
+
     /// Each part has an effect of its own, because two in a row do different things. A fallback does the same
-    /// thing as the part that it stands in for.
-    static Architecture shared(Architecture drawn) {
+    /// thing as the part that it stands in for. Reads are safe to repeat.
+    static Architecture assigned(Architecture drawn, DesignInterview interview) {
         Architecture design = drawn;
-        for (Call call : calls(drawn)) {
+        for (Component each : drawn.components().values()) {
+            design = design.with(each.withCalls(call -> call.withKey(call.keyed() || !isWrite(call, interview))));
+        }
+        for (Call call : writes(drawn, interview)) {
             Optional<String> effect =
                     effectsFrom(design, call.to()).stream().findFirst().flatMap(Component::effect);
             Optional<String> fallback = call.patience().fallback().filter(_ -> effect.isPresent());

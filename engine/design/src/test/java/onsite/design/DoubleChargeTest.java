@@ -60,6 +60,25 @@ class DoubleChargeTest {
     }
 
     @Test
+    void aReadMayBeRetriedAndSentToAReplica() {
+        DesignInterview pipeline = Candidate.interview("event-pipeline");
+        ScaleParameters scale = pipeline.scale(Level.JUNIOR);
+        String text = pipeline.reference()
+                        .text()
+                        .replace(
+                                "calls: [counts]",
+                                "calls: [{to: counts, timeout: 11ms, retries: 1, fallback: replica}]")
+                + "  replica: {kind: database, machines: 2}";
+        CandidateDesign drawing = ReferenceDesign.read(text, pipeline, scale);
+
+        SimulationOutcome peak = new DesignSimulator(pipeline, scale, drawing).peak();
+
+        assertThat(peak.busy().get("replica")).isPositive();
+        assertThat(peak.twice()).isZero();
+        assertThat(drawing.unmet()).isEmpty();
+    }
+
+    @Test
     void enoughPointsAreNoYesForADesignThatChargesTwice() {
         DesignScorecard marks = new Candidate("payment-processing")
                 .prepares()

@@ -57,6 +57,10 @@ public record Call(
         return new Call(to, kinds, share, times, parallel, waits, changed, keyed, delay, patience);
     }
 
+    public Call withKey(boolean changed) {
+        return new Call(to, kinds, share, times, parallel, waits, write, changed, delay, patience);
+    }
+
     public Call withShare(double changed) {
         return new Call(to, kinds, changed, times, parallel, waits, write, keyed, delay, patience);
     }
