@@ -30,7 +30,7 @@ requests:
         path: [service, database]
         before: external
         missing: Your design accepts a withdrawal without reserving the coins.
-        hint: For every withdrawal, a service has to wait for a database before it passes anything toward the signer. Calls happen in the order that you draw them.
+        hint: For every withdrawal, a service has to wait for a database before it passes anything toward the signer. To change the order of calls, select an arrow.
       - says: A withdrawal reaches the signer, which is the only external service
         path: [service, external]
         timing: later

@@ -102,6 +102,7 @@ facts:
       - How long do we keep events?
       - What's the retention period?
       - How much data do we store?
+      - How big is one event?
     answer: An event is 500 bytes, or 50 in a compressed columnar file. Analysts want two years of them.
     confirmed: 500 bytes per event, 50 compressed; keep them for 2 years
     shows: {estimate: storage}
@@ -113,6 +114,7 @@ facts:
       - Does it have to be real time?
       - How soon must an event be counted?
       - What are the non-functional requirements?
+      - How stale can the dashboards be?
     answer: 99% of uploads should be counted and archived within 10 seconds. Apps and dashboards wait up to 2 seconds for a response.
     confirmed: 99% of uploads are counted and archived in 10 seconds
     shows: {objective: freshness}
@@ -136,6 +138,7 @@ facts:
       - Can we lose events?
       - Do events have unique IDs?
       - What delivery guarantee do we need?
+      - Is it OK to double count or drop an event?
     answer: We bill from these counts, so never count a batch twice or lose a confirmed one. After an error or 2 seconds of silence, an app resends the same batch with the same ID, twice at most. Our log can stall for over 2 seconds.
     confirmed: Apps resend a batch with the same ID; count it exactly once
     shows: {dive: resent}

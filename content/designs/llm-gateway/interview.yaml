@@ -28,7 +28,7 @@ requests:
         timing: optional
         before: model
         missing: Nothing limits what a customer can use.
-        hint: A service has to look up the customer's limits in a cache, a database or its own memory, before it calls the model. Calls happen in the order that you draw them.
+        hint: A service has to look up the customer's limits in a cache, a database or its own memory, before it calls the model. To change the order of calls, select an arrow.
       - says: A chat's tokens are recorded
         path: [service, database or storage or queue]
         timing: later
@@ -88,6 +88,8 @@ facts:
       - How long are prompts and answers?
       - What's the throughput of a model server?
       - How long does an answer hold a slot?
+      - How many tokens are in a typical prompt and response?
+      - How much can one GPU handle?
     answer: On average, a prompt has 1,000 tokens, and its answer has 100 and takes 2 seconds. One answer in a hundred takes over 9. A GPU server has 8 slots, and each answer holds one.
     confirmed: 1,000 tokens in, 100 out; an answer holds one of a server's 8 slots for 2 seconds
   - id: peak
@@ -120,6 +122,7 @@ facts:
       - What error rate is acceptable?
       - Is it safe to retry a call to the model?
       - Can we cancel a call?
+      - Can we shed load when the GPUs are full?
     answer: On a bad day, 3% of calls get stuck before their first token, on any server, for 30 seconds on average. They ignore cancellation and keep their slots. Even then, at most 1 request in 1,000 may fail, and batches have to keep up. Retrying is safe.
     confirmed: 3% of calls can get stuck and hold a slot for 30 seconds; under 0.1% may fail
     shows: {dive: stuck-calls}
@@ -132,6 +135,7 @@ facts:
       - Is the load skewed?
       - Do some requests have priority?
       - Can one customer hog the GPUs?
+      - How quickly do batch prompts have to finish?
     answer: "One customer submits {upload} batch prompts at once. We have to accept them, but they can take up to a day. Chats can't wait."
     confirmed: "Up to {upload} batch prompts at once; they can take a day"
     shows: {dive: big-batch}

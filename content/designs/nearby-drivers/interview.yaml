@@ -44,7 +44,7 @@ requests:
         readBy: search
         costs: disks-stall
         missing: Positions go stale when the disks stall.
-        hint: Put every position into the store in memory that searches read, before anything waits for a database or storage. Calls happen in the order that you draw them.
+        hint: Put every position into the store in memory that searches read, before anything waits for a database or storage. To change the order of calls, select an arrow.
       - says: Positions are archived (in batches of 100, that's a share of 1%)
         path: [service, database or storage]
         timing: later

@@ -335,7 +335,7 @@ questions:
 
   - slug: order-processing
     name: Orders and inventory
-    theme: marketplace
+    theme: payments
     difficulty: hard
     asks: Design the checkout of an online store. Orders, inventory, and payments are separate services, each with
       its own database. Never sell an item that you don't have, and never charge for an order that you can't fill.

@@ -221,7 +221,7 @@ class LessonsTest {
     @Tag("slow")
     void judgedCodeIsNoSubmission() throws Exception {
         assertThat(RecordedVersion.readable(sent("/lesson/pairs/run", Map.of("line", "9"))))
-                .contains("Wrong Answer", "This code returns [0,0]", "The right answer [0,1]");
+                .contains("Wrong Answer", "This code returns [0,0]", "Correct code returns [0,1]");
         assertThat(page("/submissions")).contains("Nothing here yet");
     }
 

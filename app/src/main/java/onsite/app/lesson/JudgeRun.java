@@ -161,7 +161,7 @@ record JudgeRun(
                 new Fact(label, input(input)),
                 new Fact("This code returns", returned),
                 new Fact(
-                        "The right answer",
+                        "Correct code returns",
                         expected.map(value -> answer(input, value)).orElse("")));
     }
 

@@ -25,6 +25,7 @@ import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.QuestionFrequency;
 import onsite.exercise.interview.QuestionTheme;
+import onsite.exercise.interview.RoundType;
 
 /// Decides which exercises one candidate's plan needs, and which they have outgrown.
 record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, ExerciseProminence prominence) {
@@ -67,7 +68,9 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
             int place = prominence.place(exercise);
             boolean known =
                     place >= 0 && target.known().contains(roadmap.get(place).id());
-            boolean foreign = exercise.id().is(ExerciseId.QUESTION)
+            boolean foreign = (exercise.id().is(ExerciseId.QUESTION)
+                            || exercise.rounds().contains(RoundType.DESIGN)
+                                    && !exercise.topics().isEmpty())
                     && !typical.questions().contains(exercise.id().slug())
                     && others.containsAll(exercise.topics());
             boolean named = typical.problems().contains(exercise.id().slug());

@@ -109,6 +109,15 @@ public record DiagramEditorView(
                 .findFirst();
     }
 
+    /// The parts that a component calls, in order.
+    public List<String> callees(String from) {
+        return shapes.stream()
+                .filter(shape -> shape.name().equals(from))
+                .flatMap(shape -> shape.arrows().stream().map(Arrow::to))
+                .distinct()
+                .toList();
+    }
+
     /// The likely caller of the next component: the selected one, or else the last that isn't just a store.
     public String caller() {
         return selected()

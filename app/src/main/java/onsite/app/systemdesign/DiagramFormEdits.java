@@ -53,6 +53,10 @@ final class DiagramFormEdits {
             case "connect" -> new Edited(DiagramEditor.connect(text, at, text(context, "to")), at);
             case "link" ->
                 new Edited(linked(text, at, text(context, "to")), DesignCanvas.arrow(at, text(context, "to")));
+            case "earlier" ->
+                new Edited(
+                        DiagramEditor.earlier(text, at, text(context, "to")),
+                        DesignCanvas.arrow(at, text(context, "to")));
             case "call" -> new Edited(call(context, text, at), DesignCanvas.arrow(at, text(context, "to")));
             default -> settings(context, text, at);
         };
@@ -86,7 +90,7 @@ final class DiagramFormEdits {
         String text = DiagramEditor.setCall(old, at, to, "wait", waits.equals("no") ? "false" : "");
         text = DiagramEditor.setCall(text, at, to, "required", waits.equals("optional") ? "false" : "");
         for (String key : List.of("for", "share", "timeout", "fallback")) {
-            text = DiagramEditor.setCall(text, at, to, key, text(context, key));
+            text = DiagramEditor.setCall(text, at, to, key, setting(context, key));
         }
         if (context.formParam("retries") == null) {
             return text;
@@ -96,8 +100,14 @@ final class DiagramFormEdits {
         for (String key : retries
                 ? List.of("retries", "key", "backoff")
                 : List.of("retries", "key", "backoff", "jitter", "budget")) {
-            text = DiagramEditor.setCall(text, at, to, key, retries || key.equals("key") ? text(context, key) : "");
+            text = DiagramEditor.setCall(text, at, to, key, retries || key.equals("key") ? setting(context, key) : "");
         }
         return text;
+    }
+
+    /// Reads a call's setting. A time without a unit is in milliseconds, unless it's so small that it may be seconds.
+    private static String setting(Context context, String key) {
+        String value = text(context, key).strip();
+        return (key.equals("timeout") || key.equals("backoff")) && value.matches("\\d{2,}") ? value + "ms" : value;
     }
 }

@@ -3,7 +3,7 @@
 @import onsite.design.MetricFormat
 @param DiagramEditorView board
 @param String address
-!{String from = board.selectedCall().get().from(); var call = board.selectedCall().get().arrow(); String retries = call.setting("retries");}
+!{String from = board.selectedCall().get().from(); var call = board.selectedCall().get().arrow(); String retries = call.setting("retries"); var order = board.callees(from);}
 <section class="editing" id="editing" tabindex="-1" aria-labelledby="call-title">
   <form method="post" action="${address}/edit" class="inline" data-parts="canvas needs text-form" data-focus="editing" data-at-once>
     <input type="hidden" name="at" value="${from}"><input type="hidden" name="what" value="call"><input type="hidden" name="to" value="${call.to()}">
@@ -17,7 +17,10 @@
     <label>Idempotency key <select name="key"><option value="">no</option><option value="true" selected="${call.isKeyed()}">yes</option></select></label>
     <label>Fallback <select name="fallback"><option value="">none</option>@for(String other : board.names())@if(!other.equals(from) && !other.equals(call.to()))<option value="${other}" selected="${other.equals(call.setting("fallback"))}">${MetricFormat.label(other)}</option>@endif@endfor</select></label>
     <button>Change</button>
+    @if(order.indexOf(call.to()) > 0)<button form="earlier" class="plain">Call before ${MetricFormat.label(order.get(order.indexOf(call.to()) - 1))}</button>@endif
     <button form="disconnect" class="plain">${Icons.of("x")}Remove arrow</button>
+    @if(order.size() > 1)<p class="hint-line">${MetricFormat.label(from)} calls ${String.join(", then ", order.stream().map(MetricFormat::label).toList())}.</p>@endif
   </form>
+  <form method="post" action="${address}/edit" id="earlier" data-parts="canvas needs text-form" data-focus="editing"><input type="hidden" name="at" value="${from}"><input type="hidden" name="what" value="earlier"><input type="hidden" name="to" value="${call.to()}"></form>
   <form method="post" action="${address}/edit" id="disconnect" data-parts="canvas needs text-form" data-focus="editing"><input type="hidden" name="at" value="${from}"><input type="hidden" name="what" value="connect"><input type="hidden" name="to" value="${call.to()}"></form>
 </section>

@@ -12,6 +12,7 @@ import static onsite.design.YamlNodes.word;
 import static onsite.design.YamlNodes.written;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +90,22 @@ public final class DiagramEditor {
             String kind =
                     value(drawn.component(to), "kind").map(YamlNodes::word).orElse("");
             drawn.call(from, to, kind.equals("queue") || kind.equals("worker"));
+        }
+        return drawn.text();
+    }
+
+    /// Moves the calls from one component to another in front of the call before them.
+    public static String earlier(String text, String from, String to) {
+        DiagramEditor drawn = of(text);
+        for (NodeTuple each : drawn.component(from).getValue()) {
+            if (CALLS.contains(word(each.getKeyNode())) && each.getValueNode() instanceof SequenceNode list) {
+                List<Node> calls = list.getValue();
+                for (int i = 1; i < calls.size(); i++) {
+                    if (callee(calls.get(i)).equals(to)) {
+                        Collections.swap(calls, i - 1, i);
+                    }
+                }
+            }
         }
         return drawn.text();
     }

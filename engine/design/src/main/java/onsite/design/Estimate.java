@@ -49,7 +49,8 @@ public record Estimate(
         boolean isShort = result.bytes() == 0 && result.value() < BYTES_MIN;
         double value = result.value() * (isShort ? one.value() : 1);
         boolean isRate = !one.times().isEmpty();
-        boolean isPerSecond = result.times().equals(Map.of(Quantity.Time.SECOND, -1));
+        // A count often comes from a rate and a duration without its unit: 250/s × 2.
+        boolean isPerSecond = !one.isNumber() && result.times().equals(Map.of(Quantity.Time.SECOND, -1));
         return new Quantity(
                 value, bytes, isPerSecond || isRate && !result.times().isEmpty() ? result.times() : one.times());
     }

@@ -90,4 +90,12 @@ class DiagramEditorTest {
         assertThatThrownBy(() -> DiagramEditor.remove("- a", "db"))
                 .hasMessage("Fix the YAML before you continue drawing.");
     }
+
+    @Test
+    void aCallMovesEarlierWithItsSettings() {
+        String text = "components: {api: {calls: [a, b, {to: c, for: pay}]}, a: {}, b: {}, c: {}}";
+
+        assertThat(DiagramEditor.earlier(text, "api", "c")).containsIgnoringWhitespaces("[a, {to: c, for: pay}, b]");
+        assertThat(DiagramEditor.earlier(text, "api", "a")).containsIgnoringWhitespaces("[a, b, {to: c, for: pay}]");
+    }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import onsite.design.DesignScorecard.Topic;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What people tried in order to get points for nothing, and honest work that looks like it.
 class UnearnedPointsTest {
@@ -113,5 +115,18 @@ class UnearnedPointsTest {
                 .ends();
         assertThat(marks.rows().getFirst().flaw().orElseThrow().advice())
                 .isEqualTo("Before you draw, ask about latency and the budget.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250 * 2, 500 / 8", "250/s * 2 s, 500 / 8", "250/s * 2, 500/s / 8"})
+    void aCountThatComesFromARateIsRightWithOrWithoutUnits(String answers, String servers) {
+        DesignScorecard marks = new Candidate("llm-gateway", "chats=6000000 budget=400000")
+                .estimates("requests", "6M * 1.2 / 86400 * 3")
+                .estimates("slots", answers)
+                .estimates("gpus", servers)
+                .draws(PLAIN)
+                .ends();
+
+        assertThat(marks.points(Topic.ESTIMATES)).as("%s", marks).isEqualTo(3);
     }
 }
