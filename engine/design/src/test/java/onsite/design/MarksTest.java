@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /// Designs that aren't ours, by a candidate who asks everything and estimates well.
@@ -212,8 +213,15 @@ class MarksTest {
         assertThat(marks.vote()).contains(Grade.YES);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("systems")
+    void everyTableOfSpeedsIsRight(String system) {
+        aServiceMaxesOutWhereTheTableOfSpeedsSays(system);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"url-shortener", "event-pipeline"})
     void aServiceMaxesOutWhereTheTableOfSpeedsSays(String system) {
         var candidate = new Candidate(system).prepares();
         DesignSession now = candidate

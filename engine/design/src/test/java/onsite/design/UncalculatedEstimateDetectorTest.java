@@ -3,10 +3,12 @@ package onsite.design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import onsite.exercise.interview.Level;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Calculations as people write them, and guesses that are dressed up as one.
 class UncalculatedEstimateDetectorTest {
@@ -88,8 +90,15 @@ class UncalculatedEstimateDetectorTest {
         assertThat(candidate.now().groundwork().derived()).containsExactlyInAnyOrder("feeds", "requests", "bandwidth");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("onsite.design.MarksTest#systems")
+    void ourOwnCalculationsCountInEveryInterview(String system) {
+        ourOwnCalculationsCountWithAnyNumbers(system);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"news-feed", "llm-gateway"})
     void ourOwnCalculationsCountWithAnyNumbers(String system) {
         for (ScaleParameters scale : ScaleRandomizer.all(Candidate.interview(system), Level.JUNIOR)) {
             RequiredEstimates work = new Candidate(system, ScaleRandomizer.text(scale))
