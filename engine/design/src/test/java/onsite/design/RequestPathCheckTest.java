@@ -9,17 +9,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Requirements about the order of calls, and about where writes end up.
 class RequestPathCheckTest {
-    private static final String DESIGN = """
+    private static CandidateDesign drawing(DesignInterview interview, String calls) {
+        String text = """
             components:
               api: {kind: service, machines: 3, calls: [%s]}
               workers: {kind: worker, machines: 2, calls: [outside]}
               db: {kind: database, machines: 2}
               replicas: {kind: database, machines: 2}
               outside: {kind: external}
-            """;
-
-    private static CandidateDesign drawing(DesignInterview interview, String calls) {
-        return ReferenceDesign.read(DESIGN.formatted(calls), interview, interview.scale(Level.JUNIOR));
+            """.formatted(calls);
+        return ReferenceDesign.read(text, interview, interview.scale(Level.JUNIOR));
     }
 
     @ParameterizedTest

@@ -203,16 +203,23 @@ class KattisServiceTest {
     }
 
     @Test
-    void answersAreOutOfReach() throws IOException, InterruptedException {
+    void answersAreOutOfReach(@TempDir Path parent) throws IOException, InterruptedException {
         assumeTrue(Fixture.workshop().environment().isolates(), "needs a sandbox");
         String source = """
                 import os
                 found = [os.path.join(d, f) for d, _, fs in os.walk("/") for f in fs
-                         if not d.startswith("/proc") and (f.endswith(".ans") or f in ("test.in", "01.in"))]
+                         if not d.startswith("/proc") and (f.endswith(".ans") or f in ("test.in", "1.in"))]
                 print(found)
                 """;
 
-        KattisJudgement judgement = judged(pack("wordcount"), Language.PYTHON, "look.py", source);
+        // Walking every folder can take seconds on a busy machine.
+        KattisPackage patient = new WrittenKattisPackage(parent)
+                .write(".timelimit", "60\n")
+                .read()
+                .pack()
+                .orElseThrow();
+
+        KattisJudgement judgement = judged(patient, Language.PYTHON, "look.py", source);
 
         assertThat(judgement.failure().orElseThrow().actual()).hasValue("[]\n");
     }
