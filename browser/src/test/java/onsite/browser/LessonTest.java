@@ -32,7 +32,7 @@ final class LessonTest {
             visit.button("Check my answers").click();
             assertThat(page.locator("#check .complaint")).containsText("only later");
             visit.seeNoBarrier("a lesson that has run");
-            page.getByLabel("one retry for every ten").check();
+            page.getByLabel("one retry per ten").check();
             visit.button("Check my answers").click();
             assertThat(page.locator("#check")).containsText("You've finished this lesson.");
 
