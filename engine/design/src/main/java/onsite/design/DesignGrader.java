@@ -66,7 +66,7 @@ final class DesignGrader {
         // A repair gets no hiring vote, because the debrief has already shown a working design.
         Optional<Grade> vote = Optional.of(isVetoed ? Grade.NO : earned).filter(_ -> !over.isRepair());
         String withheld = isVetoed
-                ? "A yes takes a design that never does the same work twice."
+                ? "To get a yes, you need a design that never does the same work twice."
                 : Scorecard.withheld(points, lacks);
         return new DesignScorecard(rows, headline, weakest, vote, true, withheld);
     }

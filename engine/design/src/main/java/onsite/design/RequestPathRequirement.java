@@ -51,7 +51,7 @@ public record RequestPathRequirement(
         before.ifPresent(RequestPathRequirement::kinds);
     }
 
-    /// A requirement that no file states, and that a design has missed.
+    /// The implicit requirement that nothing takes effect twice, for a design that misses it.
     static RequestPathRequirement once(String fault, String missing, String hint) {
         Optional<String> none = Optional.empty();
         return new RequestPathRequirement(
