@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import onsite.catalog.Diagnostics;
 import onsite.codebase.Codebase;
 import onsite.exercise.Language;
 import onsite.integration.IntegrationCatalog;
@@ -24,7 +25,7 @@ final class IntegrationTest {
     private static final String PAGE = "/integration/night-billing";
     private static final String ID = "integration:night-billing";
     private static final IntegrationExercise BILLING =
-            IntegrationCatalog.read(TestContent.FEW).all().getFirst();
+            IntegrationCatalog.read(TestContent.FEW, new Diagnostics()).getFirst();
 
     @TempDir
     private Path home;

@@ -73,10 +73,9 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
     private Judgement judgement(Submission submission, Verdict verdict, TestRun run, long began) {
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         Optional<String> none = Optional.empty();
-        return new Judgement(
+        return Judgement.of(
+                submission,
                 verdict,
-                submission.exercise(),
-                submission.language(),
                 (int) run.results().stream().filter(Result::passed).count(),
                 run.results().size(),
                 run.trouble()
@@ -88,9 +87,7 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
                                 new CaseResult(it.name(), verdict(it), 0, none, none, none, it.printed(), it.message()))
                         .toList(),
                 run.messages(),
-                Optional.empty(),
                 new Judgement.Timings(Duration.ZERO, took, took),
-                0,
                 workshop.get().sandbox());
     }
 }

@@ -62,13 +62,10 @@ final class ProblemEditorAdapter implements EditorAdapter<Problem> {
     @Override
     public Optional<StageHints> guidance(Problem problem, int stage) {
         InterviewerNotes interview = problem.interview();
-        List<StageHints.Question> questions = new ArrayList<>();
-        for (InterviewerNotes.Question each : interview.clarifications()) {
-            questions.add(new StageHints.Question(questions.size(), each.question(), each.answer()));
-        }
+        StageHints numbered = StageHints.numbered(0, interview.clarifications(), interview.hints());
         return Optional.of(new StageHints(
-                questions,
-                StageHints.numbered(0, interview.hints()),
+                numbered.questions(),
+                numbered.hints(),
                 interview.followUps().stream()
                         .map(each -> new InterviewTabView.FollowUp(each.question(), Markdown.render(each.answer())))
                         .toList(),

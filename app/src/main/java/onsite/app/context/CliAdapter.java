@@ -20,9 +20,14 @@ public interface CliAdapter {
         return 1;
     }
 
+    /// What the exercise calls a stage, such as `level`.
+    default String stageNoun() {
+        return "stage";
+    }
+
     /// Such as `Like counter, stage 2 of 3`.
     default String title(int stage) {
-        return name() + (stages() == 1 ? "" : ", stage " + stage + " of " + stages());
+        return name() + (stages() == 1 ? "" : ", " + stageNoun() + " " + stage + " of " + stages());
     }
 
     /// Empty if the candidate chooses the language.

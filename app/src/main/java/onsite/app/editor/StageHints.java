@@ -1,11 +1,12 @@
 package onsite.app.editor;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import onsite.app.store.HintLog.Revealed;
 import onsite.app.web.Markdown;
+import onsite.exercise.InterviewerNotes;
 
 /// The clarifying questions, hints and follow-ups of one stage, in Markdown. Routes and the journal identify a question
 /// or a hint by its number, which is unique within the exercise.
@@ -28,11 +29,13 @@ public record StageHints(
         this(questions, hints, List.of(), Optional.empty());
     }
 
-    /// Numbers hints consecutively.
-    public static List<Hint> numbered(int first, List<String> hints) {
-        return IntStream.range(0, hints.size())
-                .mapToObj(i -> new Hint(first + i, hints.get(i)))
-                .toList();
+    /// Numbers the questions and the hints consecutively, each from `first` on.
+    public static StageHints numbered(int first, List<InterviewerNotes.Question> questions, List<String> hints) {
+        var asked = new ArrayList<Question>();
+        questions.forEach(each -> asked.add(new Question(first + asked.size(), each.question(), each.answer())));
+        var told = new ArrayList<Hint>();
+        hints.forEach(each -> told.add(new Hint(first + told.size(), each)));
+        return new StageHints(asked, told);
     }
 
     /// The number of hints that the candidate has revealed.

@@ -1,25 +1,26 @@
 package onsite.app.integration;
 
-import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.context.CliAdapter;
+import onsite.app.context.StagedCliAdapter;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.integration.IntegrationExercise;
 
 /// Adapts an integration exercise to the terminal commands.
-record IntegrationCliAdapter(ExerciseId id, String name, int stages, Layout layout, IntegrationExercise exercise)
-        implements CliAdapter {
+record IntegrationCliAdapter(
+        ExerciseId id,
+        String name,
+        String stageNoun,
+        List<String> stageTitles,
+        Layout layout,
+        IntegrationExercise exercise)
+        implements StagedCliAdapter {
     IntegrationCliAdapter(IntegrationExercise exercise) {
-        this(exercise.id(), exercise.about().name(), exercise.parts().size(), Layout.PROGRAM, exercise);
-    }
-
-    @Override
-    public String title(int stage) {
-        return name + ", part " + stage + " of " + stages;
+        this(exercise.id(), exercise.about().name(), "part", exercise.titles(), Layout.PROGRAM, exercise);
     }
 
     @Override
@@ -38,22 +39,6 @@ record IntegrationCliAdapter(ExerciseId id, String name, int stages, Layout layo
         IntegrationExercise.Part part = exercise.parts().get(stage - 1);
         String text = "# %s\n\n%s\n\nThe documentation is in API.md.\n\n## How your program runs\n\n%s"
                 .formatted(part.title(), part.statement(), IntegrationExercise.HOW_IT_RUNS);
-        var files = new TreeMap<String, String>();
-        files.put(statement(stage).toString(), text);
-        return files;
-    }
-
-    @Override
-    public Path statement(int stage) {
-        return Path.of("PART-" + stage + ".md");
-    }
-
-    @Override
-    public Optional<String> next(int passed, Language language) {
-        String command = "./onsite start %s --lang %s --stage %d".formatted(id, language.id(), passed + 1);
-        return exercise.parts().stream()
-                .skip(passed)
-                .findFirst()
-                .map(next -> "Up next: " + next.title() + "\n" + command);
+        return new TreeMap<>(Map.of(statement(stage).toString(), text));
     }
 }

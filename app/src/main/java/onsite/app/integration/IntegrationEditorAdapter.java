@@ -20,7 +20,6 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.integration.IntegrationExercise;
-import onsite.integration.IntegrationExercise.Part;
 import onsite.integration.IntegrationGrader;
 
 /// Adapts integration exercises to the shared editor. Each part is a stage.
@@ -30,7 +29,7 @@ final class IntegrationEditorAdapter implements EditorAdapter<IntegrationExercis
 
     @Override
     public List<String> stages(IntegrationExercise exercise) {
-        return exercise.parts().stream().map(Part::title).toList();
+        return exercise.titles();
     }
 
     @Override
@@ -66,7 +65,7 @@ final class IntegrationEditorAdapter implements EditorAdapter<IntegrationExercis
         List<List<String>> hints =
                 exercise.parts().stream().map(part -> part.plan().hints()).toList();
         int earlier = hints.stream().limit(stage - 1L).mapToInt(List::size).sum();
-        return Optional.of(new StageHints(List.of(), StageHints.numbered(earlier, hints.get(stage - 1))));
+        return Optional.of(StageHints.numbered(earlier, List.of(), hints.get(stage - 1)));
     }
 
     @Override

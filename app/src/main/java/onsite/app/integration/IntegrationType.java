@@ -41,8 +41,8 @@ public final class IntegrationType implements ExerciseType<IntegrationExercise> 
 
     @Override
     public Loaded<IntegrationExercise> read(Path content) {
-        IntegrationCatalog read = IntegrationCatalog.read(content);
-        return new Loaded<>(read.all(), read.diagnostics());
+        var diagnostics = new Diagnostics();
+        return new Loaded<>(IntegrationCatalog.read(content, diagnostics), diagnostics.all());
     }
 
     @Override

@@ -56,7 +56,7 @@ final class LabEditorAdapter implements EditorAdapter<Lab> {
     @Override
     public Optional<StageHints> guidance(Lab lab, int stage) {
         List<String> hints = lab.stages().get(stage - 1).hints();
-        return Optional.of(new StageHints(List.of(), StageHints.numbered(HINTS_PER_STAGE * (stage - 1), hints)));
+        return Optional.of(StageHints.numbered(HINTS_PER_STAGE * (stage - 1), List.of(), hints));
     }
 
     @Override

@@ -1,8 +1,6 @@
 package onsite.app.levels;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +10,7 @@ import onsite.app.report.TerminalWriter;
 import onsite.app.text.DisplaySanitizer;
 import onsite.app.web.HighlightedDiff;
 import onsite.catalog.InputNotation;
+import onsite.catalog.LimitedJsonParser;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Signature;
@@ -26,7 +25,6 @@ import onsite.exercise.text.HumanFormat;
 public record FailingCalls(
         String title, List<String> before, Optional<WrongCall> wrong, String message, Optional<Integer> line)
         implements ReportBlock.Figure {
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String DIFFERS = "the answer differs from the expected one";
     private static final int PRINTED_LINES_MAX = 70;
 
@@ -76,11 +74,7 @@ public record FailingCalls(
 
     /// The judge cuts off long answers, which are then no longer JSON.
     private static JsonNode parse(String json) {
-        try {
-            return JSON.readTree(json);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
+        return LimitedJsonParser.read(json).orElse(MissingNode.getInstance());
     }
 
     /// The calls in the notation of the Your input tab.

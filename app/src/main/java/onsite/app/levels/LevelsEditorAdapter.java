@@ -69,12 +69,7 @@ final class LevelsEditorAdapter implements EditorAdapter<LevelTask> {
     @Override
     public Optional<StageHints> guidance(LevelTask task, int stage) {
         InterviewerNotes notes = task.level(stage).problem().interview();
-        int first = NUMBERS_PER_LEVEL * (stage - 1);
-        List<StageHints.Question> questions = new ArrayList<>();
-        for (InterviewerNotes.Question each : notes.clarifications()) {
-            questions.add(new StageHints.Question(first + questions.size(), each.question(), each.answer()));
-        }
-        return Optional.of(new StageHints(questions, StageHints.numbered(first, notes.hints())));
+        return Optional.of(StageHints.numbered(NUMBERS_PER_LEVEL * (stage - 1), notes.clarifications(), notes.hints()));
     }
 
     @Override

@@ -14,8 +14,9 @@ import onsite.app.practice.ContentCheckTask.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
+import onsite.catalog.Diagnostics;
 import onsite.catalog.LevelTask;
-import onsite.catalog.LevelTaskCatalog;
+import onsite.catalog.LevelTaskReader;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -36,7 +37,7 @@ public final class LevelsType implements ExerciseType<LevelTask> {
 
     @Override
     public Names names() {
-        return new Names(ExerciseRegistry.LEVELS, LevelTaskCatalog.FOLDER, NAME, "Task with levels");
+        return new Names(ExerciseRegistry.LEVELS, LevelTaskReader.FOLDER, NAME, "Task with levels");
     }
 
     @Override
@@ -46,8 +47,8 @@ public final class LevelsType implements ExerciseType<LevelTask> {
 
     @Override
     public Loaded<LevelTask> read(Path content) {
-        LevelTaskCatalog read = LevelTaskCatalog.read(content);
-        return new Loaded<>(read.tasks(), read.diagnostics());
+        var diagnostics = new Diagnostics();
+        return new Loaded<>(LevelTaskReader.readAll(content, _ -> true, diagnostics), diagnostics.all());
     }
 
     @Override
@@ -107,6 +108,8 @@ public final class LevelsType implements ExerciseType<LevelTask> {
 
     @Override
     public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
-        return LevelTaskCatalog.find(content, slug).map(LevelsCliAdapter::new);
+        return LevelTaskReader.readAll(content, slug::equals, new Diagnostics()).stream()
+                .findFirst()
+                .map(LevelsCliAdapter::new);
     }
 }

@@ -1,10 +1,10 @@
 package onsite.app.objectdesign;
 
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.context.CliAdapter;
+import onsite.app.context.StagedCliAdapter;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
@@ -13,11 +13,12 @@ import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 
 /// Adapts an object design to the terminal commands.
-record ObjectDesignCliAdapter(ExerciseId id, String name, int stages, Layout layout, ObjectDesign design)
-        implements CliAdapter {
+record ObjectDesignCliAdapter(ExerciseId id, String name, List<String> stageTitles, Layout layout, ObjectDesign design)
+        implements StagedCliAdapter {
     static ObjectDesignCliAdapter of(ObjectDesign design) {
         var id = new ExerciseId(ExerciseRegistry.OBJECT, design.slug());
-        return new ObjectDesignCliAdapter(id, design.name(), design.stages().size(), Layout.FOLDER, design);
+        List<String> titles = design.stages().stream().map(DesignStage::title).toList();
+        return new ObjectDesignCliAdapter(id, design.name(), titles, Layout.FOLDER, design);
     }
 
     private DesignStage stage(int number, Language language) {
@@ -45,19 +46,5 @@ record ObjectDesignCliAdapter(ExerciseId id, String name, int stages, Layout lay
         var files = new TreeMap<>(stage.given());
         files.put(statement(number).toString(), "# " + stage.title() + "\n\n" + stage.statement() + "\n");
         return files;
-    }
-
-    @Override
-    public Path statement(int stage) {
-        return Path.of("STAGE-" + stage + ".md");
-    }
-
-    @Override
-    public Optional<String> next(int passed, Language language) {
-        String command = "./onsite start %s --lang %s --stage %d".formatted(id, language.id(), passed + 1);
-        return design.stages().stream()
-                .skip(passed)
-                .findFirst()
-                .map(next -> "Up next: " + next.title() + "\n" + command);
     }
 }

@@ -45,8 +45,7 @@ final class SquashEditorAdapter implements EditorAdapter<BugSquash> {
 
     @Override
     public Optional<StageHints> guidance(BugSquash squash, int stage) {
-        return Optional.of(
-                new StageHints(List.of(), StageHints.numbered(0, squash.about().hints())));
+        return Optional.of(StageHints.numbered(0, List.of(), squash.about().hints()));
     }
 
     @Override

@@ -2,9 +2,11 @@ package onsite.catalog;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.catalog.file.UnreadableFileException;
@@ -24,8 +26,9 @@ import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 
-/// Reads the folder of one [LevelTask]: a problem package with a statement for each level.
-final class LevelTaskReader {
+/// Reads the folder of a [LevelTask]: a problem package with a statement for each level.
+public record LevelTaskReader(UntrustedFolder folder, Path shown, PackageReader files) {
+    public static final String FOLDER = "levels";
     private static final String TASK = "task.yaml";
     private static final int LEVELS = 4;
 
@@ -85,24 +88,26 @@ final class LevelTaskReader {
             List<String> hints,
             List<InterviewerNotes.Question> clarifications) {}
 
-    private final UntrustedFolder folder;
-    private final Path shown;
-    private final PackageReader files;
-
-    /// @param shown the folder's path as shown in diagnostics
-    LevelTaskReader(UntrustedFolder folder, Path shown) {
-        this.folder = folder;
-        this.shown = shown;
-        this.files = new PackageReader(folder.path(), shown);
+    /// The valid tasks among those wanted, in learning order. Never throws on bad content.
+    public static List<LevelTask> readAll(Path content, Predicate<Slug> wanted, Diagnostics diagnostics) {
+        ExerciseFolders.Reader<LevelTask> reader = (type, slug) ->
+                wanted.test(slug) ? read(type.folder(slug.text()), slug, diagnostics) : Optional.empty();
+        var tasks = new ExerciseFolders(FOLDER, "task", "stockroom").read(content, diagnostics, reader);
+        return tasks.values().stream()
+                .sorted(Comparator.comparingInt(LevelTask::order))
+                .toList();
     }
 
-    List<Diagnostic> diagnostics() {
-        return files.diagnostics().all();
+    private static Optional<LevelTask> read(UntrustedFolder folder, Slug slug, Diagnostics diagnostics)
+            throws UnreadableFileException {
+        Path shown = Path.of(FOLDER, slug.text());
+        var files = new PackageReader(folder.path(), shown);
+        Optional<LevelTask> task = new LevelTaskReader(folder, shown, files).read(slug);
+        files.diagnostics().all().forEach(each -> diagnostics.add(each.file(), each.line(), each.message()));
+        return task.filter(_ -> files.diagnostics().isEmpty());
     }
 
-    /// Empty if there are any [#diagnostics].
-    Optional<LevelTask> read() throws UnreadableFileException {
-        Optional<Slug> slug = files.slug();
+    private Optional<LevelTask> read(Slug slug) throws UnreadableFileException {
         files.reportUnknownFiles(
                 folder, Stream.concat(SHARED.stream(), STATEMENTS.stream()).toList());
         files.checkMutants(folder);
@@ -114,7 +119,7 @@ final class LevelTaskReader {
         List<String> statements = STATEMENTS.stream()
                 .map(name -> files.text(folder, name).orElse(""))
                 .toList();
-        if (!diagnostics().isEmpty()) {
+        if (!files.diagnostics().isEmpty()) {
             return Optional.empty();
         }
         TaskFile task = parsed.orElseThrow();
@@ -128,7 +133,7 @@ final class LevelTaskReader {
                     .forEach(method -> mistakes.at(0, "describe the new method, as in `" + method.name() + "(…)`"));
             List<Example> examples = StatementExampleParser.examples(statement, task.signature(number), mistakes);
             var problem = new Problem(
-                    new Slug(slug.orElseThrow() + "-level-" + number),
+                    new Slug(slug + "-level-" + number),
                     task.name(),
                     task.aliases(),
                     List.of(),
@@ -149,8 +154,7 @@ final class LevelTaskReader {
                     PackageReader.version(yaml, examples, tests, submissions));
             levels.add(new LevelTask.Level(level.title(), level.minutes(), problem));
         }
-        return Optional.of(new LevelTask(slug.orElseThrow(), task.order(), levels))
-                .filter(_ -> diagnostics().isEmpty());
+        return Optional.of(new LevelTask(slug, task.order(), levels));
     }
 
     private Optional<TaskFile> parse(String yaml) {

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Optional;
 
 /// Parses untrusted JSON, with limits on nesting depth and number length.
-final class LimitedJsonParser {
+public final class LimitedJsonParser {
     private static final int NESTING_MAX = 64;
     private static final int DIGITS_MAX = 400;
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -26,7 +26,7 @@ final class LimitedJsonParser {
     private LimitedJsonParser() {}
 
     /// Parses a single value; empty if the text is invalid or exceeds the limits.
-    static Optional<JsonNode> read(String text) {
+    public static Optional<JsonNode> read(String text) {
         try {
             JsonNode node = MAPPER.readTree(text);
             return node == null || node.isMissingNode() ? Optional.empty() : Optional.of(node);

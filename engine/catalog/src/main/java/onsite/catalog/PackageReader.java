@@ -66,7 +66,7 @@ final class PackageReader {
         return diagnostics;
     }
 
-    Optional<Slug> slug() {
+    private Optional<Slug> slug() {
         Path name = dir.toAbsolutePath().normalize().getFileName();
         try {
             return Optional.of(new Slug(String.valueOf(name)));

@@ -5,7 +5,7 @@
 /// [JsonSignatureValidator] and [InputNotation] define the format of inputs and answers, as JSON and as people write
 /// them.
 ///
-/// [LevelTaskCatalog] reads `content/levels`, where each level of a task is a problem, too.
+/// [LevelTaskReader] reads `content/levels`, where each level of a task is a problem, too.
 ///
 /// Runs no code: `onsite.judge.tests` generates a problem's tests.
 @NullMarked

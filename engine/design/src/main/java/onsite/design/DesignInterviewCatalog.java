@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
+import onsite.catalog.ExerciseFolders;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.yaml.ErrorSink;
@@ -82,24 +83,10 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
 
     /// Reads every folder below `designs/`. An author's mistake becomes a diagnostic.
     public static DesignInterviewCatalog read(Path contentRoot) {
-        var interviews = new TreeMap<Slug, DesignInterview>();
         var diagnostics = new Diagnostics();
-        try {
-            UntrustedFolder root = UntrustedFolder.open(contentRoot);
-            UntrustedFolder designs = root.has(DESIGNS) ? root.folder(DESIGNS) : root;
-            for (String name : root.has(DESIGNS) ? designs.names() : List.<String>of()) {
-                Path shown = Path.of(DESIGNS, name);
-                if (!Slug.isSlug(name) || !designs.isFolder(name)) {
-                    diagnostics.add(shown, 0, "a design is a folder with a name like news-feed");
-                    continue;
-                }
-                new Reader(designs.folder(name), shown, diagnostics)
-                        .read(new Slug(name))
-                        .ifPresent(it -> interviews.put(it.slug(), it));
-            }
-        } catch (UnreadableFileException e) {
-            diagnostics.add(Path.of(DESIGNS), e);
-        }
+        ExerciseFolders.Reader<DesignInterview> reader = (type, slug) ->
+                new Reader(type.folder(slug.text()), Path.of(DESIGNS, slug.text()), diagnostics).read(slug);
+        var interviews = new ExerciseFolders(DESIGNS, "design", "news-feed").read(contentRoot, diagnostics, reader);
         return new DesignInterviewCatalog(interviews, diagnostics.all());
     }
 

@@ -89,15 +89,29 @@ public record Judgement(
     /// A failure that has no results of single tests.
     public static Judgement withoutCases(
             Submission submission, Verdict verdict, int testsTotal, Failure failure, Timings timings, String sandbox) {
+        return of(submission, verdict, 0, testsTotal, Optional.of(failure), List.of(), List.of(), timings, sandbox);
+    }
+
+    /// A judgement that has measured neither complexity nor memory.
+    public static Judgement of(
+            Submission submission,
+            Verdict verdict,
+            int passed,
+            int total,
+            Optional<Failure> failure,
+            List<CaseResult> cases,
+            List<CompilerMessage> messages,
+            Timings timings,
+            String sandbox) {
         return new Judgement(
                 verdict,
                 submission.exercise(),
                 submission.language(),
-                0,
-                testsTotal,
-                Optional.of(failure),
-                List.of(),
-                List.of(),
+                passed,
+                total,
+                failure,
+                cases,
+                messages,
                 Optional.empty(),
                 timings,
                 0,
@@ -107,19 +121,8 @@ public record Judgement(
     /// @param messages at least one; the first becomes the failure
     public static Judgement compileError(
             Submission submission, List<CompilerMessage> messages, int testsTotal, Timings timings, String sandbox) {
-        return new Judgement(
-                Verdict.COMPILE_ERROR,
-                submission.exercise(),
-                submission.language(),
-                0,
-                testsTotal,
-                Optional.of(Failure.of(messages.getFirst())),
-                List.of(),
-                messages,
-                Optional.empty(),
-                timings,
-                0,
-                sandbox);
+        Optional<Failure> failure = Optional.of(Failure.of(messages.getFirst()));
+        return of(submission, Verdict.COMPILE_ERROR, 0, testsTotal, failure, List.of(), messages, timings, sandbox);
     }
 
     public Judgement withoutComplexity() {

@@ -7,8 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.file.UnreadableFileException;
-import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.ExerciseFolders;
 import onsite.exercise.Slug;
 
 /// The katas loaded from a content folder, with diagnostics for the invalid ones.
@@ -24,24 +23,12 @@ public record KataCatalog(SortedMap<Slug, Kata> katas, List<Diagnostic> diagnost
 
     /// Reads every folder below `threads/`. An author's mistake becomes a diagnostic.
     public static KataCatalog read(Path contentRoot) {
-        var katas = new TreeMap<Slug, Kata>();
         var diagnostics = new Diagnostics();
-        try {
-            UntrustedFolder root = UntrustedFolder.open(contentRoot);
-            if (root.has(THREADS)) {
-                UntrustedFolder threads = root.folder(THREADS);
-                for (String name : threads.names()) {
-                    Path folder = contentRoot.resolve(THREADS).resolve(name);
-                    if (Slug.isSlug(name) && threads.isFolder(name)) {
-                        KataReader.read(folder, diagnostics).ifPresent(kata -> katas.put(kata.slug(), kata));
-                    } else {
-                        diagnostics.add(folder, 0, "a kata is a folder with a name like bounded-queue");
-                    }
-                }
-            }
-        } catch (UnreadableFileException e) {
-            diagnostics.add(contentRoot.resolve(THREADS), e);
-        }
+        SortedMap<Slug, Kata> katas = new ExerciseFolders(THREADS, "kata", "bounded-queue")
+                .read(
+                        contentRoot,
+                        diagnostics,
+                        (type, slug) -> KataReader.read(type.path().resolve(slug.text()), diagnostics));
         return new KataCatalog(katas, diagnostics.all());
     }
 

@@ -84,18 +84,15 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
     private static Judgement judgement(Submission submission, KataResult result, Timings timings) {
         return switch (result) {
             case KataResult.Passed(int orders) ->
-                new Judgement(
+                Judgement.of(
+                        submission,
                         Verdict.ACCEPTED,
-                        submission.exercise(),
-                        submission.language(),
                         orders,
                         orders,
                         Optional.empty(),
                         List.of(),
                         List.of(),
-                        Optional.empty(),
                         timings,
-                        0,
                         "");
             case KataResult.Rejected(List<CompilerMessage> messages) ->
                 Judgement.compileError(submission, messages, 0, timings, "");

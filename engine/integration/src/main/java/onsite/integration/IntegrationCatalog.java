@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.yaml.YamlBinder;
@@ -26,10 +25,8 @@ import onsite.integration.rules.IntegrationRules;
 import onsite.integration.scenario.RulesFactory;
 import onsite.workshop.language.Jars;
 
-/// The integration exercises loaded from a content folder.
-///
-/// @param all the valid ones, sorted by slug
-public record IntegrationCatalog(List<IntegrationExercise> all, List<Diagnostic> diagnostics) {
+/// Loads integration exercises from a content folder.
+public final class IntegrationCatalog {
     public static final String FOLDER = "integration";
 
     /// Every Java program gets this file, because the JDK has no JSON.
@@ -37,16 +34,11 @@ public record IntegrationCatalog(List<IntegrationExercise> all, List<Diagnostic>
 
     private static final Pattern VERSION = Pattern.compile("=== (?:right|part ([1-9]), ([a-z-]+)): (.+)\\n(?s:(.*))");
 
-    public IntegrationCatalog {
-        all = List.copyOf(all);
-        diagnostics = List.copyOf(diagnostics);
-    }
+    private IntegrationCatalog() {}
 
-    public static IntegrationCatalog read(Path content) {
-        var diagnostics = new Diagnostics();
-        List<IntegrationExercise> all =
-                ExerciseFolderReader.readAll(content, FOLDER, diagnostics, slug -> read(content, slug, diagnostics));
-        return new IntegrationCatalog(all, diagnostics.all());
+    /// The valid ones, sorted by slug.
+    public static List<IntegrationExercise> read(Path content, Diagnostics diagnostics) {
+        return ExerciseFolderReader.readAll(content, FOLDER, diagnostics, slug -> read(content, slug, diagnostics));
     }
 
     /// Loads one exercise. Returns empty if it's missing or invalid.

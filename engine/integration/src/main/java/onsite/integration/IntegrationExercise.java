@@ -10,6 +10,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.integration.scenario.RulesFactory;
+import onsite.workshop.language.Jars;
 
 /// An exercise in several parts, each of which has to keep the earlier ones working. All texts are Markdown.
 ///
@@ -29,16 +30,7 @@ public record IntegrationExercise(
     public static final String KIND = "integration";
 
     /// True of every exercise, and shown beside its documentation.
-    public static final String HOW_IT_RUNS = """
-            Use your language's standard library: `urllib.request` and `http.server` in Python, `java.net.http`, \
-            `com.sun.net.httpserver` and the given `Json.java` in Java, or `net/http` in Go.
-
-            To wait, use `time.sleep`, `Thread.sleep` or `time.Sleep`. When your program is a client, Onsite moves \
-            the clock forward, so waiting takes no real time. Send requests and sleep in one thread. If you set a \
-            timeout, allow at least 10 seconds.
-
-            Your program can write files in its working directory. It has to exit with status 0, unless it's a server.
-            """;
+    public static final String HOW_IT_RUNS = Jars.resource("/onsite/integration/how-it-runs.md");
 
     /// The contents of `exercise.yaml`.
     ///
@@ -66,6 +58,10 @@ public record IntegrationExercise(
 
     public ExerciseId id() {
         return new ExerciseId(KIND, slug);
+    }
+
+    public List<String> titles() {
+        return parts.stream().map(Part::title).toList();
     }
 
     public Codebase starter(Language language) {

@@ -21,14 +21,16 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
+import onsite.integration.sandbox.ClockedBuild;
+import onsite.integration.sandbox.NetworkJob;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program.Outcome;
-import onsite.integration.scenario.RulesFactory;
 import onsite.integration.scenario.Transcript;
 import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.language.Compilation;
+import onsite.workshop.language.StdioProgram;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Grades programs for one part of an integration exercise.
@@ -85,69 +87,44 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
 
     Judgement grade(Submission submission, List<Seeded> scenarios, Evidence evidence, JudgingListener progress)
             throws InterruptedException {
+        String sandbox = workshop.get().sandbox();
         if (!submission.language().isCore()) {
             Failure failure = Failure.of("Write your program in Java, Python or Go.", Optional.empty());
-            return Judgement.withoutCases(
-                    submission,
-                    Verdict.COMPILE_ERROR,
-                    0,
-                    failure,
-                    Timings.NONE,
-                    workshop.get().sandbox());
+            return Judgement.withoutCases(submission, Verdict.COMPILE_ERROR, 0, failure, Timings.NONE, sandbox);
         }
         try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
-            return new Judging(submission, scenarios, evidence, progress, slot).run(exercise.rules());
-        } catch (IOException e) {
-            return Judgement.error(
-                    submission,
-                    HostFailure.explain(e, submission),
-                    workshop.get().sandbox());
-        }
-    }
-
-    private final class Judging {
-        private final Submission submission;
-        private final List<Seeded> scenarios;
-        private final Evidence evidence;
-        private final JudgingListener progress;
-        private final ExecutionSlot slot;
-        private final List<CaseResult> cases = new ArrayList<>();
-        private final long began = System.nanoTime();
-
-        Judging(
-                Submission submission,
-                List<Seeded> scenarios,
-                Evidence evidence,
-                JudgingListener progress,
-                ExecutionSlot slot) {
-            this.submission = submission;
-            this.scenarios = scenarios;
-            this.evidence = evidence;
-            this.progress = progress;
-            this.slot = slot;
-        }
-
-        <T> Judgement run(RulesFactory<T> rules) throws IOException, InterruptedException {
+            long began = System.nanoTime();
             progress.compiling();
             var code = new Codebase(submission.language(), submission.files());
-            return switch (ScenarioPlayer.of(slot, workshop.get().jdk(), rules, code)) {
-                case Compilation.Rejected<ScenarioPlayer<T>>(var messages) ->
-                    Judgement.compileError(
-                            submission,
-                            messages,
-                            scenarios.size(),
-                            Timings.since(began),
-                            workshop.get().sandbox());
-                case Compilation.Done<ScenarioPlayer<T>>(ScenarioPlayer<T> player) -> {
-                    try (player) {
-                        yield play(player);
+            return switch (ClockedBuild.of(slot, code)) {
+                case Compilation.Rejected(var messages) ->
+                    Judgement.compileError(submission, messages, scenarios.size(), Timings.since(began), sandbox);
+                case Compilation.Done(StdioProgram program) -> {
+                    try (program;
+                            var job = new NetworkJob(slot, workshop.get().jdk(), program)) {
+                        yield new Judging(submission, scenarios, evidence, slot, sandbox, new ArrayList<>(), began)
+                                .play(new ScenarioPlayer<>(exercise.rules(), code, job), progress);
                     }
                 }
             };
+        } catch (IOException e) {
+            return Judgement.error(submission, HostFailure.explain(e, submission), sandbox);
         }
+    }
 
-        private <T> Judgement play(ScenarioPlayer<T> player) throws IOException, InterruptedException {
+    /// @param cases collects the results so far
+    /// @param began from [System#nanoTime]
+    private record Judging(
+            Submission submission,
+            List<Seeded> scenarios,
+            Evidence evidence,
+            ExecutionSlot slot,
+            String sandbox,
+            List<CaseResult> cases,
+            long began) {
+        <T> Judgement play(ScenarioPlayer<T> player, JudgingListener progress)
+                throws IOException, InterruptedException {
             progress.running(scenarios.size());
             for (Seeded each : scenarios) {
                 Outcome<T> outcome = player.play(each.part(), each.seed());
@@ -213,19 +190,10 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
         }
 
         private Judgement judgement(Optional<Failure> failure, List<CompilerMessage> crashedAt, Timings timings) {
-            return new Judgement(
-                    cases.getLast().verdict(),
-                    submission.exercise(),
-                    submission.language(),
-                    cases.size() - (failure.isPresent() ? 1 : 0),
-                    scenarios.size(),
-                    failure,
-                    cases,
-                    crashedAt,
-                    Optional.empty(),
-                    timings,
-                    0,
-                    workshop.get().sandbox());
+            int passed = cases.size() - (failure.isPresent() ? 1 : 0);
+            Verdict verdict = cases.getLast().verdict();
+            return Judgement.of(
+                    submission, verdict, passed, scenarios.size(), failure, cases, crashedAt, timings, sandbox);
         }
     }
 }

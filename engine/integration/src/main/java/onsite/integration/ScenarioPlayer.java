@@ -7,40 +7,17 @@ import java.util.HashSet;
 import java.util.Optional;
 import onsite.codebase.Codebase;
 import onsite.exercise.Verdict;
-import onsite.integration.sandbox.ClockedBuild;
 import onsite.integration.sandbox.NetworkJob;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Program.Outcome;
 import onsite.integration.scenario.RulesFactory;
 import onsite.integration.scenario.Scenario;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.JavaToolchain;
-import onsite.workshop.language.StdioProgram;
 
 /// Plays an exercise's scenarios with one compiled program.
-record ScenarioPlayer<T>(RulesFactory<T> rules, Codebase code, StdioProgram program, NetworkJob job)
-        implements AutoCloseable {
+record ScenarioPlayer<T>(RulesFactory<T> rules, Codebase code, NetworkJob job) {
     private static final int ATTEMPTS_MAX = 3;
     private static final Duration SHRINKING_MAX = Duration.ofSeconds(20);
-
-    static <T> Compilation<ScenarioPlayer<T>> of(
-            ExecutionSlot slot, JavaToolchain jdk, RulesFactory<T> rules, Codebase code)
-            throws IOException, InterruptedException {
-        return switch (ClockedBuild.of(slot, code)) {
-            case Compilation.Rejected<StdioProgram>(var messages) -> new Compilation.Rejected<>(messages);
-            case Compilation.Done<StdioProgram>(StdioProgram program) -> {
-                try {
-                    yield new Compilation.Done<>(
-                            new ScenarioPlayer<>(rules, code, program, new NetworkJob(slot, jdk, program)));
-                } catch (IOException | RuntimeException e) {
-                    program.close();
-                    throw e;
-                }
-            }
-        };
-    }
 
     /// Plays again if the outcome may be the machine's doing.
     ///
@@ -79,11 +56,5 @@ record ScenarioPlayer<T>(RulesFactory<T> rules, Codebase code, StdioProgram prog
             }
         }
         return smallest;
-    }
-
-    @Override
-    public void close() {
-        job.close();
-        program.close();
     }
 }

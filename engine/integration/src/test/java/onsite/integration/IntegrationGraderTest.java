@@ -3,6 +3,7 @@ package onsite.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,7 +230,7 @@ final class IntegrationGraderTest {
                 program -> {
                     program.folder().write("input", new byte[] {-1, 0});
                     seen.addAll(program.run());
-                    seen.add(program.folder().read("state").orElseThrow());
+                    seen.add(Files.readString(program.folder().path().resolve("state")));
                 }));
 
         assertThat(requests.getFirst().request().bytes()).containsExactly(-1, 0, '!');

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
+import onsite.catalog.ExerciseFolders;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.yaml.YamlBinder;
@@ -60,22 +61,9 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
 
     /// Reads every folder below `labs/`. An author's mistake becomes a diagnostic.
     public static LabCatalog read(Path contentRoot) {
-        var labs = new TreeMap<Slug, Lab>();
         var diagnostics = new Diagnostics();
-        try {
-            UntrustedFolder root = UntrustedFolder.open(contentRoot);
-            for (String name : root.has(FOLDER) ? root.folder(FOLDER).names() : List.<String>of()) {
-                if (Slug.isSlug(name)) {
-                    new Reader(contentRoot, new Slug(name), diagnostics)
-                            .read()
-                            .ifPresent(lab -> labs.put(lab.slug(), lab));
-                } else {
-                    diagnostics.add(Path.of(FOLDER, name), 0, "a lab is a folder with a name like like-counter");
-                }
-            }
-        } catch (UnreadableFileException e) {
-            diagnostics.add(Path.of(FOLDER), e);
-        }
+        SortedMap<Slug, Lab> labs = new ExerciseFolders(FOLDER, "lab", "like-counter")
+                .read(contentRoot, diagnostics, (_, slug) -> new Reader(contentRoot, slug, diagnostics).read());
         return new LabCatalog(labs, diagnostics.all());
     }
 

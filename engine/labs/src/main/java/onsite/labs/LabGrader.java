@@ -142,19 +142,10 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
             }
             case LabResult.Undecided(String sentence) -> failure = Optional.of(Failure.of(sentence, Optional.empty()));
         }
-        return new Judgement(
-                verdict,
-                submission.exercise(),
-                submission.language(),
-                passed,
-                total,
-                failure,
-                cases,
-                result instanceof LabResult.Refused(var messages) ? messages : List.of(),
-                Optional.empty(),
-                Judgement.Timings.since(start),
-                0,
-                workshop.get().sandbox());
+        List<CompilerMessage> messages = result instanceof LabResult.Refused refused ? refused.messages() : List.of();
+        String sandbox = workshop.get().sandbox();
+        return Judgement.of(
+                submission, verdict, passed, total, failure, cases, messages, Judgement.Timings.since(start), sandbox);
     }
 
     private static CaseResult shown(LabResult.Shown shown, Verdict verdict, String message) {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
+import onsite.catalog.ExerciseFolders;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.yaml.YamlBinder;
@@ -36,26 +37,10 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
 
     /// Reads every folder below `objects/`. An author's mistake becomes a diagnostic.
     public static ObjectDesignCatalog read(Path contentRoot) {
-        var designs = new TreeMap<Slug, ObjectDesign>();
         var diagnostics = new Diagnostics();
-        try {
-            UntrustedFolder root = UntrustedFolder.open(contentRoot);
-            if (root.has(OBJECTS)) {
-                UntrustedFolder objects = root.folder(OBJECTS);
-                for (String name : objects.names()) {
-                    Path shown = Path.of(OBJECTS, name);
-                    if (!Slug.isSlug(name) || !objects.isFolder(name)) {
-                        diagnostics.add(shown, 0, "a design is a folder with a name like parking-lot");
-                        continue;
-                    }
-                    new Reader(objects.folder(name), shown, diagnostics)
-                            .read(new Slug(name))
-                            .ifPresent(design -> designs.put(design.slug(), design));
-                }
-            }
-        } catch (UnreadableFileException e) {
-            diagnostics.add(Path.of(OBJECTS), e);
-        }
+        ExerciseFolders.Reader<ObjectDesign> reader = (type, slug) ->
+                new Reader(type.folder(slug.text()), Path.of(OBJECTS, slug.text()), diagnostics).read(slug);
+        var designs = new ExerciseFolders(OBJECTS, "design", "parking-lot").read(contentRoot, diagnostics, reader);
         return new ObjectDesignCatalog(designs, diagnostics.all());
     }
 

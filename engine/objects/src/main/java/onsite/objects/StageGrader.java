@@ -168,22 +168,15 @@ public record StageGrader(
         Verdict verdict = result.isPassed()
                 ? Verdict.ACCEPTED
                 : result.failure().map(Failure::verdict).orElse(Verdict.COMPILE_ERROR);
-        return new Judgement(
-                verdict,
-                submission.exercise(),
-                submission.language(),
-                result.passed(),
-                result.total(),
-                result.failure()
-                        .map(this::failure)
-                        .or(() -> result.messages().stream().findFirst().map(Judgement.Failure::of)),
-                cases(result),
-                Stream.concat(result.messages().stream(), findings.stream().map(DesignReviewComment::warning))
-                        .toList(),
-                Optional.empty(),
-                Timings.since(start),
-                0,
-                "");
+        Optional<Judgement.Failure> failure = result.failure()
+                .map(this::failure)
+                .or(() -> result.messages().stream().findFirst().map(Judgement.Failure::of));
+        List<CompilerMessage> messages = Stream.concat(
+                        result.messages().stream(), findings.stream().map(DesignReviewComment::warning))
+                .toList();
+        Timings timings = Timings.since(start);
+        return Judgement.of(
+                submission, verdict, result.passed(), result.total(), failure, cases(result), messages, timings, "");
     }
 
     private Judgement.Failure failure(Failure failure) {

@@ -64,18 +64,17 @@ public record TimedStagesScore(
             vote = Grade.NO;
         }
         // The stage that stopped them matters more than those that they never saw.
+        List<Mark> flawed = marks.stream().filter(mark -> mark.lost() > 0).toList();
         Optional<Mark> weakest = metExpectation()
-                ? Optional.of(help()).filter(mark -> mark.lost() > 0)
-                : marks.stream()
-                        .limit(stages.size())
-                        .filter(mark -> mark.lost() > 0)
-                        .findFirst()
-                        .or(() -> marks.stream()
-                                .filter(mark -> mark.lost() > 0)
-                                .max(Comparator.comparingInt(Mark::lost)));
+                ? Optional.of(help()).filter(flawed::contains)
+                : stages.stream().allMatch(this::isInTime)
+                        ? flawed.stream().max(Comparator.comparingInt(Mark::lost))
+                        : flawed.stream().findFirst();
+        Optional<String> enough = Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
+                .filter(_ -> metExpectation());
         Optional<String> remark = readSolution
                 ? Optional.of(help().flaw())
-                : weakest.map(Mark::flaw).or(this::expectation);
+                : weakest.map(Mark::flaw).or(() -> enough);
         boolean tooSoon =
                 early && !readSolution && !vote.isForHiring() && stages.stream().noneMatch(this::hasFailed);
         return new Scorecard(
@@ -92,11 +91,6 @@ public record TimedStagesScore(
                 && stages.stream().filter(this::isInTime).count() == stages.size() - 1;
     }
 
-    private Optional<String> expectation() {
-        return Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
-                .filter(_ -> metExpectation());
-    }
-
     private boolean isInTime(Stage stage) {
         return stage.passedAt().filter(at -> at.compareTo(limit) <= 0).isPresent();
     }
@@ -105,18 +99,15 @@ public record TimedStagesScore(
         return stage.submissions() > 0 && stage.passedAt().isEmpty();
     }
 
-    private String plural() {
-        return noun.toLowerCase(Locale.ROOT) + "s";
-    }
-
     private String progress() {
+        String plural = noun.toLowerCase(Locale.ROOT) + "s";
         long passed = stages.stream().filter(this::isInTime).count();
         if (passed == stages.size()) {
-            return "You passed all " + passed + " " + plural() + ".";
+            return "You passed all " + passed + " " + plural + ".";
         }
         return passed == 0
-                ? "No " + plural() + " passed in time."
-                : "You passed " + passed + " of " + stages.size() + " " + plural() + ".";
+                ? "No " + plural + " passed in time."
+                : "You passed " + passed + " of " + stages.size() + " " + plural + ".";
     }
 
     private Mark stage(int index) {

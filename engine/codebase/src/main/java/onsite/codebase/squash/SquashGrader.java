@@ -206,19 +206,9 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
 
         private Judgement judgement(Verdict verdict, Optional<Failure> failure) {
             Duration all = elapsed();
-            return new Judgement(
-                    verdict,
-                    submission.exercise(),
-                    submission.language(),
-                    passed,
-                    total,
-                    failure,
-                    shown,
-                    messages,
-                    Optional.empty(),
-                    new Judgement.Timings(compiling, all.minus(compiling), all),
-                    0,
-                    workshop.get().sandbox());
+            var timings = new Judgement.Timings(compiling, all.minus(compiling), all);
+            String sandbox = workshop.get().sandbox();
+            return Judgement.of(submission, verdict, passed, total, failure, shown, messages, timings, sandbox);
         }
     }
 }

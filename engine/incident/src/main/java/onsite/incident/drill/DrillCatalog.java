@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
+import onsite.catalog.ExerciseFolders;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
 import onsite.exercise.Slug;
@@ -30,22 +31,9 @@ public record DrillCatalog(SortedMap<Slug, Drill> drills, List<Diagnostic> diagn
 
     /// Reads every folder below `incidents/`. An author's mistake becomes a diagnostic.
     public static DrillCatalog read(Path contentRoot) {
-        var drills = new TreeMap<Slug, Drill>();
         var diagnostics = new Diagnostics();
-        try {
-            UntrustedFolder root = UntrustedFolder.open(contentRoot);
-            for (String name : root.has(FOLDER)
-                    ? UntrustedFolder.open(contentRoot.resolve(FOLDER)).names()
-                    : List.<String>of()) {
-                if (Slug.isSlug(name)) {
-                    read(contentRoot, new Slug(name), diagnostics).ifPresent(drill -> drills.put(drill.slug(), drill));
-                } else {
-                    diagnostics.add(Path.of(FOLDER, name), 0, "a drill is a folder with a name like checkout-fails");
-                }
-            }
-        } catch (UnreadableFileException e) {
-            diagnostics.add(Path.of(FOLDER), e);
-        }
+        SortedMap<Slug, Drill> drills = new ExerciseFolders(FOLDER, "drill", "checkout-fails")
+                .read(contentRoot, diagnostics, (_, slug) -> read(contentRoot, slug, diagnostics));
         return new DrillCatalog(drills, diagnostics.all());
     }
 

@@ -97,14 +97,11 @@ final class CatalogRepricing implements Rules {
         }
         troubles.addAll(Collections.nCopies((part < 3 ? 14 : 34) - troubles.size(), List.of()));
         Collections.shuffle(troubles, random);
-        var things = new ArrayList<Thing<Product>>();
-        for (int n = 1; n <= troubles.size(); n++) {
+        return Thing.numbered(1, troubles, n -> {
             boolean elsewhere = troubles.get(n - 1).isEmpty() && n % 3 == seed % 3;
             String category = category(part) + (elsewhere ? "-tools" : "");
-            var product = new Product("p_" + n, n + "\" crêpe pan", category, PRICES.get(n % PRICES.size()), "e" + n);
-            things.add(new Thing<>(n, product, troubles.get(n - 1)));
-        }
-        return things;
+            return new Product("p_" + n, n + "\" crêpe pan", category, PRICES.get(n % PRICES.size()), "e" + n);
+        });
     }
 
     @Override
@@ -282,7 +279,7 @@ final class CatalogRepricing implements Rules {
     }
 
     private void fail(String rule, Product product, String predicate) {
-        Exchange[] proof = Stream.ofNullable(lastSeen.get(product.id)).toArray(Exchange[]::new);
+        Exchange proof = lastSeen.get(product.id);
         books.fail(rule, books.thing("p_", product.id).orElseThrow(), product.id + " " + predicate + ".", proof);
     }
 }

@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Message;
@@ -90,9 +88,7 @@ final class LabelDataset implements Rules {
         // In part 4, more tickets have to be sent again than fit into one batch.
         boolean crowded = part == 4 && even;
         troubles.addAll(Collections.nCopies(crowded ? 10 : 5, crowded ? List.of(Mishap.FAILS_IN_BATCH) : List.of()));
-        return IntStream.range(0, troubles.size())
-                .mapToObj(i -> new Thing<>(i + 1, USUAL.get((i + seed) % USUAL.size()), troubles.get(i)))
-                .toList();
+        return Thing.numbered(1, troubles, n -> USUAL.get((n - 1 + seed) % USUAL.size()));
     }
 
     private static String text(Thing<Ticket> thing) {
@@ -255,13 +251,16 @@ final class LabelDataset implements Rules {
         List<String> printed = program.run(books.part() < 4 ? "label" : "batch");
         for (Thing<Ticket> thing : books.things()) {
             if (!answered.containsKey(thing)) {
-                Exchange[] proof = Stream.ofNullable(latest.get(thing)).toArray(Exchange[]::new);
-                String missed = proof.length == 0 ? "sent the exact text of" : "got a complete answer for";
-                books.fail("unanswered", thing, "You never " + missed + " t_" + thing.number() + ".", proof);
+                String missed = latest.containsKey(thing) ? "got a complete answer for" : "sent the exact text of";
+                books.fail(
+                        "unanswered", thing, "You never " + missed + " t_" + thing.number() + ".", latest.get(thing));
             }
         }
         new PrintedLines<>(books, "t_", latest)
-                .check(printed, thing -> Optional.of(thing.has(Mishap.REFUSED) ? "refused" : thing.data().label));
+                .check(
+                        printed,
+                        thing -> Optional.of(thing.has(Mishap.REFUSED) ? "refused" : thing.data().label),
+                        _ -> "");
         if (books.part() == 3 && books.elapsed().toSeconds() > 600) {
             books.fail("too-slow", "Your program took more than 10 minutes.");
         }

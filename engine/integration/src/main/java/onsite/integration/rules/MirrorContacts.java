@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program;
@@ -95,9 +94,7 @@ final class MirrorContacts implements Rules {
         sets.add(10, List.of(Mishap.CURSOR_EXPIRES));
         sets.add(List.of(Mishap.EDITED_IN_SAME_SECOND, Mishap.CURSOR_EXPIRES));
         sets.replaceAll(set -> set.stream().filter(allowed::contains).toList());
-        return IntStream.range(0, sets.size())
-                .mapToObj(i -> new Thing<>(10 + i, 1_700_000_000 + (HOUR + 1) * (i / 6), sets.get(i)))
-                .toList();
+        return Thing.numbered(10, sets, n -> 1_700_000_000 + (HOUR + 1) * ((n - 10) / 6));
     }
 
     @Override

@@ -104,10 +104,7 @@ final class NightBilling implements Rules {
         } else if (part == 4) {
             sets.add(List.of(Mishap.TOKEN_ENDS));
         }
-        var things = new ArrayList<Thing<Invoice>>();
-        for (List<Trouble> troubles : sets) {
-            things.add(new Thing<>(things.size() + 1, USUAL.get((things.size() + seed) % USUAL.size()), troubles));
-        }
+        List<Thing<Invoice>> things = Thing.numbered(1, sets, n -> USUAL.get((n - 1 + seed) % USUAL.size()));
         for (String status : part < 4 ? List.of("paid", "void", "open") : List.of("open")) {
             things.add(new Thing<>(things.size() + 1, new Invoice(1200, "USD", status), List.of()));
         }
@@ -149,7 +146,7 @@ final class NightBilling implements Rules {
                 books.fail("not-charged", thing, id + " is open, but was never charged.", listing, last);
             }
         }
-        new PrintedLines<>(books, "in_", api.listed).check(printed, this::line);
+        new PrintedLines<>(books, "in_", api.listed).check(printed, this::line, _ -> "");
     }
 
     private Optional<String> line(Thing<Invoice> thing) {

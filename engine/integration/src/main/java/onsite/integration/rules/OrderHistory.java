@@ -86,13 +86,10 @@ final class OrderHistory implements Rules {
         Collections.shuffle(changes, random);
         // A program that saves everything at once loses only a change that comes last.
         changes.add(List.of(part == 4 && seed % 2 == 0 ? Change.UPDATED : Change.DELETED));
-        var things = new ArrayList<Thing<Order>>();
-        for (int n = 1; n <= changes.size(); n++) {
+        return Thing.numbered(1, changes, n -> {
             int total = List.of(0, 900, 2500, 12000).get((n + seed) / 2 % 4);
-            var order = new Order(n % 2 == 0 ? AWKWARD : "Ash", total, NOON + 60 * ((2 * n + seed) % 3));
-            things.add(new Thing<>(n, order, changes.get(n - 1)));
-        }
-        return things;
+            return new Order(n % 2 == 0 ? AWKWARD : "Ash", total, NOON + 60 * ((2 * n + seed) % 3));
+        });
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Thing;
@@ -18,10 +17,6 @@ record PrintedLines<T>(Books<T> books, String prefix, Map<Thing<T>, Exchange> pr
     private static final String EXTRA = "Your output has one line too many: “%s”.";
 
     /// @param expected what follows a thing's id; empty if it has no line
-    void check(List<String> printed, Function<Thing<T>, Optional<String>> expected) {
-        check(printed, expected, _ -> "");
-    }
-
     /// @param reason follows each message about a thing, and begins with a space
     void check(List<String> printed, Function<Thing<T>, Optional<String>> expected, Function<Thing<T>, String> reason) {
         var rest = new ArrayList<>(printed);
@@ -29,7 +24,7 @@ record PrintedLines<T>(Books<T> books, String prefix, Map<Thing<T>, Exchange> pr
         for (Thing<T> thing : books.things()) {
             String id = prefix + thing.number() + " ";
             Optional<String> right = expected.apply(thing).map(id::concat);
-            Exchange[] proof = Stream.ofNullable(proofs.get(thing)).toArray(Exchange[]::new);
+            Exchange proof = proofs.get(thing);
             boolean missing = right.isPresent() && !rest.remove(right.get());
             Optional<String> other =
                     rest.stream().filter(line -> line.startsWith(id)).findFirst();

@@ -104,7 +104,6 @@ final class ReconcilePayouts implements Rules {
         Mishap last = seed % 2 == 0 ? Mishap.KILLED : Mishap.CLOSED_AFTER;
         List<Mishap> lastOfPart = List.of(Mishap.SHORT, Mishap.FIRST_SECOND, Mishap.HALF_CENT, last);
         List<Mishap> all = List.copyOf(EnumSet.range(Mishap.CANCELED_ORDER, lastOfPart.get(part - 1)));
-        var days = new ArrayList<Thing<Integer>>();
         var sets = new ArrayList<>(Trouble.spread(all, all, part < 4 ? 3 : 0, random));
         // On the 10th, the fee on ten euros depends on rounding them first.
         sets.addFirst(part < 3 ? List.of() : List.of(Mishap.EUROS, Mishap.FLOAT_TRAP, Mishap.BELOW_THE_FEE));
@@ -112,9 +111,7 @@ final class ReconcilePayouts implements Rules {
             sets.add(List.of(Mishap.ERROR_BEFORE, seed % 2 == 0 ? Mishap.ERROR_AFTER : Mishap.ERROR_BEFORE));
             sets.add(seed % 2 == 0 ? List.of(Mishap.KILLED_BEFORE) : Collections.nCopies(2, Mishap.CLOSED_BEFORE));
         }
-        for (List<Trouble> troubles : sets) {
-            days.add(new Thing<>(10 + days.size(), 1_000 + random.nextInt(9_000), troubles));
-        }
+        List<Thing<Integer>> days = Thing.numbered(10, sets, _ -> 1_000 + random.nextInt(9_000));
         if (part > 1) {
             days.add(new Thing<>(30, 2_500, List.of(Mishap.NO_PAID_ORDER, Mishap.OVERPAID)));
             days.add(new Thing<>(31, 2_500, List.of(Mishap.RETURNED, Mishap.NO_PAYOUT, Mishap.LAST_SECOND)));

@@ -67,8 +67,7 @@ final class Refunds implements Rules {
         var trials = new ArrayList<>(Trouble.spread(own, List.of(), 0, random));
         trials.add(part == 4 ? List.of(Trial.RACE_FITS, Trial.REFUSED) : List.of());
         trials.add(part == 4 ? List.of(Trial.RACE_RETRY, Trial.REFUSED) : List.of());
-        var things = new ArrayList<Thing<Long>>();
-        trials.forEach(each -> things.add(new Thing<>(things.size() + 1, 1000L * random.nextInt(1, 5 + seed), each)));
+        List<Thing<Long>> things = Thing.numbered(1, trials, _ -> 1000L * random.nextInt(1, 5 + seed));
         things.add(new Thing<>(things.size() + 1, PAYMENT_MAX, List.of()));
         return things;
     }

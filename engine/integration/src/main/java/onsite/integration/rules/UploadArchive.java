@@ -251,7 +251,7 @@ final class UploadArchive implements Rules {
         List<String> printed = program.run(arguments.toArray(String[]::new));
         books.things().forEach(this::checkArchived);
         new PrintedLines<>(books, PREFIX, latest)
-                .check(printed, backup -> Optional.ofNullable(files.get(backup)).map(Archived::outcome));
+                .check(printed, backup -> Optional.ofNullable(files.get(backup)).map(Archived::outcome), _ -> "");
         if (books.part() == 4 && books.elapsed().toSeconds() > 1_800) {
             books.fail("too-slow", "Your program took more than 30 minutes.");
         }

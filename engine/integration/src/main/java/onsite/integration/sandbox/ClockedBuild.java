@@ -72,14 +72,7 @@ public final class ClockedBuild {
         JavaClockWeaver.weave(program.folder().resolve("program.jar"));
         var command = new ArrayList<>(program.command());
         command.addAll(1, JVM_OPTIONS);
-        return new Compilation.Done<>(new StdioProgram(
-                command,
-                program.mounts(),
-                program.home(),
-                program.environment(),
-                program.overheadBytes(),
-                program.threads(),
-                program.folder()));
+        return new Compilation.Done<>(program.startedWith(command, program.home(), program.environment()));
     }
 
     private static Compilation<StdioProgram> go(StdioLanguage go, SortedMap<String, String> files)

@@ -18,11 +18,8 @@ import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import onsite.workshop.language.Jars;
 
 /// Redirects a Java program's calls that sleep or tell the time to the methods of the same name in its clock.
@@ -48,13 +45,8 @@ final class JavaClockWeaver {
 
     /// Rewrites a jar of classes in place.
     static void weave(Path jar) throws IOException {
-        var classes = new TreeMap<String, byte[]>();
-        try (var zip = new ZipFile(jar.toFile())) {
-            for (ZipEntry entry : Collections.list(zip.entries())) {
-                byte[] bytes = zip.getInputStream(entry).readAllBytes();
-                classes.put(entry.getName(), entry.getName().startsWith(CLOCK) ? bytes : woven(bytes));
-            }
-        }
+        Map<String, byte[]> classes = Jars.entriesOf(jar, _ -> true);
+        classes.replaceAll((name, bytes) -> name.startsWith(CLOCK) ? bytes : woven(bytes));
         Files.write(jar, Jars.pack(classes));
     }
 

@@ -3,6 +3,7 @@ package onsite.integration.sandbox;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import onsite.workshop.run.LaunchSpec;
 import onsite.workshop.run.ProgramGroup;
 import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.RunningProgram;
+import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 
@@ -56,7 +58,7 @@ public final class NetworkJob implements AutoCloseable {
         this.program = program;
         LaunchSpec launch = gatewayLaunch(slot.toolchains(), jdk);
         folder = new WorkFolder(program.folder().resolveSibling(program.folder().getFileName() + "-files"));
-        group = slot.runner().networked(Optional.of(folder.create()));
+        group = slot.runner().networked(Optional.of(Files.createDirectory(folder.path())));
         try {
             gateway = group.start(launch);
         } catch (IOException | RuntimeException e) {
@@ -112,14 +114,7 @@ public final class NetworkJob implements AutoCloseable {
         var environment = new HashMap<>(program.environment());
         environment.putAll(variables);
         environment.putAll(Map.of("API_URL", "http://127.0.0.1:" + ports[0], "PORT", ports[1]));
-        var launched = new StdioProgram(
-                program.command(),
-                program.mounts(),
-                folder.path(),
-                environment,
-                program.overheadBytes(),
-                program.threads(),
-                program.folder());
+        StdioProgram launched = program.startedWith(program.command(), folder.path(), environment);
         RunningProgram running = group.start(new LaunchSpec(launched, arguments, List.of(), Optional.empty(), LIMITS));
         running.input().close();
         running.capture();
@@ -179,6 +174,6 @@ public final class NetworkJob implements AutoCloseable {
     @Override
     public void close() {
         group.close();
-        folder.discard();
+        BuildFolder.discard(folder.path());
     }
 }

@@ -7,10 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.catalog.file.UnreadableFileException;
-import onsite.catalog.file.UntrustedFolder;
 import onsite.workshop.sandbox.BuildFolder;
 
 /// The folder that a candidate's program runs in, and can write to. Use its files only while the program isn't running.
@@ -18,25 +15,12 @@ public record WorkFolder(Path path) {
     private static final int ENTRIES_MAX = 1_000;
     private static final long BYTES_MAX = 32L << 20;
 
-    Path create() throws IOException {
-        return Files.createDirectory(path);
-    }
-
     public void write(String name, byte[] content) throws IOException {
         Path file = path.resolve(name);
         BuildFolder.delete(file); // the program may have put a link there
         Files.write(file, content, StandardOpenOption.CREATE_NEW);
         file.toFile().setReadable(true, false);
         file.toFile().setWritable(true, false);
-    }
-
-    /// Empty unless it's a text file of at most 1 MB.
-    public Optional<String> read(String name) {
-        try {
-            return Optional.of(UntrustedFolder.open(path).read(name));
-        } catch (UnreadableFileException _) {
-            return Optional.empty();
-        }
     }
 
     public void clear() throws IOException {
@@ -60,9 +44,5 @@ public record WorkFolder(Path path) {
             // A file may vanish at any time, but an unreadable folder could hide anything.
             return (e instanceof UncheckedIOException ? e.getCause() : e) instanceof AccessDeniedException;
         }
-    }
-
-    void discard() {
-        BuildFolder.discard(path);
     }
 }

@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.exercise.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /// The record of one run of a scenario: its clock, every exchange, and the first rule that was broken.
 ///
@@ -86,9 +88,10 @@ public final class Books<T> {
     /// Notes a broken rule, and returns. Only the first one counts, and the run ends before anything else is sent.
     ///
     /// @param message a sentence for the candidate
-    /// @param proof the exchanges to point at
-    public void fail(String rule, Thing<T> blamed, String message, Exchange... proof) {
-        fail(new Fault(Verdict.WRONG_ANSWER, rule, message, blamed.number(), List.of(proof)));
+    /// @param proof the exchanges to point at; null for one that never happened
+    public void fail(String rule, Thing<T> blamed, String message, @Nullable Exchange... proof) {
+        List<Exchange> shown = Stream.of(proof).flatMap(Stream::ofNullable).toList();
+        fail(new Fault(Verdict.WRONG_ANSWER, rule, message, blamed.number(), shown));
     }
 
     /// Notes a broken rule for which no single thing is to blame.

@@ -7,9 +7,7 @@ import java.util.Optional;
 import onsite.catalog.ExampleSubmission;
 import onsite.catalog.LevelTask;
 import onsite.exercise.CheckDepth;
-import onsite.exercise.Example;
 import onsite.exercise.Judgement;
-import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.judge.Judge;
@@ -27,9 +25,7 @@ public record LevelTaskCheck(Judge judge, TestCaseCache tests, PackageCheck pack
         List<ExampleSubmission> submissions = ExampleSubmission.list(whole.directory());
         List<ExampleSubmission> accepted =
                 submissions.stream().filter(ExampleSubmission::solvesEverything).toList();
-        Language.CORE.stream()
-                .filter(language -> accepted.stream().noneMatch(each -> each.language() == language))
-                .forEach(language -> faults.add("submissions/accepted has no solution in " + language.label()));
+        PackageCheck.languages(submissions, faults);
         Optional<MutationReport> mutants = Optional.empty();
         int testCount = 0;
         try {
@@ -53,14 +49,7 @@ public record LevelTaskCheck(Judge judge, TestCaseCache tests, PackageCheck pack
 
     private void checkTests(Problem problem, int level, List<String> faults)
             throws IOException, InterruptedException, BrokenPackageException {
-        for (Example example : problem.examples()) {
-            String subject = "level-" + level + ".md: an example ";
-            judge.validate(problem, example.input()).ifPresent(why -> faults.add(subject + "is invalid: " + why));
-            String expected = judge.expected(problem, example.input());
-            if (!expected.equals(example.answer())) {
-                faults.add(subject + "says " + example.answer() + ", but the reference answers " + expected);
-            }
-        }
+        packages.examples(problem, "level-" + level + ".md", tests.of(problem), faults);
         for (TestCase.Kind kind : List.of(TestCase.Kind.EDGE, TestCase.Kind.RANDOM)) {
             if (tests.of(problem).stream()
                     .noneMatch(test -> test.kind() == kind && test.name().startsWith(LevelTests.prefix(level)))) {

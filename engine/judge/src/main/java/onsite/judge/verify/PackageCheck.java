@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import onsite.catalog.ExampleSubmission;
 import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.BannedTechnique;
@@ -38,9 +38,6 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Verifies a problem package by running everything in it.
 public final class PackageCheck {
-    /// Every problem has a solution in these. Further languages are optional.
-    private static final List<Language> REQUIRED_LANGUAGES = List.of(Language.JAVA, Language.PYTHON, Language.GO);
-
     private static final int WRONG_ANSWERS_MIN = 4;
 
     private final Judge judge;
@@ -87,7 +84,7 @@ public final class PackageCheck {
             listener.step("tests");
             List<TestCase> cases = tests.of(problem);
             testCount = cases.size();
-            examples(problem, cases, faults);
+            examples(problem, "statement.md", cases, faults);
             bruteForce(problem, cases, faults);
             var spare = new DifferentialTester(problem, tests, runner, checker);
             try (Program bruteForce = solutions.bruteForce(problem)) {
@@ -176,16 +173,16 @@ public final class PackageCheck {
         return accepted;
     }
 
-    private void examples(Problem problem, List<TestCase> cases, List<String> faults)
+    void examples(Problem problem, String file, List<TestCase> cases, List<String> faults)
             throws IOException, InterruptedException, BrokenPackageException {
-        solutions.contradictedExample(problem).ifPresent(fault -> faults.add("statement.md: " + fault));
+        solutions.contradictedExample(problem).ifPresent(fault -> faults.add(file + ": " + fault));
         for (TestCase test : cases) {
             if (test.kind() == TestCase.Kind.SAMPLE) {
                 judge.validate(problem, test.input())
-                        .ifPresent(reason -> faults.add("statement.md: " + test.name() + " is invalid: " + reason));
+                        .ifPresent(reason -> faults.add(file + ": " + test.name() + " is invalid: " + reason));
                 judge.followUp(problem, test.input())
                         .ifPresent(question ->
-                                faults.add("statement.md: " + test.name() + " is beyond the known task: " + question));
+                                faults.add(file + ": " + test.name() + " is beyond the known task: " + question));
             }
         }
     }
@@ -302,27 +299,25 @@ public final class PackageCheck {
         return ": " + (failure.test().isEmpty() ? "" : "test '" + failure.test() + "', ") + failure.message();
     }
 
+    /// Every problem has a solution in each core language. Further languages are optional.
+    static void languages(List<ExampleSubmission> submissions, List<String> faults) {
+        var missing = new ArrayList<>(Language.CORE);
+        submissions.stream()
+                .filter(each -> each.solvesEverything() && !ReferenceSolutionRunner.isBruteForce(each))
+                .forEach(each -> missing.remove(each.language()));
+        missing.forEach(language -> faults.add("submissions/accepted has no solution in " + language.label()));
+    }
+
     private static void presence(List<ExampleSubmission> submissions, List<String> faults) {
-        Set<Language> accepted = EnumSet.noneOf(Language.class);
-        int wrong = 0;
-        int slow = 0;
-        for (ExampleSubmission submission : submissions) {
-            if (submission.solvesEverything() && !ReferenceSolutionRunner.isBruteForce(submission)) {
-                accepted.add(submission.language());
-            }
-            wrong += submission.expected() == Verdict.WRONG_ANSWER ? 1 : 0;
-            slow += submission.expected() == Verdict.TIME_LIMIT_EXCEEDED ? 1 : 0;
-        }
-        for (Language language : REQUIRED_LANGUAGES) {
-            if (!accepted.contains(language)) {
-                faults.add("submissions/accepted has no solution in " + language.label());
-            }
-        }
+        languages(submissions, faults);
+        List<Verdict> verdicts =
+                submissions.stream().map(ExampleSubmission::expected).toList();
+        int wrong = Collections.frequency(verdicts, Verdict.WRONG_ANSWER);
         if (wrong < WRONG_ANSWERS_MIN) {
             faults.add(
                     "submissions/wrong_answer has %s files; it needs at least %s".formatted(wrong, WRONG_ANSWERS_MIN));
         }
-        if (slow == 0) {
+        if (!verdicts.contains(Verdict.TIME_LIMIT_EXCEEDED)) {
             faults.add("submissions/time_limit_exceeded is empty: show what is too slow");
         }
     }

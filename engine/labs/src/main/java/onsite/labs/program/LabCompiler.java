@@ -151,13 +151,6 @@ public final class LabCompiler {
             default -> throw source.language().notCore();
         }
         command.addAll(List.of(source.file(), source.type()));
-        return new StdioProgram(
-                command,
-                program.mounts(),
-                program.home(),
-                environment,
-                program.overheadBytes(),
-                program.threads(),
-                program.folder());
+        return program.startedWith(command, program.home(), environment);
     }
 }

@@ -72,7 +72,11 @@ public final class Jars {
     /// Reads files from the folder or jar that a resource comes from.
     public static SortedMap<String, byte[]> entriesBeside(String resource, Predicate<String> wanted)
             throws IOException {
-        Path origin = origin(resource);
+        return entriesOf(origin(resource), wanted);
+    }
+
+    /// Reads files from a folder or a jar.
+    public static SortedMap<String, byte[]> entriesOf(Path origin, Predicate<String> wanted) throws IOException {
         if (Files.isDirectory(origin)) {
             return entries(origin, wanted);
         }

@@ -30,6 +30,11 @@ public record StdioProgram(
         environment = Map.copyOf(environment);
     }
 
+    /// The same files, started in another way. Closing either program deletes them.
+    public StdioProgram startedWith(List<String> otherCommand, Path otherHome, Map<String, String> variables) {
+        return new StdioProgram(otherCommand, mounts, otherHome, variables, overheadBytes, threads, folder);
+    }
+
     @Override
     public void close() {
         BuildFolder.discard(folder);

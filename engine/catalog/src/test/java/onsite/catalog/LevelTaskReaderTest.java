@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import onsite.exercise.Signature;
 import org.junit.jupiter.api.Test;
@@ -12,15 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LevelTaskCatalogTest {
+class LevelTaskReaderTest {
+    private final Diagnostics diagnostics = new Diagnostics();
+
     private static final Path CONTENT = Path.of("../../content");
 
     @Test
     void eachLevelIsAProblemWithTheMethodsSoFar() {
-        LevelTaskCatalog catalog = LevelTaskCatalog.read(CONTENT);
+        List<LevelTask> tasks = LevelTaskReader.readAll(CONTENT, _ -> true, diagnostics);
 
-        assertThat(catalog.diagnostics()).isEmpty();
-        assertThat(catalog.tasks().getFirst().levels())
+        assertThat(diagnostics.all()).isEmpty();
+        assertThat(tasks.getFirst().levels())
                 .extracting(level -> ((Signature.ClassOf) level.problem().signature())
                         .methods()
                         .size())
@@ -29,7 +32,8 @@ class LevelTaskCatalogTest {
 
     @Test
     void contentNeedsNoTasks(@TempDir Path content) {
-        assertThat(LevelTaskCatalog.read(content).diagnostics()).isEmpty();
+        assertThat(LevelTaskReader.readAll(content, _ -> true, diagnostics)).isEmpty();
+        assertThat(diagnostics.all()).isEmpty();
     }
 
     @ParameterizedTest
@@ -51,9 +55,9 @@ class LevelTaskCatalogTest {
         }
         Files.writeString(to.resolve(name), Files.readString(to.resolve(name)).replaceFirst(right, wrong));
 
-        LevelTaskCatalog catalog = LevelTaskCatalog.read(content);
+        List<LevelTask> tasks = LevelTaskReader.readAll(content, _ -> true, diagnostics);
 
-        assertThat(catalog.tasks()).isEmpty();
-        assertThat(catalog.diagnostics().toString()).contains("levels/stockroom/" + name, message);
+        assertThat(tasks).isEmpty();
+        assertThat(diagnostics.all().toString()).contains("levels/stockroom/" + name, message);
     }
 }
