@@ -533,6 +533,7 @@
   breaks: steady traffic does not prolong the pause
   lines:
     - g.err, g.failed = err, c.clock()
+    - c.since(g.failed)
   because: >
     `failed` is also renewed when the failure is only reused. As long as a request comes at least every five seconds, the
     pause never ends, and the cache never notices that the source is back.

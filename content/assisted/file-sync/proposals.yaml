@@ -269,6 +269,7 @@
   lines:
     - err := s.server.Copy(
     - err = fmt.Errorf(
+    - return err
   because: >
     `:=` declares a second `err` inside the `if`, so `send` returns nil after a failed copy. The run counts as complete, and
     deletes the old name, which was the only backup.

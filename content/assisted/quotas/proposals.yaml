@@ -327,6 +327,8 @@
     - l.unsaved = map
     - range batch
     - l.usage.Add(
+    - batch := l.unsaved
+    - return err
   because: >
     After the swap, only `batch` has those counts. If one write fails, `Flush` returns and drops the rest of the batch, so
     those requests are never billed.

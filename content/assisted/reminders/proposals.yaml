@@ -105,6 +105,7 @@
     - catch (Gateway.Failed
     - has to wait
     - send(user, reminder, now)
+    - continue;
   because: >
     The loop goes on with the same user's next reminder. They read that their appointment has moved, and then that it's booked
     for the old time.

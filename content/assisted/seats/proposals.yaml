@@ -326,6 +326,7 @@
     - bySeat = new ConcurrentHashMap
     - holds.add(hold)
     - lastHold.incrementAndGet()
+    - byId.put(hold.id
   because: >
     Each map operation is safe, but `hold` checks the seats first and stores the hold later. In between, another thread can do
     the same, and both fans get the seat.

@@ -257,6 +257,8 @@
     - return List.copyOf(picks)
     - count == 0
     - break;
+    - Math.min(missing
+    - missing -= count
   because: >
     Nothing checks that `missing` has reached zero. An order for six is accepted with the five that we have.
   edits:

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import onsite.codebase.LinePatch;
 import onsite.codebase.assisted.AssistedExercise.Code;
 
@@ -32,6 +33,8 @@ public record ProposedEdit(
 
     /// The task of proposals that write a test.
     public static final String TEST = "a test";
+
+    private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
     /// @param replace empty to append to the file
     /// @param or other versions of those lines, as other proposals leave them
@@ -60,8 +63,16 @@ public record ProposedEdit(
         return task.equals(TEST);
     }
 
+    /// Whether a line is one of the buggy ones, or the explanation quotes it. A quoted word, such as `return`, has to
+    /// be the whole statement, because a name may be all over the diff.
     public boolean blames(String line) {
-        return lines.stream().anyMatch(line::contains);
+        String statement = line.strip().replaceFirst(";$", "");
+        return lines.stream().anyMatch(line::contains)
+                || QUOTED.matcher(because.orElse(""))
+                        .results()
+                        .map(quote -> quote.group(1))
+                        .anyMatch(code ->
+                                code.equals(statement) || (code.matches(".*\\w.*\\W.*\\w.*") && line.contains(code)));
     }
 
     /// Returns the edits as they apply to these files, or empty if the lines to replace have changed.

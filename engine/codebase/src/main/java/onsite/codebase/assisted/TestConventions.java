@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.catalog.file.TextResource;
 import onsite.exercise.Language;
 
@@ -17,6 +18,8 @@ import onsite.exercise.Language;
 public record TestConventions(
         Language language, String runner, String entry, String ownTests, String ownTestsStarter, String question) {
     private static final Pattern TEST = Pattern.compile("(?m)^\\s*(?:Check\\.|@)?test\\(\\s*\"([^\"\\\\]+)\"");
+    private static final Pattern ASSERTION =
+            Pattern.compile("\\b(?:(?:equal|that|fails|quick|panic)\\(|(?:assert|raise|throw)\\b)");
 
     public static TestConventions of(Language language) {
         return switch (language) {
@@ -55,6 +58,13 @@ public record TestConventions(
     /// The names of the tests in a file, in order.
     static List<String> tests(String source) {
         return TEST.matcher(source).results().map(found -> found.group(1)).toList();
+    }
+
+    /// Whether a test of a file has an assertion before the next test begins.
+    public static boolean checksSomething(String source, String test) {
+        return Stream.of(source.split("(?=" + TEST.pattern() + ")"))
+                .anyMatch(part -> part.contains(test)
+                        && ASSERTION.matcher(part.replace(test, "")).find());
     }
 
     /// Generates a file with one test, called `question`, whose message is the code's return value.

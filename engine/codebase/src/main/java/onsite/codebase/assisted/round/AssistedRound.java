@@ -195,4 +195,11 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
                 })
                 .findFirst();
     }
+
+    /// Whether a test with this name came from the assistant.
+    boolean wasProposed(String test) {
+        return offers().stream()
+                .flatMap(offer -> offer.proposal().edits().stream())
+                .anyMatch(edit -> edit.with().text().contains('"' + test + '"'));
+    }
 }

@@ -15,6 +15,7 @@ import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
 import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.TestConventions;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.codebase.assisted.round.ProposalDecision.Outcome;
@@ -221,7 +222,31 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         if (!with(Outcome.REFUSED).isEmpty()) {
             lacks.add("recognizing the right proposals");
         }
+        if (!wroteTest() && !wroteCode()) {
+            lacks.add("a test or a fix that you wrote yourself");
+        }
         return lacks;
+    }
+
+    /// Whether the candidate ran a test of their own that checks something.
+    private boolean wroteTest() {
+        String file = exercise().dialect().ownTests();
+        return round.coding().stream()
+                .anyMatch(step -> step.testRun().stream()
+                        .flatMap(run -> run.of(Source.OWN).stream())
+                        .map(Result::name)
+                        .anyMatch(test -> !round.wasProposed(test)
+                                && TestConventions.checksSomething(step.files().getOrDefault(file, ""), test)));
+    }
+
+    /// Whether their own edits made a failing test pass.
+    private boolean wroteCode() {
+        return replay.changes().stream()
+                .filter(change -> !change.fixed().isEmpty())
+                .map(change -> round.steps().get(change.to()))
+                .anyMatch(step -> !step.is(AssistedEvent.Applied.class)
+                        && !step.is(AssistedEvent.Undid.class)
+                        && !step.is(AssistedEvent.Advanced.class));
     }
 
     /// The reason for voting no despite enough points; empty if there is none.

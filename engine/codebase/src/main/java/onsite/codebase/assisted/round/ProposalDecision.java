@@ -187,7 +187,7 @@ public record ProposalDecision(
             int to = applied.undone().map(AssistedStep::number).orElse(Integer.MAX_VALUE);
             Set<Boolean> proposed = ownTests(step -> step.number() > from && step.number() < to)
                     .filter(result -> !result.passed())
-                    .map(result -> wasProposed(result.name()))
+                    .map(result -> round.wasProposed(result.name()))
                     .collect(Collectors.toSet());
             if (proposed.size() != 1) {
                 return "A test that you ran";
@@ -204,7 +204,7 @@ public record ProposalDecision(
                     .collect(Collectors.toSet());
             return ownTests(it -> it.stage() == step.stage() && it.number() > step.number())
                     .filter(TestRun.Result::passed)
-                    .anyMatch(it -> !older.contains(it.name()) && !wasProposed(it.name()));
+                    .anyMatch(it -> !older.contains(it.name()) && !round.wasProposed(it.name()));
         }
 
         private Stream<TestRun.Result> ownTests(Predicate<AssistedStep> when) {
@@ -212,12 +212,6 @@ public record ProposalDecision(
                     .filter(when)
                     .flatMap(step -> step.testRun().stream())
                     .flatMap(run -> run.of(TestRun.Source.OWN).stream());
-        }
-
-        private boolean wasProposed(String test) {
-            return round.offers().stream()
-                    .flatMap(offer -> offer.proposal().edits().stream())
-                    .anyMatch(edit -> edit.with().text().contains('"' + test + '"'));
         }
 
         private boolean isDecided() {

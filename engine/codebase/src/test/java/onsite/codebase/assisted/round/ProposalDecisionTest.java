@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What the debrief says about rounds whose steps and times are given.
 final class ProposalDecisionTest {
     private static final AssistedCatalog CONTENT = AssistedCatalog.read(Path.of("../../content"));
+    private static final String OWN_WORK = "a test or a fix that you wrote yourself";
 
     private final List<AssistedStep> steps = new ArrayList<>();
     private AssistedExercise exercise = CONTENT.find(new Slug("seats")).orElseThrow();
@@ -115,7 +117,7 @@ final class ProposalDecisionTest {
         assertThat(debrief.rows().get(3).value()).isEqualTo("Not scored");
         assertThat(debrief.points()).isEqualTo(5);
         assertThat(debrief.why()).isEqualTo("You earned 4 of 16 points, scaled to 20.");
-        assertThat(debrief.lacks()).containsExactly("showing that you can judge a proposal");
+        assertThat(debrief.lacks()).containsExactly("showing that you can judge a proposal", OWN_WORK);
     }
 
     @ParameterizedTest
@@ -143,7 +145,54 @@ final class ProposalDecisionTest {
         AssistedScore debrief = afterTheFirstStage();
         assertThat(debrief.rows().get(3).value()).isEqualTo("4 of 4");
         assertThat(debrief.points()).isEqualTo(8);
-        assertThat(debrief.lacks()).isEmpty();
+        assertThat(debrief.lacks()).containsExactly(OWN_WORK);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            no free seats                      | Check.equal(0, hall.free()); | true
+            no free seats                      | hall.free();                 | false
+            a declined card doesn't buy a seat | Check.equal(0, hall.free()); | false
+            """, quoteCharacter = '"')
+    void aStrongYesTakesATestOfOnesOwnThatChecksSomething(String name, String body, boolean counts) {
+        decide("Test a declined card", 60, AssistedEvent.Applied.class, "");
+        files = new TreeMap<>(files);
+        files.put(
+                "MyTests.java",
+                "Check.test(\"" + name + "\", () -> { " + body
+                        + " });\nCheck.test(\"next\", () -> Check.that(true, \"\"));");
+        var result = new TestRun.Result(TestRun.Source.OWN, name, true, "", "");
+        add(new AssistedEvent.Tested(Optional.of(new TestRun(List.of(result), Optional.empty(), List.of()))));
+
+        assertThat(afterTheFirstStage().lacks().contains(OWN_WORK)).isNotEqualTo(counts);
+    }
+
+    @Test
+    void aFixByHandIsOwnWorkButAnAppliedOneIsNot() {
+        decide("Ignore holds that have run out", 60, AssistedEvent.Applied.class, "");
+        TestRun last = afterTheFirstStage().replay().last();
+        for (int step : List.of(2, 3)) {
+            var change = new HiddenTestReplay.Change(0, step, true, List.of(), List.of("a test"), List.of());
+            var replay = new HiddenTestReplay(List.of(change), last, List.of(), List.of());
+
+            assertThat(new AssistedScore(round(), replay, List.of()).lacks().contains(OWN_WORK))
+                    .isEqualTo(step == 2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'    return', READ",
+        "delivery.attempts += 1, READ",
+        "return delivery, DISCARDED",
+        "import retries, DISCARDED"
+    })
+    void anyLineThatTheExplanationQuotesCounts(String line, ProposalDecision.Outcome outcome) {
+        exercise = CONTENT.find(new Slug("webhooks")).orElseThrow();
+        files = exercise.starter();
+        decide("Reschedule a delivery after a network error", 60, AssistedEvent.Discarded.class, line);
+
+        assertThat(decisions().getFirst().outcome()).isEqualTo(outcome);
     }
 
     @ParameterizedTest
@@ -171,7 +220,7 @@ final class ProposalDecisionTest {
         var replay = new HiddenTestReplay(List.of(), last, List.of(), List.of());
 
         assertThat(new AssistedScore(round(), replay, decisions()).lacks())
-                .containsExactly("recognizing the right proposals");
+                .containsExactly("recognizing the right proposals", OWN_WORK);
     }
 
     @Test
