@@ -69,6 +69,7 @@ signals:
       - Did the schema change?
     says: The migration renamed the column "total" of orders to "cents". Release 41 still writes to "total".
   - id: complaints
+    decides: true
     when: {log: on the page, of: support}
     asks:
       - What do customers say?

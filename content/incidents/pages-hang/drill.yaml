@@ -6,7 +6,7 @@ question: No page of the catalog loads, and yet the server and the database are 
 
 clock: 16:20
 handover: |
-  It's a busy afternoon, but nothing unusual. We had two small releases this week, and both have run without a single
+  It's a busy afternoon, but nothing unusual. We had a few small releases lately, and all have run without a single
   error. Tomas
 
 alert: {of: browse, bad: 60%, for: 10s}

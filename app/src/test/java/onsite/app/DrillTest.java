@@ -209,6 +209,7 @@ class DrillTest {
     void commandsSayWhatIsMissing() {
         Ran.assertRefused(run("drill", "status"), "No drill is running");
         Ran.assertRefused(run("drill", "stop"), "No drill is running");
+        Ran.assertRefused(run("drill", "start", "every-other-customer", "--seed", "-1"), "A seed is a whole number");
         Ran.assertRefused(run("drill", "start", "every-other-custmer"), "did you mean every-other-customer?");
     }
 
@@ -221,6 +222,13 @@ class DrillTest {
         Ran.assertRefused(run("drill", "start", "every-other-customer"), "one shop at a time");
         Ran.assertRefused(run("drill", "do", "restart", "everything"), "There is no service");
         Ran.assertRefused(run("drill", "tell", "Sorry.", "--next", "soon"), "such as 10m");
+        assertThat(run("drill", "changes").out())
+                .contains("orders 42: Suggest another card", "mailer 6: ")
+                .doesNotContain("Server.Response");
+        assertThat(run("drill", "changes", "orders", "42").out())
+                .containsPattern("Orders.java(?s:.*)\\d \\+ .*Try another one");
+        Ran.assertRefused(run("drill", "changes", "orders 99"), "No change matches");
+        Ran.assertRefused(run("drill", "do", "refund", "customers"), "Nobody is waiting for a refund");
         assertThat(run("drill", "do", "run SELECT 6 * 7").out()).contains("42");
         assertThat(run("drill", "pin", "settings of orders-2").out()).contains("Pinned");
         assertThat(run("drill", "do", "take", "out", "orders-1").out()).contains("orders-1");

@@ -244,7 +244,7 @@ class EndToEndTest {
     @Test
     void aDrillBreaksARealShopAndItsRepairWorks() throws Exception {
         assumeTrue(workshop.environment().isolates(), "a drill's shop needs the sandbox");
-        post("/api/v1/drill", Map.of("drill", "every-other-customer"));
+        post("/api/v1/drill", Map.of("drill", "every-other-customer", "seed", 0));
 
         awaitCheckouts(true);
         post("/api/v1/drill/do", Map.of("action", "set key of orders to 7"));

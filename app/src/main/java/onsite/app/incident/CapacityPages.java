@@ -106,7 +106,7 @@ public record CapacityPages(AppContext app, RunningShopRegistry shops) implement
                         user.person(),
                         id,
                         attempts,
-                        () -> attempts.begin(app.newId(), id),
+                        () -> attempts.begin(app.newId(), id, Optional.empty()),
                         (all, folder) -> all.start(capacity.scenario(), folder),
                         _ -> {}));
         new ShopStartForm(shops.line(), user.person(), id).handle(context, running, () -> start(user, context));

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.incident.live.ChangeLogRow;
@@ -33,11 +34,13 @@ public final class ConsolePanelBuilder {
 
     private final ShopTelemetry telemetry;
     private final int now;
+    private final int normal;
     private final List<TimeSeriesChart.Moment> actions;
 
     ConsolePanelBuilder(OnCallShift shift, ShopTelemetry telemetry) {
         this.telemetry = telemetry;
         now = shift.now();
+        normal = shift.paged().isPresent() ? shift.drill().scenario().normalSeconds() : 0;
         actions = IncidentCharts.actions(shift, false);
     }
 
@@ -95,17 +98,9 @@ public final class ConsolePanelBuilder {
     }
 
     private Row route(RouteMetrics route) {
-        int requests = recent(route.requests()).sum();
-        int failures = recent(route.failures()).sum();
-        int[] millis = recent(route.millis()).filter(it -> it > 0).sorted().toArray();
-        String note = requests == 0
-                ? "none in the last " + RECENT + " seconds"
-                : String.format(
-                                Locale.ROOT,
-                                "%.1f a second",
-                                (double) requests / Math.clamp(route.requests().size(), 1, RECENT))
-                        + (millis.length == 0 ? "" : ", about " + SignalDetailBuilder.millis(millis[millis.length / 2]))
-                        + (failures == 0 ? "" : ", " + Math.round(100f * failures / requests) + "% fail");
+        int to = route.requests().size();
+        String note = traffic(route, Math.max(0, to - RECENT), to, "none in the last " + RECENT + " seconds")
+                + (normal == 0 ? "" : "; normally " + traffic(route, 0, Math.min(normal, to), "none"));
         return row(
                 route.evidence().key(),
                 route.service() + ": " + route.name(),
@@ -117,9 +112,30 @@ public final class ConsolePanelBuilder {
                         new TimeSeriesChart.Series("lost", IncidentCharts.values(route.failures(), 0))));
     }
 
-    private static IntStream recent(List<Integer> values) {
-        return values.subList(Math.max(0, values.size() - RECENT), values.size()).stream()
-                .mapToInt(Integer::intValue);
+    /// Describes the requests of some seconds.
+    private static String traffic(RouteMetrics route, int from, int to, String none) {
+        int requests = values(route.requests(), from, to).sum();
+        int failures = values(route.failures(), from, to).sum();
+        int[] millis =
+                values(route.millis(), from, to).filter(it -> it > 0).sorted().toArray();
+        return requests == 0
+                ? none
+                : String.format(Locale.ROOT, "%.1f a second", (double) requests / (to - from))
+                        + (millis.length == 0 ? "" : ", about " + SignalDetailBuilder.millis(millis[millis.length / 2]))
+                        + (failures == 0 ? "" : ", " + Math.round(100f * failures / requests) + "% fail");
+    }
+
+    private static IntStream values(List<Integer> values, int from, int to) {
+        return values.stream().limit(to).skip(from).mapToInt(Integer::intValue);
+    }
+
+    private String reading(Gauge gauge) {
+        OptionalDouble usual = gauge.values().stream()
+                .limit(normal)
+                .mapToDouble(it -> it)
+                .filter(Double::isFinite)
+                .average();
+        return IncidentCharts.reading(gauge) + (usual.isEmpty() ? "" : "; normally " + Math.round(usual.getAsDouble()));
     }
 
     private static String state(ServerStatus server) {
@@ -140,8 +156,7 @@ public final class ConsolePanelBuilder {
                 .max(Comparator.comparingDouble(gauge -> gauge.limit()
                         .map(limit -> gauge.highest() / Math.max(1, limit))
                         .orElse(0.0)))
-                .map(gauge -> row(
-                        SERVER + name, name + state, IncidentCharts.reading(gauge), IncidentCharts.gauge(gauge, now)))
+                .map(gauge -> row(SERVER + name, name + state, reading(gauge), IncidentCharts.gauge(gauge, now)))
                 .orElse(new Row(SERVER + name, name + state, "no metrics yet", Optional.empty()));
     }
 

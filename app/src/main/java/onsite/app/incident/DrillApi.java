@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,10 +22,12 @@ import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.ExerciseInfo;
+import onsite.incident.drill.DiffLine;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
+import onsite.incident.live.ChangeLogRow;
 import onsite.incident.live.RequestTrace;
 import onsite.incident.live.ShopTelemetry;
 import onsite.incident.shift.GradedDiagnosis;
@@ -44,6 +47,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
     public void addTo(RoutesConfig routes) {
         routes.post(PATH, this::start);
         routes.get(PATH, context -> JsonResponses.send(context, status(onCall(context))));
+        routes.get(PATH + "/changes", this::changes);
         routes.post(PATH + "/do", this::act);
         routes.post(PATH + "/pin", this::pin);
         routes.post(PATH + "/tell", this::tell);
@@ -84,7 +88,7 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
                             .put("address", conversations.begin(context, drills.user(), exercise)));
             return;
         }
-        OnCallActions onCall = drills.start(drill);
+        OnCallActions onCall = drills.start(drill, seed(body.path("seed")));
         onCall.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
         onCall.running().awaitStart();
         if (!onCall.shift().isReady()) {
@@ -101,11 +105,37 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
                 context, status(onCall).put("handover", drill.handover().strip()));
     }
 
+    private static OptionalInt seed(JsonNode seed) {
+        if (seed.isMissingNode() || seed.isNull()) {
+            return OptionalInt.empty();
+        } else if (!seed.isInt() || seed.asInt() < 0 || seed.asInt() > DrillService.SEED_MAX) {
+            throw OnCallActions.refusal("A seed is a whole number from 0 to " + DrillService.SEED_MAX + ".");
+        }
+        return OptionalInt.of(seed.asInt());
+    }
+
+    private void changes(Context context) {
+        ObjectNode json = JsonResponses.object();
+        ArrayNode all = json.putArray("changes");
+        for (ChangeLogRow change : onCall(context).running().shop().telemetry().changes()) {
+            all.addObject()
+                    .put("id", change.id())
+                    .put("when", change.when())
+                    .put("by", change.by())
+                    .put("what", change.what())
+                    .put("file", change.file())
+                    .put("diff", DiffLine.text(change.diff()))
+                    .put("sql", change.sql());
+        }
+        JsonResponses.send(context, json);
+    }
+
     private static ObjectNode status(OnCallActions onCall) {
         OnCallShift shift = onCall.shift();
         ObjectNode json = JsonResponses.object()
                 .put("drill", onCall.drill().slug().text())
                 .put("address", onCall.running().attempt().address())
+                .put("seed", shift.seed().orElse(0))
                 .put("logs", shift.isReady() ? onCall.running().shop().folder().toString() : null)
                 .put("now", shift.clock(shift.now()))
                 .put("page", shift.paged().map(shift::clock).orElse(null))
@@ -203,7 +233,8 @@ record DrillApi(Function<Context, DrillService> services, SessionRunner<?, ?> co
         Drill drill = drills.drill(latest).orElseThrow();
         drills.onCall().ifPresent(onCall -> onCall.running().end(ShiftEvent.Ending.STOPPED, ""));
         Attempt attempt = drills.attempt(drill, latest.id().text());
-        List<GradedDiagnosis.Question> questions = GradedDiagnosis.questions(drill);
+        List<GradedDiagnosis.Question> questions =
+                GradedDiagnosis.questions(new OnCallShift(drill, attempt.events()).drill());
         if (questions.stream().anyMatch(question -> body.hasNonNull(question.field()))) {
             attempt = drills.conclude(drill, attempt, field -> body.path(field).asText("unknown"));
         }

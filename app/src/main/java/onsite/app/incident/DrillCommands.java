@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
 import onsite.app.web.JsonResponses;
+import onsite.catalog.text.ErrorText;
 import onsite.incident.drill.UserJourney;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,6 +28,7 @@ public final class DrillCommands {
                 new DrillListCommand(context),
                 new Start(context),
                 new Status(context),
+                new Changes(context),
                 new Act(context),
                 new Pin(context),
                 new Tell(context),
@@ -72,13 +77,17 @@ public final class DrillCommands {
         @Option(names = "--talk", description = "talk it through with an interviewer instead")
         private boolean talk;
 
+        @Option(names = "--seed", paramLabel = "N", description = "draw the same changes as an earlier shift")
+        private @Nullable Integer seed;
+
         Start(CommandContext context) {
             super(context, "");
         }
 
         @Override
         Optional<JsonNode> request() {
-            return Optional.of(JsonResponses.object().put("drill", drill).put("talk", talk));
+            return Optional.of(
+                    JsonResponses.object().put("drill", drill).put("talk", talk).put("seed", seed));
         }
 
         @Override
@@ -90,6 +99,7 @@ public final class DrillCommands {
                             "",
                             "Logs:    " + answer.path("logs").asText(),
                             "Console: " + page,
+                            "Changes: ./onsite drill changes",
                             "Watch for the pager: ./onsite drill status");
         }
     }
@@ -132,6 +142,53 @@ public final class DrillCommands {
                     .forEach(did -> lines.add(
                             did.path("at").asText() + "  " + did.path("action").asText()));
             answer.path("pins").forEach(pin -> lines.add("Pinned: " + pin.asText()));
+            return lines;
+        }
+    }
+
+    @Command(name = "changes", description = "Lists the recent changes, or shows their diffs.")
+    static final class Changes extends Remote {
+
+        @Parameters(
+                paramLabel = "WORD",
+                arity = "0..*",
+                description = "show the diffs of the changes with these words, such as: orders 42")
+        private List<String> words = List.of();
+
+        Changes(CommandContext context) {
+            super(context, "/changes");
+        }
+
+        @Override
+        Optional<JsonNode> request() {
+            return Optional.empty();
+        }
+
+        @Override
+        List<String> lines(JsonNode answer, String page) {
+            String wanted = String.join(" ", words).toLowerCase(Locale.ROOT);
+            List<String> lines = new ArrayList<>();
+            for (JsonNode change : answer.path("changes")) {
+                String id = change.path("id").asText();
+                String what = change.path("what").asText();
+                String title = id.equals(what) ? what : id + ": " + what;
+                if (title.toLowerCase(Locale.ROOT).contains(wanted)) {
+                    lines.add("%-19s  %-6s %s"
+                            .formatted(
+                                    change.path("when").asText(),
+                                    change.path("by").asText(),
+                                    title));
+                    Stream.of("file", "diff", "sql")
+                            .map(field -> change.path(field).asText())
+                            .filter(text -> !text.isEmpty() && !words.isEmpty())
+                            .forEach(text -> lines.add(text + (text.contains("\n") ? "\n" : "")));
+                }
+            }
+            if (words.isEmpty()) {
+                lines.add("\nTo see diffs, name a change or a service: ./onsite drill changes orders");
+            } else if (lines.isEmpty()) {
+                throw new BadInputException("No change matches " + ErrorText.quoted(wanted) + ".");
+            }
             return lines;
         }
     }

@@ -65,7 +65,8 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
             UserContext user,
             ExerciseInfo exercise,
             SessionStore<ShiftEvent, DrillConversation> sessions) {
-        return round -> List.of(new ShiftEvent.Begin(0, exercise.id().text(), Optional.of("yes"), Optional.of(round)));
+        return round -> List.of(new ShiftEvent.Begin(
+                0, exercise.id().text(), Optional.of("yes"), Optional.of(round), Optional.empty()));
     }
 
     @Override

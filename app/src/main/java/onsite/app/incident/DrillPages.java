@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
@@ -134,7 +135,7 @@ public final class DrillPages implements Routes {
         Drill drill = drills.drill(context.pathParam("slug"));
         Supplier<RunningShopSession> running = () -> drills.onCall()
                 .filter(onCall -> onCall.drill().slug().equals(drill.slug()))
-                .orElseGet(() -> drills.start(drill))
+                .orElseGet(() -> drills.start(drill, OptionalInt.empty()))
                 .running();
         new ShopStartForm(shops.line(), drills.user().person(), DrillType.id(drill))
                 .handle(context, running, () -> start(context));

@@ -3,6 +3,7 @@ package onsite.app.incident;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import onsite.incident.shift.ShiftEvent;
 
 /// Starts, finds and concludes one user's drills.
 record DrillService(AppContext app, UserContext user, RunningShopRegistry shops, SortedMap<Slug, Drill> bySlug) {
+    static final int SEED_MAX = 999_999;
 
     IncidentAttemptLog attempts() {
         return new IncidentAttemptLog(user.journal(), app.clock());
@@ -53,16 +55,18 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                 .flatMap(running -> drill(running.attempt()).map(drill -> new OnCallActions(drill, running)));
     }
 
-    OnCallActions start(Drill drill) {
+    /// @param chosen a seed that repeats a shift; empty for a new one
+    OnCallActions start(Drill drill, OptionalInt chosen) {
         SubmissionId id = app.newId();
+        int seed = chosen.orElse(1 + Math.floorMod(id.text().hashCode(), SEED_MAX));
         return new OnCallActions(
                 drill,
                 shops.start(
                         user.person(),
                         DrillType.id(drill),
                         attempts(),
-                        () -> attempts().begin(id, DrillType.id(drill)),
-                        (all, folder) -> all.start(drill, folder),
+                        () -> attempts().begin(id, DrillType.id(drill), Optional.of(seed)),
+                        (all, folder) -> all.start(drill.drawn(seed), folder),
                         running -> new OnCallActions(drill, running).tick()));
     }
 
@@ -87,7 +91,8 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
             throw HttpErrors.conflict("Not yet", "End the drill first.");
         }
         if (!attempt.has(ShiftEvent.Cause.class)) {
-            ShiftEvent.Cause event = cause(drill, attempt.lastSecond(), chosen);
+            ShiftEvent.Cause event =
+                    cause(new OnCallShift(drill, attempt.events()).drill(), attempt.lastSecond(), chosen);
             ExerciseId exercise = DrillType.id(drill);
             IncidentAttemptLog attempts = attempts();
             user.journal().inTransaction(() -> {

@@ -31,7 +31,8 @@ final class IncidentAttemptLog {
     private static final int PAST = 200;
 
     /// Stands in for an unreadable row, so that [#add] still knows the number of rows. It has no effect.
-    private static final ShiftEvent UNREADABLE = new ShiftEvent.Begin(0, "", Optional.empty(), Optional.empty());
+    private static final ShiftEvent UNREADABLE =
+            new ShiftEvent.Begin(0, "", Optional.empty(), Optional.empty(), Optional.empty());
 
     /// @param exercise such as `drill:checkout-fails`
     /// @param events one for each stored row; not empty
@@ -61,8 +62,9 @@ final class IncidentAttemptLog {
         this.clock = clock;
     }
 
-    Attempt begin(SubmissionId id, ExerciseId exercise) {
-        var begin = new ShiftEvent.Begin(0, exercise.text(), Optional.empty(), Optional.empty());
+    /// @param seed of a drill
+    Attempt begin(SubmissionId id, ExerciseId exercise, Optional<Integer> seed) {
+        var begin = new ShiftEvent.Begin(0, exercise.text(), Optional.empty(), Optional.empty(), seed);
         var session = new SessionEventLog.StoredSession(id, List.of(stored(begin)));
         log.begin(session);
         return attempt(session);

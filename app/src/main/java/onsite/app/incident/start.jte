@@ -30,8 +30,8 @@
     <ul class="steps">
       <li><b>A tea shop runs ${chrome.visitor().inGroup() ? "just for you" : "on your computer"}.</b> Catalog shows the teas. Orders has two servers and calls payments, which calls the bank. A mailer sends confirmations. They share one database.</li>
       @if(drill)
-      <li><b>The pager rings.</b> Help customers first, and tell them what's going on. Actions really help or hurt.</li>
-      <li><b>Pin your evidence.</b> Logs, traces, metrics and changes are real. In the end, you name the cause, and at least one pin has to point to it.</li>
+      <li><b>The pager rings.</b> Help customers first, tell them what's going on, and pay back what you owe them. Actions really help or hurt.</li>
+      <li><b>Pin your evidence.</b> Logs, traces, metrics and changes are real. In the end, you name the cause, and at least one pin has to show it. A change alone is only a suspect.</li>
       @else
       @if(view.measures())<li><b>Measure it under load.</b> Each run takes about half a minute.</li>@else<li><b>Predict what it can take.</b> You get the numbers you need, but no trial runs.</li>@endif
       <li><b>Give your answer.</b> Onsite runs the shop with it, and compares that with a simulation.</li>

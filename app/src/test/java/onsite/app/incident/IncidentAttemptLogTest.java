@@ -25,6 +25,7 @@ class IncidentAttemptLogTest {
         List<String> rows = List.of(
                 "type=begin&exercise=drill:a",
                 "type=begin&exercise=drill:a&talk=yes&round=r",
+                "type=begin&exercise=drill:a&seed=12",
                 "type=ready&clock=27093",
                 "type=seconds&text=a",
                 "type=page&text=a",

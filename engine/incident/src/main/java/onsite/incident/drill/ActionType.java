@@ -28,6 +28,7 @@ public enum ActionType {
             Target.NONE,
             "Gives payments the newest certificate that the bank has published."),
     POINT_MONITOR("point the monitor at", Target.PATH, "Changes which page the monitor checks."),
+    REFUND("refund customers", Target.NONE, "Pays back everybody who has been charged too much so far."),
     RUN("run", Target.SQL, "Runs one SQL statement in the shop's database.");
 
     /// The kind of argument that a verb takes.

@@ -2,6 +2,7 @@ package onsite.incident.drill;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /// A line of a unified diff.
@@ -14,6 +15,24 @@ public record DiffLine(Kind kind, int number, String text) {
         SAME,
         REMOVED,
         ADDED
+    }
+
+    /// Writes lines with their numbers and signs, and `…` where some are omitted.
+    public static String text(List<DiffLine> diff) {
+        var text = new StringJoiner("\n");
+        for (int i = 0; i < diff.size(); i++) {
+            DiffLine line = diff.get(i);
+            if (i > 0 && line.number > diff.get(i - 1).number + 1) {
+                text.add("   …");
+            }
+            String margin = switch (line.kind) {
+                case SAME -> "%4d   ".formatted(line.number);
+                case REMOVED -> "     - ";
+                case ADDED -> "%4d + ".formatted(line.number);
+            };
+            text.add((margin + line.text).stripTrailing());
+        }
+        return text.toString();
     }
 
     /// Returns the changed lines with a few lines of context. Line numbers jump where lines are omitted.

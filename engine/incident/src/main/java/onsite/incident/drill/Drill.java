@@ -54,6 +54,36 @@ public record Drill(
         return DrillCatalog.file(slug);
     }
 
+    /// The drill as one shift has it: with [RoutineChanges] among its own, and a longer calm start.
+    ///
+    /// @param seed 0 for the drill as its file has it
+    public Drill drawn(int seed) {
+        if (seed == 0) {
+            return this;
+        }
+        List<ScriptedEvent> world = scenario.world().stream()
+                .map(event -> event.delayed(ShopScenario.LEAD_IN_SECONDS))
+                .toList();
+        var shift = new ShopScenario(
+                scenario.clock(), scenario.alert(), scenario.setup(), world, RoutineChanges.draw(this, seed));
+        return new Drill(
+                slug,
+                name,
+                difficulty,
+                minutes,
+                topics,
+                question,
+                handover,
+                shift,
+                periodSeconds,
+                signals,
+                remedies,
+                cause,
+                followUps,
+                postmortem,
+                alertLine);
+    }
+
     /// Returns the author's assessment of an action; empty if the file doesn't list it.
     public Optional<AuthoredActionOutcome> remedy(OperatorAction done) {
         ShopConfiguration start = scenario.afterEvents();
@@ -71,17 +101,41 @@ public record Drill(
     ///
     /// @param done the actions that the shop accepted, in order
     public boolean isFixedBy(List<OperatorAction> done) {
+        return hasFix(done) || rollbacksPastTheCause(done).findAny().isPresent();
+    }
+
+    /// Like [#isFixedBy], where no customers can be watched: a rollback that the file says `hurts` is no fix.
+    public boolean isFixedOnPaper(List<OperatorAction> done) {
+        return hasFix(done) || rollbacksPastTheCause(done).anyMatch(rollback -> !has(rollback, ActionEffect.HURTS));
+    }
+
+    /// Whether something besides the change log points to the cause.
+    public boolean hasSymptom() {
+        return signals.stream()
+                .filter(IncidentSignal::decides)
+                .flatMap(signal -> signal.when().stream())
+                .anyMatch(clue -> clue.kind() != Evidence.Kind.CHANGE);
+    }
+
+    /// Whether the file lists an action with this effect.
+    public boolean has(OperatorAction action, ActionEffect effect) {
+        return remedy(action).filter(each -> each.effect() == effect).isPresent();
+    }
+
+    private boolean hasFix(List<OperatorAction> done) {
         var latest = new HashMap<String, OperatorAction>();
         done.forEach(action -> latest.put(action.subject(), action));
         return latest.values().stream()
-                        .filter(action -> action.verb() != ActionType.ROLL_BACK)
-                        .anyMatch(action -> remedy(action)
-                                .filter(each -> each.effect() == ActionEffect.FIXES)
-                                .isPresent())
-                || scenario.changes().stream()
-                        .filter(change -> cause.since().contains(change.id()))
-                        .flatMap(change -> change.release().stream())
-                        .anyMatch(guilty -> running(guilty.service(), done) < guilty.number());
+                .anyMatch(action -> action.verb() != ActionType.ROLL_BACK && has(action, ActionEffect.FIXES));
+    }
+
+    private Stream<OperatorAction> rollbacksPastTheCause(List<OperatorAction> done) {
+        return scenario.changes().stream()
+                .filter(change -> cause.since().contains(change.id()))
+                .flatMap(change -> change.release().stream())
+                .filter(guilty -> running(guilty.service(), done) < guilty.number())
+                .map(guilty -> new OperatorAction(
+                        ActionType.ROLL_BACK, guilty.service().id()));
     }
 
     private int running(ShopService service, List<OperatorAction> done) {

@@ -125,6 +125,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
                 .replaceFirst("^put (\\S+) back$", "put back $1")
                 .replaceFirst("^add (a )?server( to)?\\b", "add a server to")
                 .replaceFirst("^stop (?!the\\b|limiting\\b)", "stop the ")
+                .replaceFirst("^(send )?refunds?( .*)?$", ActionType.REFUND.words())
                 .replaceFirst("^install (the )?(new |renewed )?certificate$", ActionType.INSTALL_CERTIFICATE.words());
         Matcher toggle = SWITCH.matcher(text);
         return toggle.matches() ? "switch " + toggle.group(2) + " " + toggle.group(1) : text;
@@ -147,6 +148,23 @@ public record OperatorAction(ActionType verb, String target, int value) {
     /// Whether it's read-only, like a `SELECT`.
     public boolean changesNothing() {
         return verb == ActionType.RUN && QUERY.matcher(target).matches();
+    }
+
+    /// Whether it touches anything that a journey depends on. If not, it gets neither credit nor blame for it.
+    public boolean reaches(UserJourney journey) {
+        return switch (verb) {
+            case ROLL_BACK, DEPLOY, RESTART, ADD_SERVER, TAKE_OUT, PUT_BACK, SET ->
+                ShopService.of(place()).serves(journey);
+            case SWITCH_OFF, SWITCH_ON ->
+                target.equals(FeatureFlag.SALE.id())
+                        || (target.equals(FeatureFlag.VERIFICATION.id()) ? ShopService.PAYMENTS : ShopService.CATALOG)
+                                .serves(journey);
+            case SET_ASIDE, EMPTY_QUEUE -> ShopService.MAILER.serves(journey);
+            case INSTALL_CERTIFICATE -> ShopService.PAYMENTS.serves(journey);
+            case POINT_MONITOR -> journey == UserJourney.CHECK;
+            case REFUND -> false;
+            case LIMIT, STOP_LIMITING, STOP_JOB, RUN -> true;
+        };
     }
 
     /// Returns the collateral damage that it does in any drill, even though no request fails.

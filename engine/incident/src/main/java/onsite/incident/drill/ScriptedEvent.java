@@ -33,6 +33,11 @@ public record ScriptedEvent(
         }
     }
 
+    /// The initial state stays at second 0.
+    ScriptedEvent delayed(int seconds) {
+        return new ScriptedEvent(at == 0 ? 0 : at + seconds, what, by, dials, action, job, certificateExpires);
+    }
+
     /// Returns its id in the change log, such as `set timeout of payments to 300`.
     public String id() {
         return action.filter(each -> each.verb() != ActionType.RUN)

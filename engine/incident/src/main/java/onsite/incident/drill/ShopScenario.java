@@ -16,10 +16,18 @@ public record ShopScenario(
         List<OperatorAction> setup,
         List<ScriptedEvent> world,
         List<ChangeLogEntry> changes) {
+    /// How much longer the shop runs normally in a shift, so that every chart shows what to compare with.
+    static final int LEAD_IN_SECONDS = 30;
+
     public ShopScenario {
         setup = List.copyOf(setup);
         world = List.copyOf(world);
         changes = List.copyOf(changes);
+    }
+
+    /// The first seconds of a shift, in which nothing has happened yet.
+    public int normalSeconds() {
+        return world.stream().mapToInt(ScriptedEvent::at).filter(at -> at > 0).reduce(LEAD_IN_SECONDS, Math::min);
     }
 
     public ReleaseSources releases() {

@@ -31,6 +31,14 @@ public enum ShopService implements KebabCaseEnum {
         return id() + "-" + number;
     }
 
+    boolean serves(UserJourney journey) {
+        return switch (journey) {
+            case BROWSE, CHECK -> this == CATALOG;
+            case BUY, STATEMENT -> this == ORDERS || this == PAYMENTS;
+            case CONFIRMATION -> this == MAILER;
+        };
+    }
+
     /// The default number of servers.
     public int servers() {
         return servers;

@@ -41,6 +41,7 @@ record ActionExecutor(
             case EMPTY_QUEUE -> "Deleted " + messages("DELETE FROM outbox WHERE state = 'waiting'");
             case INSTALL_CERTIFICATE -> supervisor.ask("renew").asText();
             case POINT_MONITOR -> supervisor.ask("monitor", target).asText();
+            case REFUND -> supervisor.ask("refund").asText();
             case RUN -> run(target);
         };
     }

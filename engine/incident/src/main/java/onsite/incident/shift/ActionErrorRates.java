@@ -3,7 +3,9 @@ package onsite.incident.shift;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.Drill;
+import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
 
 /// Error rates before and after each action of a shift, by the action's index.
@@ -30,16 +32,47 @@ final class ActionErrorRates {
         return window;
     }
 
-    /// When the next action began, or the shift ended.
-    int next(int index) {
-        return index + 1 < completed.size() ? completed.get(index + 1).began() : shift.now();
+    /// Whether an action can have any effect on a journey. A drill's file may know of more ways.
+    boolean reaches(int index, UserJourney journey) {
+        OperatorAction action = completed.get(index).action();
+        return action.reaches(journey)
+                || (journey == shift.watched()
+                        && drill.remedy(action)
+                                .filter(it -> it.effect() != ActionEffect.NOTHING && it.effect() != ActionEffect.HURTS)
+                                .isPresent());
     }
 
-    Optional<CustomerImpact.Count> after(int index) {
+    /// When the next action on this journey began, or the shift ended.
+    int next(int index, UserJourney journey) {
+        return IntStream.range(index + 1, completed.size())
+                .filter(later -> reaches(later, journey))
+                .map(later -> completed.get(later).began())
+                .findFirst()
+                .orElse(shift.now());
+    }
+
+    /// Empty if there wasn't enough time to measure it.
+    Optional<CustomerImpact.Count> after(int index, UserJourney journey) {
         int from = completed.get(index).ended() + OnCallShift.SETTLING;
-        int to = Math.min(from + window, next(index));
-        return Optional.of(impact.of(shift.watched(), from, to))
+        int to = Math.min(from + window, next(index, journey));
+        return Optional.of(impact.of(journey, from, to))
                 .filter(count -> count.all() > 0 && to - from >= Math.max(MEASURED_SECONDS_MIN, drill.periodSeconds()));
+    }
+
+    /// From the action's start until the requests that it interrupted have ended.
+    CustomerImpact.Count during(int index, UserJourney journey) {
+        OnCallShift.CompletedAction current = completed.get(index);
+        int to = Math.clamp(next(index, journey), current.ended() + 1, current.ended() + OnCallShift.SETTLING);
+        return impact.of(journey, current.began(), to);
+    }
+
+    /// Whether the error rate of the alert's journey was measured afterward, and had halved.
+    boolean halved(int index) {
+        CustomerImpact.Count before = before(index, shift.watched());
+        return before.bad() >= 2
+                && after(index, shift.watched())
+                        .filter(it -> 2 * it.percent() < before.percent())
+                        .isPresent();
     }
 
     CustomerImpact.Count before(int index, UserJourney journey) {

@@ -2,7 +2,6 @@ package onsite.incident.shift;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
@@ -17,20 +16,6 @@ import onsite.incident.shift.OnCallShift.CompletedAction;
 /// behaved as it says.
 final class ActionEvaluator {
 
-    /// The rise in the error rate, in percentage points, that counts as harm.
-    private static final int WORSE = 25;
-
-    private static final int WORSE_AS_EXPECTED = 10;
-
-    /// An incident can get worse by itself, so only these are blamed when that happens.
-    private static final Set<ActionType> RISKY = Set.of(
-            ActionType.ROLL_BACK,
-            ActionType.DEPLOY,
-            ActionType.RESTART,
-            ActionType.TAKE_OUT,
-            ActionType.SET,
-            ActionType.RUN);
-
     private final OnCallShift shift;
     private final Drill drill;
     private final CustomerImpact impact;
@@ -39,6 +24,7 @@ final class ActionEvaluator {
     private final boolean fixed;
 
     private final ActionErrorRates measures;
+    private final ActionHarm harms;
 
     /// @param fixed whether the root cause was gone in the end
     ActionEvaluator(OnCallShift shift, boolean fixed) {
@@ -49,20 +35,25 @@ final class ActionEvaluator {
         completed = shift.completedActions();
         actions = completed.stream().map(CompletedAction::action).toList();
         measures = new ActionErrorRates(shift);
+        harms = new ActionHarm(shift, actions, measures);
     }
 
     List<EvaluatedAction> all() {
-        return IntStream.range(0, completed.size()).mapToObj(this::evaluate).toList();
+        int repair = repair();
+        return IntStream.range(0, completed.size())
+                .mapToObj(index -> evaluate(index, repair))
+                .toList();
     }
 
     private boolean wasFixedBefore(int index) {
         return drill.isFixedBy(actions.subList(0, index));
     }
 
+    /// Repeating an action once the cause is gone isn't.
     private boolean isRecommended(int index) {
-        return drill.remedy(actions.get(index))
-                .filter(it -> it.effect() == ActionEffect.FIXES || it.effect() == ActionEffect.HELPS)
-                .isPresent();
+        OperatorAction action = actions.get(index);
+        return (drill.has(action, ActionEffect.FIXES) || drill.has(action, ActionEffect.HELPS))
+                && !(wasFixedBefore(index) && actions.subList(0, index).contains(action));
     }
 
     private boolean fixes(int index) {
@@ -77,47 +68,103 @@ final class ActionEvaluator {
                         > completed.get(index).began());
     }
 
-    private EvaluatedAction evaluate(int index) {
+    private Optional<ActionHarm.Harm> harm(int index) {
+        return harms.of(index, fixes(index) || isRecommended(index));
+    }
+
+    /// The action that gets the credit for the repair, or -1. That's the one that removed the cause for good, unless
+    /// customers were no better off after it: then it's the one that made up for that.
+    private int repair() {
+        int first = actions.size();
+        while (first > 0 && wasFixedBefore(first)) {
+            first--;
+        }
+        Optional<UserJourney> broken = Optional.empty();
+        for (int index = first; fixed && index < actions.size(); index++) {
+            int at = index;
+            Optional<ActionHarm.Harm> harm = harm(index);
+            boolean mends = broken.filter(it -> measures.reaches(at, it)
+                            && measures.after(at, it)
+                                    .filter(after -> after.bad() >= 3)
+                                    .isEmpty())
+                    .isPresent();
+            if (harm.isEmpty()
+                    && !fellShort(index)
+                    && (index == first
+                            || mends
+                            || (broken.isEmpty() && drill.has(actions.get(index), ActionEffect.FIXES)))) {
+                return index;
+            }
+            broken = index == first ? harm.map(ActionHarm.Harm::journey) : broken;
+        }
+        return -1;
+    }
+
+    /// Whether a setting moved in the right direction without helping, and was changed again.
+    private boolean fellShort(int index) {
+        OperatorAction action = actions.get(index);
+        return action.verb() == ActionType.SET
+                && drill.has(action, ActionEffect.FIXES)
+                && isNoBetter(index)
+                && actions.stream().skip(index + 1L).anyMatch(later -> EvaluatedAction.undoes(later, List.of(action)));
+    }
+
+    private boolean isNoBetter(int index) {
+        return measures.after(index, shift.watched())
+                        .filter(after -> after.bad() >= 2)
+                        .isPresent()
+                && !measures.halved(index);
+    }
+
+    private EvaluatedAction evaluate(int index, int repair) {
         OperatorAction action = actions.get(index);
         Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
+        Optional<ActionHarm.Harm> harm = harm(index);
         if (damage.isPresent()) {
             return measured(index, Outcome.HARMED, damage.get());
+        } else if (harm.isPresent()) {
+            return harmful(index, harm.get(), remedy.filter(_ -> !wasFixedBefore(index)));
+        } else if (index == repair) {
+            String done =
+                    fixes(index) || isRecommended(index) ? "That removed the cause." : "That completed the repair.";
+            return measured(index, Outcome.FIXED, done + says(remedy, ActionEffect.FIXES));
+        } else if (action.verb() == ActionType.REFUND) {
+            return measured(
+                    index, Outcome.TIDIED, "That paid back everybody who had been charged too much until then.");
+        } else if (fellShort(index)) {
+            return measured(index, Outcome.NOTHING, "That was the right setting, but this value didn't help.");
         }
-        boolean recommended = isRecommended(index);
-        if (fixes(index)) {
-            return fixing(index, remedy);
-        }
-        Optional<EvaluatedAction> harm = recommended ? Optional.empty() : harm(index, remedy);
-        return harm.orElseGet(() -> harmless(index, remedy, recommended));
+        return fixes(index) ? unconfirmed(index) : harmless(index, remedy, isRecommended(index));
     }
 
-    private EvaluatedAction fixing(int index, Optional<AuthoredActionOutcome> remedy) {
-        boolean stayed = IntStream.rangeClosed(index + 1, actions.size()).allMatch(this::wasFixedBefore);
-        if (fixed && stayed) {
-            return measured(index, Outcome.FIXED, "That removed the cause." + says(remedy, ActionEffect.FIXES));
+    private EvaluatedAction unconfirmed(int index) {
+        String why;
+        if (!IntStream.rangeClosed(index + 1, actions.size()).allMatch(this::wasFixedBefore)) {
+            why = "you undid it later.";
+        } else if (isNoBetter(index)) {
+            why = "customers were no better off.";
+        } else {
+            why = "the shop hadn't been healthy for long enough when the drill ended.";
         }
-        return measured(
-                index,
-                Outcome.TIDIED,
-                stayed
-                        ? "That addressed the cause, but the shop hadn't been healthy for long enough when the drill ended."
-                        : "That addressed the cause, but you undid it later.");
+        return measured(index, Outcome.TIDIED, "That addressed the cause, but " + why);
     }
 
     private EvaluatedAction harmless(int index, Optional<AuthoredActionOutcome> remedy, boolean recommended) {
         CustomerImpact.Count before = measures.before(index, shift.watched());
-        Optional<CustomerImpact.Count> after = measures.after(index);
+        Optional<CustomerImpact.Count> after = measures.after(index, shift.watched());
         boolean hurting = before.bad() >= 2;
-        boolean better = hurting
-                && after.filter(it -> 2 * it.percent() < before.percent()).isPresent();
+        boolean better = measures.halved(index);
         boolean gone = wasFixedBefore(index);
         Optional<AuthoredActionOutcome> known = remedy.filter(_ -> !gone);
         OperatorAction action = actions.get(index);
         // Some repairs take two steps, such as a rollback and then a restart or a refund.
         boolean completes = gone && hurting && (action.verb() == ActionType.RESTART || action.verb() == ActionType.RUN);
         boolean own = gone ? (completes || recommended) && !followsRelief(index) : recommended || !followsRelief(index);
-        if (better && own && !known.map(AuthoredActionOutcome::effect).equals(Optional.of(ActionEffect.NOTHING))) {
+        if (better
+                && own
+                && measures.reaches(index, shift.watched())
+                && !known.map(AuthoredActionOutcome::effect).equals(Optional.of(ActionEffect.NOTHING))) {
             return improving(index, known);
         }
         if (hurting
@@ -144,7 +191,7 @@ final class ActionEvaluator {
         if (!hurting) {
             return "That didn't remove the cause.";
         }
-        if (measures.after(index).isEmpty()) {
+        if (measures.after(index, shift.watched()).isEmpty()) {
             return "That didn't remove the cause, and you moved on before its effect could be measured.";
         }
         return better
@@ -163,7 +210,7 @@ final class ActionEvaluator {
     private EvaluatedAction improving(int index, Optional<AuthoredActionOutcome> known) {
         int from = completed.get(index).ended() + OnCallShift.SETTLING;
         int percent = measures.before(index, shift.watched()).percent();
-        Optional<Integer> back = IntStream.rangeClosed(from + OnCallShift.WINDOW, measures.next(index))
+        Optional<Integer> back = IntStream.rangeClosed(from + OnCallShift.WINDOW, measures.next(index, shift.watched()))
                 .filter(end -> shift.isTroubled(shift.watched(), end))
                 .filter(end -> 2
                                 * impact.of(shift.watched(), end - measures.window(), end)
@@ -189,34 +236,16 @@ final class ActionEvaluator {
                         : "That helped." + says(known, ActionEffect.HELPS));
     }
 
-    private Optional<EvaluatedAction> harm(int index, Optional<AuthoredActionOutcome> remedy) {
-        CompletedAction current = completed.get(index);
-        boolean expected =
-                remedy.filter(it -> it.effect() == ActionEffect.HURTS).isPresent();
-        if (!expected && !RISKY.contains(current.action().verb())) {
-            return Optional.empty();
-        }
-        int to = Math.max(current.ended() + 1, Math.min(current.ended() + OnCallShift.SETTLING, measures.next(index)));
-        for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
-            CustomerImpact.Count during = impact.of(journey, current.began(), to);
-            CustomerImpact.Count before = measures.before(index, journey);
-            // An error rate that the fault has already reached isn't blamed on the action.
-            int usual = journey == shift.watched() && !expected && !wasFixedBefore(index)
-                    ? measures.worst(journey, current.began())
-                    : before.percent();
-            boolean proven = journey == shift.watched() && remedy.isPresent() && !expected && !wasFixedBefore(index);
-            if (!proven && during.bad() >= 3 && during.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE)) {
-                String note = "It made things worse: " + DebriefPhrases.share(journey, during) + ".";
-                return Optional.of(new EvaluatedAction(
-                        current,
-                        Outcome.HARMED,
-                        journey,
-                        percent(before),
-                        percent(during),
-                        note + says(remedy.filter(_ -> !wasFixedBefore(index)), ActionEffect.HURTS)));
-            }
-        }
-        return Optional.empty();
+    private EvaluatedAction harmful(int index, ActionHarm.Harm harm, Optional<AuthoredActionOutcome> remedy) {
+        String note = "It made things worse: " + DebriefPhrases.share(harm.journey(), harm.count())
+                + (harm.lasting() ? " afterward." : ".");
+        return new EvaluatedAction(
+                completed.get(index),
+                Outcome.HARMED,
+                harm.journey(),
+                percent(harm.before()),
+                percent(harm.count()),
+                note + says(remedy, ActionEffect.HURTS));
     }
 
     private static String says(Optional<AuthoredActionOutcome> remedy, ActionEffect effect) {
@@ -235,7 +264,7 @@ final class ActionEvaluator {
                 outcome,
                 shift.watched(),
                 percent(measures.before(index, shift.watched())),
-                measures.after(index).map(CustomerImpact.Count::percent),
+                measures.after(index, shift.watched()).map(CustomerImpact.Count::percent),
                 (note + cost(index)).strip());
     }
 
@@ -246,8 +275,11 @@ final class ActionEvaluator {
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
             CustomerImpact.Count during = impact.of(journey, current.began(), current.ended());
             CustomerImpact.Count before = measures.before(index, journey);
-            boolean rose = before.all() > 0 && during.percent() >= before.percent() + WORSE;
-            if (during.bad() >= 3 && RISKY.contains(current.action().verb()) && (rose || fixes(index))) {
+            boolean rose = before.all() > 0 && during.percent() >= before.percent() + ActionHarm.WORSE;
+            if (during.bad() >= 3
+                    && ActionHarm.RISKY.contains(current.action().verb())
+                    && measures.reaches(index, journey)
+                    && (rose || fixes(index))) {
                 text.append(" While it ran, ")
                         .append(DebriefPhrases.share(journey, during))
                         .append(rose ? ", up from " + before.percent() + "% just before." : ".");

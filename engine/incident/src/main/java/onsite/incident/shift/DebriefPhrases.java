@@ -70,6 +70,7 @@ public final class DebriefPhrases {
             case EMPTY_QUEUE -> "emptied";
             case INSTALL_CERTIFICATE -> "installed";
             case POINT_MONITOR -> "pointed";
+            case REFUND -> "refunded";
             case RUN -> "ran";
         };
     }

@@ -12,10 +12,12 @@ import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.Grade;
 import onsite.incident.drill.ActionEffect;
+import onsite.incident.drill.ActionType;
 import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.UserJourney;
 import onsite.incident.shift.EvaluatedAction.Outcome;
 
 /// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
@@ -84,7 +86,7 @@ public final class DrillConversation implements SessionState {
         if (signal.isPresent()) {
             heard.add(signal.get());
             askedBeforeFix |= signal.get().decides() && !outcomes.contains(Outcome.FIXED);
-            reply((drill.isFixedBy(actions) ? "This is how it looked before your fix. " : "")
+            reply((drill.isFixedOnPaper(actions) ? "This is how it looked before your fix. " : "")
                     + signal.get().says());
         } else if (!maybe.isEmpty()) {
             lines.add(new Line(false, maybe.size() == 1 ? "Do you mean this?" : "Do you mean one of these?", maybe));
@@ -95,24 +97,31 @@ public final class DrillConversation implements SessionState {
 
     private void acted(OperatorAction action) {
         lines.add(new Line(true, "I'd " + action.words() + ".", List.of()));
-        boolean gone = drill.isFixedBy(actions);
+        boolean gone = drill.isFixedOnPaper(actions);
         boolean undoes = EvaluatedAction.undoes(action, actions);
         boolean again = actions.contains(action);
         actions.add(action);
         Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
         Optional<ActionEffect> effect = remedy.map(AuthoredActionOutcome::effect);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
-        if (damage.isPresent()) {
+        if (action.verb() == ActionType.REFUND) {
+            boolean owed = drill.scenario().alert().of() == UserJourney.STATEMENT;
+            outcome(
+                    owed ? Outcome.TIDIED : Outcome.NOTHING,
+                    owed
+                            ? "Good. Everybody who has paid too much so far gets it back."
+                            : "Nobody is waiting for a refund.");
+        } else if (damage.isPresent()) {
             outcome(
                     Outcome.HARMED,
                     remedy.filter(_ -> !gone).map(AuthoredActionOutcome::says).orElse(damage.get()));
-        } else if (!gone && drill.isFixedBy(actions)) {
+        } else if (!gone && drill.isFixedOnPaper(actions)) {
             outcome(
                     Outcome.FIXED,
                     remedy.filter(it -> it.effect() == ActionEffect.FIXES)
                             .map(AuthoredActionOutcome::says)
                             .orElse("That works."));
-        } else if (gone && !drill.isFixedBy(actions)) {
+        } else if (gone && !drill.isFixedOnPaper(actions)) {
             outcome(Outcome.HARMED, "Now the problem is back.");
         } else if (gone) {
             boolean sound = undoes
@@ -241,7 +250,7 @@ public final class DrillConversation implements SessionState {
     }
 
     public DrillRating rating() {
-        boolean fixed = drill.isFixedBy(actions);
+        boolean fixed = drill.isFixedOnPaper(actions);
         boolean helped = IntStream.range(0, actions.size())
                 .anyMatch(at -> outcomes.get(at) == Outcome.HELPED
                         && actions.subList(at + 1, actions.size()).stream()
@@ -254,7 +263,8 @@ public final class DrillConversation implements SessionState {
                 Collections.frequency(outcomes, Outcome.HARMED),
                 wasted().size(),
                 false,
-                askedBeforeFix || decisive(true).isEmpty() ? 0 : EvaluatedAction.tries(outcomes));
+                askedBeforeFix || decisive(true).isEmpty() ? 0 : EvaluatedAction.tries(outcomes),
+                List.of());
     }
 
     /// Returns the unmet conditions for a strong yes, other than points.

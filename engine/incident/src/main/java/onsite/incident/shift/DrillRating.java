@@ -1,6 +1,8 @@
 package onsite.incident.shift;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
 import onsite.coach.memory.Rating;
 
 /// The inputs to a drill's rating, with a running shop or as a conversation.
@@ -13,11 +15,24 @@ import onsite.coach.memory.Rating;
 /// @param wasted the number of actions that did no lasting good, including the harmful ones
 /// @param slow whether customers waited for minutes after the candidate had the evidence
 /// @param blind if the evidence came only after the fix: the tries up to and including the fix
+/// @param lapses what the candidate neglected, as clauses that follow "you"
 public record DrillRating(
-        boolean fine, boolean fixed, boolean named, boolean proven, int harmful, int wasted, boolean slow, int blind) {
+        boolean fine,
+        boolean fixed,
+        boolean named,
+        boolean proven,
+        int harmful,
+        int wasted,
+        boolean slow,
+        int blind,
+        List<String> lapses) {
 
     /// With this many wasted actions, finding the right one was trial and error.
     static final int GUESSING = 3;
+
+    public DrillRating {
+        lapses = List.copyOf(lapses);
+    }
 
     /// The time that counts as practice: between a minute and two hours.
     public static Duration practiceTime(int seconds) {
@@ -32,14 +47,18 @@ public record DrillRating(
         if (!fine) {
             return Rating.AGAIN;
         }
-        if (!fixed || !named || !proven || isGuessing() || harmful > 1) {
+        if (!fixed || !named || !proven || isGuessing() || harmful > 1 || lapses.size() > 1) {
             return Rating.HARD;
         }
-        return harmful == 0 && wasted <= 1 && !slow && blind <= 1 ? Rating.EASY : Rating.GOOD;
+        return harmful == 0 && wasted <= 1 && !slow && blind <= 1 && lapses.isEmpty() ? Rating.EASY : Rating.GOOD;
     }
 
     /// The reason for the level.
     public String reason() {
+        return outcome() + lapses.stream().map(lapse -> " You " + lapse + ".").collect(Collectors.joining());
+    }
+
+    private String outcome() {
         if (!fine) {
             return "The incident wasn't over when you stopped.";
         }
@@ -50,7 +69,7 @@ public record DrillRating(
             return "You fixed it, but didn't name the whole cause.";
         }
         if (!proven) {
-            return "You fixed it and named the cause, but had no evidence that points to it.";
+            return "You fixed it and named the cause, but had no evidence that shows it.";
         }
         return repair() + (blind > 0 ? " The evidence came only after the fix." : "");
     }

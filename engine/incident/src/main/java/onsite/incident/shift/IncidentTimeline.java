@@ -68,10 +68,15 @@ public final class IncidentTimeline {
         if (signal.filter(IncidentSignal::decides).isEmpty()) {
             return signal.flatMap(IncidentSignal::but)
                     .map(but -> "That's a red herring. " + but)
-                    .orElse("");
+                    .orElse(shift.isInnocentChange(pin) ? "That change had nothing to do with it." : "");
+        }
+        if (pin.isChange()) {
+            return "That's the right suspect."
+                    + (evaluation.proof().isPresent()
+                            ? ""
+                            : " It takes a log line, a trace or a metric to tell it from the other changes.");
         }
         int paged = shift.paged().orElse(0);
-
         int at = pin.first().orElse(pin.visible().orElse(0));
         if (at <= OnCallShift.WINDOW || at + OnCallShift.WINDOW >= Math.min(paged, pin.second())) {
             return "That points to the cause.";

@@ -39,14 +39,21 @@ public final class OnCallShift {
     private final List<ShiftEvent> events;
     private final CustomerImpact impact;
 
-    public OnCallShift(Drill drill, List<ShiftEvent> events) {
-        this.drill = drill;
+    /// @param written as its file has it
+    public OnCallShift(Drill written, List<ShiftEvent> events) {
         this.events = List.copyOf(events);
+        drill = written.drawn(seed().orElse(0));
         impact = CustomerImpact.parse(all(ShiftEvent.Seconds.class).stream()
                 .map(ShiftEvent.Seconds::text)
                 .collect(Collectors.joining()));
     }
 
+    /// Empty for a shift of an older version.
+    public Optional<Integer> seed() {
+        return all(ShiftEvent.Begin.class).stream().findFirst().flatMap(ShiftEvent.Begin::seed);
+    }
+
+    /// As it was drawn for this shift.
     public Drill drill() {
         return drill;
     }
@@ -160,6 +167,15 @@ public final class OnCallShift {
             }
         }
         return List.copyOf(pins.values());
+    }
+
+    /// Whether a pin is a change that has no part in the incident.
+    boolean isInnocentChange(ShiftEvent.Pin pin) {
+        return pin.isChange()
+                && drill.cause().since().stream().noneMatch(id -> pin.key().endsWith(":" + id))
+                && drill.signals().stream()
+                        .noneMatch(signal ->
+                                signal.but().isEmpty() && pin.signals().contains(signal.id()));
     }
 
     /// Returns the journey that the alert monitors.

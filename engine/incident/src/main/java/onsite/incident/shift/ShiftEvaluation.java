@@ -77,14 +77,15 @@ public final class ShiftEvaluation {
                 knew().flatMap(at -> relief(at).map(action -> action.began() - at))
                                 .orElse(0)
                         >= DELAY,
-                blind());
+                blind(),
+                new ShiftLapses(shift).all());
     }
 
     /// Counts the tries up to the fix, if the evidence was pinned only afterward. A removed pin still counts as
     /// evidence.
     private int blind() {
         Optional<Integer> evidence = shift.all(ShiftEvent.Pin.class).stream()
-                .filter(pin -> signals(pin).stream().anyMatch(IncidentSignal::decides))
+                .filter(this::proves)
                 .findFirst()
                 .map(ShiftEvent::second);
         return repaired()
@@ -103,7 +104,13 @@ public final class ShiftEvaluation {
     }
 
     private Stream<ShiftEvent.Pin> proofs() {
-        return shift.pins().stream().filter(pin -> signals(pin).stream().anyMatch(IncidentSignal::decides));
+        return shift.pins().stream().filter(this::proves);
+    }
+
+    /// A change doesn't, because anybody can pin the latest ones, unless the drill has no other clue.
+    private boolean proves(ShiftEvent.Pin pin) {
+        return signals(pin).stream().anyMatch(IncidentSignal::decides)
+                && !(pin.isChange() && shift.drill().hasSymptom());
     }
 
     /// The first pin that points to the cause.
@@ -175,7 +182,12 @@ public final class ShiftEvaluation {
                     : "You fixed it, but missed the cause";
         }
         if (!rating.proven()) {
-            return "You fixed it, but pinned no evidence for the cause";
+            return !shift.pins().isEmpty() && shift.pins().stream().allMatch(ShiftEvent.Pin::isChange)
+                    ? "You fixed it, but pinned only suspects"
+                    : "You fixed it, but pinned no evidence for the cause";
+        }
+        if (!rating.lapses().isEmpty() && rating.harmful() == 0) {
+            return "You fixed it, but " + rating.lapses().getFirst().replaceFirst(", although .*", "");
         }
         return knew().map(this::hesitation)
                 .orElse(

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.exercise.KebabCaseEnum;
+import onsite.incident.drill.Evidence;
 import onsite.incident.drill.OperatorAction;
 
 /// A stored event of a drill or a capacity exercise. The names of the records and their components are part of the data
@@ -15,7 +16,9 @@ public sealed interface ShiftEvent {
     /// @param exercise such as `drill:checkout-fails`
     /// @param talk present for a conversation
     /// @param round the id of a conversation's mock round, if it has one
-    record Begin(int second, String exercise, Optional<String> talk, Optional<String> round) implements ShiftEvent {}
+    /// @param seed of a shift, for [onsite.incident.drill.Drill#drawn]; older versions drew nothing
+    record Begin(int second, String exercise, Optional<String> talk, Optional<String> round, Optional<Integer> seed)
+            implements ShiftEvent {}
 
     /// The shop is up.
     ///
@@ -53,7 +56,12 @@ public sealed interface ShiftEvent {
     /// @param visible the second at which they were clearly visible
     /// @param first for a log message, the second of its first line
     record Pin(int second, String key, String text, List<String> signals, OptionalInt visible, OptionalInt first)
-            implements ShiftEvent {}
+            implements ShiftEvent {
+        /// Whether it's an entry of the change log, which makes a suspect, but proves nothing.
+        boolean isChange() {
+            return key.startsWith(Evidence.Kind.CHANGE.id() + ":");
+        }
+    }
 
     record Unpin(int second, String key) implements ShiftEvent {}
 

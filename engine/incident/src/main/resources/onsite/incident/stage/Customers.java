@@ -38,6 +38,7 @@ final class Customers {
     private final Random random = new Random(1);
     private final AtomicInteger views = new AtomicInteger();
     private final AtomicInteger baskets = new AtomicInteger();
+    private final AtomicInteger overcharged = new AtomicInteger();
     private final Collection<Paid> awaitingMail = new ConcurrentLinkedQueue<>();
     private final Collection<Paid> awaitingStatement = new ConcurrentLinkedQueue<>();
     private Map<String, List<Object>> results = new HashMap<>();
@@ -71,6 +72,14 @@ final class Customers {
         }
         monitored = path;
         return "The monitor now checks " + path + ".";
+    }
+
+    String refund() {
+        int count = overcharged.getAndSet(0);
+        if (count == 0) {
+            throw new Supervisor.Refusal("Nobody is waiting for a refund.");
+        }
+        return "Refunded " + count + (count == 1 ? " customer." : " customers.");
     }
 
     void come() {
@@ -215,9 +224,11 @@ final class Customers {
         List<Integer> charges = companies.takeCharges(paid.order());
         int cents = charges.stream().mapToInt(Integer::intValue).sum();
         if (charges.size() > 1) {
+            overcharged.incrementAndGet();
             count("statement", "Charged more than once");
             support.warn("A customer writes: I see more than one charge for order " + paid.order());
         } else if (cents > paid.cents()) {
+            overcharged.incrementAndGet();
             count("statement", "Charged more than the price on the page");
             support.warn(
                     "A customer writes: order %s cost %d cents on the page, but you charged %d"

@@ -92,6 +92,7 @@ public final class Supervisor {
             case "diagnose" -> servers.diagnose(with.get(0), with.get(1));
             case "limit" -> balancer.limit(with.get(0), Boolean.parseBoolean(with.get(1)));
             case "monitor" -> customers.monitor(with.get(0));
+            case "refund" -> customers.refund();
             case "renew" -> companies.renew();
             case "cancel" -> administrator.cancel(with.get(0));
             case "jobs" -> administrator.jobs();

@@ -10,21 +10,30 @@ import java.util.function.IntFunction;
 import onsite.exercise.Slug;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
+import onsite.incident.drill.RootCause;
 
 /// Writes down a shift of `checkout-fails`, with six checkouts and three page views a second.
 final class Recording {
 
     static final DrillCatalog DRILLS = DrillCatalog.read(Path.of("../../content"));
 
+    static final String OVERCHARGING = "buy=6/0/0,statement=6/2/0";
+
     private final List<ShiftEvent> events = new ArrayList<>();
     private int now;
+    private String slug = "checkout-fails";
 
     static Drill drill(String slug) {
         return Objects.requireNonNull(DRILLS.drills().get(new Slug(slug)));
     }
 
-    /// Until the pager has rung.
+    /// Until the pager has rung, and customers have been told.
     static Recording paged() {
+        return silent().tell("buy");
+    }
+
+    /// Until the pager has rung.
+    static Recording silent() {
         return new Recording()
                 .add(at -> new ShiftEvent.Ready(at, OptionalInt.of(53880)))
                 .pass(30, 0)
@@ -43,16 +52,54 @@ final class Recording {
     }
 
     Recording pass(int seconds, int failing, int failingPages) {
-        now += seconds;
-        return add(at -> new ShiftEvent.Seconds(
-                at, ("browse=3/" + failingPages + "/0,buy=6/" + failing + "/0;").repeat(seconds)));
+        return pass(seconds, "browse=3/" + failingPages + "/0,buy=6/" + failing + "/0");
     }
 
     /// Takes four seconds, with these failures.
     Recording act(String words, int failing, int failingPages) {
+        return act(words, 4, "browse=3/" + failingPages + "/0,buy=6/" + failing + "/0");
+    }
+
+    /// A shift of another drill, in which a third of the charges are too high.
+    static Recording overcharging(String slug, Optional<Integer> seed) {
+        var shift = new Recording();
+        shift.slug = slug;
+        return shift.add(at -> new ShiftEvent.Begin(at, slug, Optional.empty(), Optional.empty(), seed))
+                .pass(30, "buy=6/0/0,statement=6/0/0")
+                .pass(15, OVERCHARGING)
+                .add(at -> new ShiftEvent.Page(at, "Charges are too high."));
+    }
+
+    Recording pass(int seconds, String counts) {
+        now += seconds;
+        return add(at -> new ShiftEvent.Seconds(at, (counts + ";").repeat(seconds)));
+    }
+
+    Recording act(String words, int seconds, String counts) {
         return add(at -> new ShiftEvent.Action(at, Optional.of(words)))
-                .pass(4, failing, failingPages)
+                .pass(seconds, counts)
                 .add(at -> new ShiftEvent.Done(at, Optional.empty()));
+    }
+
+    Recording tell(String about) {
+        return add(at -> new ShiftEvent.Tell(at, "Sorry.", List.of(about), OptionalInt.empty()));
+    }
+
+    Recording pinChange(String id, String... signals) {
+        return add(at -> new ShiftEvent.Pin(
+                at, "change::" + id, id, List.of(signals), OptionalInt.empty(), OptionalInt.empty()));
+    }
+
+    /// Names the cause as the drill's file does.
+    ShiftEvaluation diagnosed() {
+        RootCause cause = drill(slug).cause();
+        add(at -> new ShiftEvent.End(at, ShiftEvent.Ending.STOPPED));
+        add(at -> new ShiftEvent.Cause(
+                at,
+                cause.where().getFirst().id(),
+                cause.what().getFirst().id(),
+                cause.since().getFirst()));
+        return new ShiftEvaluation(shift());
     }
 
     Recording fix() {
@@ -75,6 +122,6 @@ final class Recording {
     }
 
     OnCallShift shift() {
-        return new OnCallShift(drill("checkout-fails"), events);
+        return new OnCallShift(drill(slug), events);
     }
 }

@@ -1,0 +1,81 @@
+package onsite.incident.shift;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import onsite.incident.drill.ActionEffect;
+import onsite.incident.drill.ActionType;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.UserJourney;
+
+/// Finds the customers that an action harmed, by the action's index.
+///
+/// @param actions of the whole shift
+record ActionHarm(OnCallShift shift, List<OperatorAction> actions, ActionErrorRates rates) {
+    /// The rise in the error rate, in percentage points, that counts as harm.
+    static final int WORSE = 25;
+
+    private static final int WORSE_AS_EXPECTED = 10;
+
+    /// An incident can get worse by itself, so only these are blamed when that happens.
+    static final Set<ActionType> RISKY = Set.of(
+            ActionType.ROLL_BACK,
+            ActionType.DEPLOY,
+            ActionType.RESTART,
+            ActionType.TAKE_OUT,
+            ActionType.SET,
+            ActionType.RUN);
+
+    /// @param lasting whether it went on after the action had settled
+    record Harm(UserJourney journey, CustomerImpact.Count before, CustomerImpact.Count count, boolean lasting) {}
+
+    /// @param needed whether the action is a repair, which isn't blamed for the downtime that it takes
+    Optional<Harm> of(int index, boolean needed) {
+        boolean expected = shift.drill().has(actions.get(index), ActionEffect.HURTS);
+        List<UserJourney> journeys = UserJourney.OF_CUSTOMERS.stream()
+                .filter(it -> expected || rates.reaches(index, it))
+                .toList();
+        return journeys.stream()
+                .flatMap(journey -> afterward(index, journey).stream())
+                .findFirst()
+                .or(() -> journeys.stream()
+                        .filter(_ -> expected
+                                || (!needed && RISKY.contains(actions.get(index).verb())))
+                        .flatMap(journey -> meanwhile(index, journey, expected).stream())
+                        .findFirst());
+    }
+
+    private boolean isCauseGone(int index) {
+        return shift.drill().isFixedBy(actions.subList(0, index));
+    }
+
+    /// While the cause is there, the alert's journey gets worse by itself, unless a mitigation held it back.
+    private Optional<Harm> afterward(int index, UserJourney journey) {
+        boolean undoes = EvaluatedAction.undoes(actions.get(index), actions.subList(0, index));
+        boolean steady = undoes || isCauseGone(index);
+        if (!(undoes || RISKY.contains(actions.get(index).verb())) || (journey == shift.watched() && !steady)) {
+            return Optional.empty();
+        }
+        CustomerImpact.Count before = rates.before(index, journey);
+        return rates.after(index, journey)
+                .filter(after -> after.bad() >= 3 && after.percent() >= before.percent() + WORSE)
+                .map(after -> new Harm(journey, before, after, true));
+    }
+
+    private Optional<Harm> meanwhile(int index, UserJourney journey, boolean expected) {
+        Drill drill = shift.drill();
+        boolean faulty = journey == shift.watched() && !expected && !isCauseGone(index);
+        CustomerImpact.Count before = rates.before(index, journey);
+        CustomerImpact.Count during = rates.during(index, journey);
+        // An error rate that the fault has already reached isn't blamed on the action.
+        int usual = faulty
+                ? rates.worst(journey, shift.completedActions().get(index).began())
+                : before.percent();
+        boolean provenHarmless = faulty && drill.remedy(actions.get(index)).isPresent();
+        return Optional.of(new Harm(journey, before, during, false))
+                .filter(_ -> !provenHarmless
+                        && during.bad() >= 3
+                        && during.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE));
+    }
+}
