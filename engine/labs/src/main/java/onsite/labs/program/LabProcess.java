@@ -39,6 +39,9 @@ public final class LabProcess implements AutoCloseable {
     private static final int ACTIONS_MAX = 20_000;
     private static final long RENEWAL_NANOS = 100_000_000;
 
+    /// A round trip to the process costs about as much as this many calls.
+    private static final int CALLS_PER_BATCH = 2;
+
     /// The limits for one batch of calls. The drivers detect most infinite loops sooner, and report the line.
     private static final RunLimits ALLOWANCE =
             new RunLimits(Duration.ofSeconds(4), Duration.ofSeconds(8), LabCompiler.MEMORY_BYTES, 16 << 20, 4);
@@ -71,6 +74,7 @@ public final class LabProcess implements AutoCloseable {
     private @Nullable Driver process;
     private long renewed;
     private long calls;
+    private long batches;
     private long earlierCpuNanos;
 
     private LabProcess(ExecutionSlot slot, LabSource source, StdioProgram built) {
@@ -83,6 +87,16 @@ public final class LabProcess implements AutoCloseable {
     public static LabProcess of(ExecutionSlot slot, LabSource source)
             throws IOException, InterruptedException, CodeRejectedException {
         return new LabProcess(slot, source, LabCompiler.of(slot, source));
+    }
+
+    /// The numbers in its code, in ascending order.
+    public List<Integer> constants() {
+        return ConstantScanner.of(source);
+    }
+
+    /// A deterministic estimate of the work so far, in calls, with a surcharge for each round trip.
+    public long effort() {
+        return calls + CALLS_PER_BATCH * batches;
     }
 
     /// The number of calls handled so far.
@@ -153,6 +167,7 @@ public final class LabProcess implements AutoCloseable {
                 run.did(actions(running.lines, run));
             }
             calls += asked.size();
+            batches++;
         } catch (IOException _) {
             String how = how(running);
             if (asked.size() == 1) {

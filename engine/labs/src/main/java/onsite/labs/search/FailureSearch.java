@@ -2,29 +2,40 @@ package onsite.labs.search;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import onsite.labs.program.CodeRejectedException;
 import onsite.labs.program.LabProcess;
 import onsite.labs.world.LabRules;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 import onsite.labs.world.StoryScript;
 
-/// Searches for a failing run: first without faults, then with variations of known failing stories, and then at random.
+/// Searches for a failing run: first without faults, then with variations of known failing stories, then at random,
+/// and last with [Probe]s that are aimed at this program. Those depend on the program, so they aren't counted.
 public final class FailureSearch {
-    private static final int SIZES = LabRules.SIZE_MAX - LabRules.SIZE_MIN + 1;
-
     /// The number of stories without injected faults: one of each size.
-    public static final int CALM = SIZES;
+    public static final int CALM = LabRules.SIZES;
+
+    /// One random story in this many is played again as a probe.
+    private static final int PROBED = 8;
+
+    /// The probes for the program's constants may add the [effort][LabProcess#effort] so far divided by this.
+    private static final int BEYOND_SHARE = 3;
+
+    /// Enough for a story with a thousand requests, in stages whose search takes less than compiling.
+    private static final int BEYOND_MIN = 20_000;
 
     /// A program that needs more CPU time than this for every 1,000 stories gets no verdict.
     private static final Duration CPU_MAX = Duration.ofMinutes(2);
@@ -50,6 +61,8 @@ public final class FailureSearch {
     private final Plan plan;
     private final IntConsumer progress;
     private final Map<String, Double> habits = new TreeMap<>();
+    private final ProbeGenerator generator;
+    private final List<Probe> probes = new ArrayList<>();
     private Optional<SimulatedRun> simplest = Optional.empty();
     private int passed;
     private int undecided;
@@ -61,11 +74,12 @@ public final class FailureSearch {
         this.program = program;
         this.plan = plan;
         this.progress = progress;
+        this.generator = new ProbeGenerator(rules, random(0, CALM));
     }
 
     /// The number of stories that passed before the first failure.
     public int passed() {
-        return passed;
+        return simplest.isPresent() ? Math.min(passed, plan.total(rules) - 1) : passed;
     }
 
     /// The number of passed stories on which a checker gave up.
@@ -81,14 +95,41 @@ public final class FailureSearch {
     /// Runs the search, and returns the simplest of the first failing runs.
     public Optional<SimulatedRun> run()
             throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
-        play(CALM, this::calm);
-        play(rules.settings().variations() * plan.known().size(), this::varied);
-        play(plan.stories(), this::atRandom);
+        play(CALM, this::calm, this::ended);
+        play(rules.settings().variations() * plan.known().size(), this::varied, this::ended);
+        int before = passed;
+        play(plan.stories(), this::atRandom, run -> {
+            ended(run);
+            if (simplest.isEmpty() && probes.size() * PROBED < passed - before) {
+                generator.repeating(run).ifPresent(probes::add);
+            }
+        });
+        if (plan.stories() > 0 && simplest.isEmpty() && !tooSlow) {
+            long budget = Math.max(BEYOND_MIN, program.effort() / BEYOND_SHARE);
+            probe(probes, Long.MAX_VALUE);
+            probe(generator.beyond(program.constants()), program.effort() + budget);
+        }
         return simplest;
     }
 
+    /// Plays probes side by side, so that the short ones finish first. They can be far longer than the stories that
+    /// the simulation's limits are made for, so running into one of those isn't a mistake.
+    private void probe(List<Probe> all, long effortMax)
+            throws IOException, InterruptedException, CodeRejectedException {
+        BooleanSupplier givesUp = () -> simplest.isPresent() || program.effort() > effortMax;
+        try {
+            play(all.size(), number -> SimulatedRun.of(rules, all.get(number), givesUp), run -> {
+                if (!run.isExhausted() && run.mistake().isPresent()) {
+                    simplest = Optional.of(run);
+                }
+            });
+        } catch (LabProcess.Halted _) {
+            // Time and memory are such limits, too.
+        }
+    }
+
     /// Plays `count` runs. After a failure, those in progress still finish, because a simpler one shrinks faster.
-    private void play(int count, IntFunction<SimulatedRun> each)
+    private void play(int count, IntFunction<SimulatedRun> each, Consumer<SimulatedRun> ended)
             throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
         Iterator<SimulatedRun> runs = new Iterator<>() {
             private int number;
@@ -104,7 +145,7 @@ public final class FailureSearch {
             }
         };
         try {
-            program.play(runs, this::ended);
+            program.play(runs, ended);
         } catch (LabProcess.Halted halted) {
             if (simplest.isEmpty()) { // otherwise, we already know a mistake
                 throw halted;
@@ -148,7 +189,7 @@ public final class FailureSearch {
 
     private SimulatedRun atRandom(int number) {
         StoryRandom random = random(2, number);
-        Story story = rules.story(random, LabRules.SIZE_MIN + number % SIZES);
+        Story story = rules.story(random, LabRules.SIZE_MIN + number % LabRules.SIZES);
         Optional<Consumer<StoryScript>> director = rules.director(random);
         if (director.isPresent()) {
             var little = new RandomFaultInjector(rules, random, random.oneIn(3) ? 2 : 0, habits);

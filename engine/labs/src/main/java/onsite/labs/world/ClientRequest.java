@@ -46,6 +46,11 @@ public record ClientRequest(int at, int client, String server, String method, Li
         return of(at, client, server, method, otherArguments);
     }
 
+    /// Returns another request from the same client to the same server.
+    public ClientRequest calling(String otherMethod, Object... otherArguments) {
+        return of(at, client, server, otherMethod, otherArguments);
+    }
+
     public ClientRequest at(int time) {
         return new ClientRequest(Math.max(1, time), client, server, method, arguments);
     }

@@ -16,6 +16,9 @@ final class FaultInjector {
     /// The crashes that were [requested][ClientRequest#RESTART]. They aren't among the story's faults.
     final List<Fault> restarts = new ArrayList<>();
 
+    /// Empty once its fault has been injected.
+    Optional<Probe> probe = Optional.empty();
+
     private final SimulatedRun run;
     private final Optional<RandomFaultInjector> chaos;
     private final Optional<StorageCrashInjector> powerCuts;
@@ -29,7 +32,10 @@ final class FaultInjector {
     /// Gives the fault injectors a chance to strike before an action.
     void before(SimulatedServer server, ServerAction action) {
         int now = run.now();
-        if (chaos.isEmpty()) {
+        if (probe.isPresent() && now < run.calmSince() && probe.get().isTriggeredBy(action)) {
+            probe.get().faults(run, server).forEach(this::add);
+            probe = Optional.empty();
+        } else if (chaos.isEmpty()) {
             habits.merge(action.family(), 1, Integer::sum);
         } else if (now < run.calmSince() && powerCuts.isPresent()) {
             powerCuts.get().strike(now, server, action).forEach(this::add);

@@ -11,6 +11,10 @@ public interface LabRules {
     int SIZE_MIN = 2;
 
     int SIZE_MAX = 13;
+    int SIZES = SIZE_MAX - SIZE_MIN + 1;
+
+    /// The longest wait in labs whose statement says "any length of time".
+    int DAY_MILLIS = 24 * 60 * 60 * 1_000;
 
     /// Generates a story with random requests. It may have faults of its own, and [RandomFaultInjector] adds more.
     ///
@@ -39,6 +43,28 @@ public interface LabRules {
     /// @param earlier the finished requests of all clients, in the order in which they ended
     default Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         return Optional.of(planned);
+    }
+
+    /// Returns the requests that another client may send while this planned one is under way: a copy, if the statement
+    /// allows it, and others that reveal its effect. A fault follows the first response, in case it came too early.
+    default List<ClientRequest> repeats(ClientRequest first) {
+        return List.of();
+    }
+
+    /// Whether a [Probe] may crash this server.
+    default boolean mayCrash(String server) {
+        return settings().faults().contains(Fault.Kind.CRASH);
+    }
+
+    /// Returns stories that go just past a number in the candidate's code, in case it's the size of a window, a block
+    /// or a batch. Returns none if the statement doesn't allow that many, or if they'd take too long.
+    default List<Probe> beyond(int limit) {
+        return List.of();
+    }
+
+    /// The largest number in the candidate's code that this story's longest pause may be stretched past.
+    default int waitMillisMax(Story story) {
+        return 0;
     }
 
     /// Whether to add a [StateSnapshot] of the server to [SimulatedRun#snapshots] after this call. That slows the

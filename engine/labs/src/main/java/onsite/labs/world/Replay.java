@@ -34,6 +34,9 @@ public record Replay(
 
     public static final int UNDER_WAY = -2;
 
+    /// The JSON of a larger disk is too long to show in one piece.
+    public static final int DISK_CHARACTERS_MAX = 100;
+
     /// A client request, with its outcome.
     ///
     /// @param address the client address passed to the handler
@@ -117,7 +120,10 @@ public record Replay(
             CRASH,
             /// Follows a crash, once per lost write. Target: the file. Text: the saved and the total bytes,
             /// separated by a space.
-            LOSS
+            LOSS,
+            /// Follows a crash, once per file, if they don't all fit into its text. Target: the file. Text: its size
+            /// and its end, separated by a space.
+            FILE
         }
     }
 

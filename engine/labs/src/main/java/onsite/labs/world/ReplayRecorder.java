@@ -12,6 +12,7 @@ import java.util.Optional;
 final class ReplayRecorder {
     private static final int ENTRIES_MAX = 3_000;
     private static final int TEXT_MAX = 300;
+    private static final int FILES_MAX = 30;
 
     /// The total limit for field values, so that a replay still fits into an export.
     private static final int KNOWN_CHARACTERS_MAX = 1 << 20;
@@ -138,7 +139,21 @@ final class ReplayRecorder {
 
     void crashed(SimulatedServer server, int now, int until) {
         if (on) {
-            add(now, server.name, Replay.Event.Kind.CRASH, "" + until, JsonValues.json(server.disk.content()));
+            Map<String, String> files = server.disk.content();
+            String json = JsonValues.json(files);
+            add(now, server.name, Replay.Event.Kind.CRASH, "" + until, json);
+            if (json.length() > Replay.DISK_CHARACTERS_MAX) {
+                files.entrySet().stream().limit(FILES_MAX).forEach(file -> {
+                    String text = file.getValue().stripTrailing();
+                    String end = text.substring(Math.max(0, text.length() - TEXT_MAX + 10));
+                    add(
+                            now,
+                            server.name,
+                            Replay.Event.Kind.FILE,
+                            file.getKey(),
+                            file.getValue().length() + " " + end);
+                });
+            }
         }
     }
 

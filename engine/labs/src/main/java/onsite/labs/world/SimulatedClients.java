@@ -122,7 +122,7 @@ final class SimulatedClients {
             run.strikes.restart(request.server(), () -> next(request.client()));
             return;
         }
-        String address = "c" + request.client() + "." + asked.merge(request.client(), 1, Integer::sum);
+        String address = Probe.address(request.client(), asked.merge(request.client(), 1, Integer::sum));
         var client = new Waiting(request, run.now(), position++);
         waiting.put(address, client);
         send(address, client);

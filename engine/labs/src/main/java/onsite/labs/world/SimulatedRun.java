@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ public final class SimulatedRun {
     private final SimulatedNetwork network = new SimulatedNetwork(this);
     private final List<StateSnapshot> memories = new ArrayList<>();
     private Optional<RuleViolation> failure = Optional.empty();
+    private BooleanSupplier givesUp = () -> false;
     private boolean undecided;
     private int calls;
 
@@ -70,6 +72,16 @@ public final class SimulatedRun {
                 rules, new Story(servers, seed, List.of(), List.of(), List.of()), Optional.of(chaos), false);
         run.clients.expectMore(true);
         director.accept(new StoryScript(run));
+        return run;
+    }
+
+    /// Starts the run of a probe.
+    ///
+    /// @param givesUp polled between calls; ends the run as [exhausted][#isExhausted]
+    public static SimulatedRun of(LabRules rules, Probe probe, BooleanSupplier givesUp) {
+        var run = of(rules, probe.story());
+        run.strikes.probe = Optional.of(probe);
+        run.givesUp = givesUp;
         return run;
     }
 
@@ -177,6 +189,13 @@ public final class SimulatedRun {
         return rules.isFair(recordedStory()) ? failure.or(() -> rules.wrong(this)) : Optional.empty();
     }
 
+    /// Whether the run may have ended at one of the simulation's limits on calls and bytes.
+    public boolean isExhausted() {
+        // The drivers report their limit of 1 MiB like an exception, with a line.
+        return failure.filter(it -> it.line() == 0 || it.sentence().contains("MiB"))
+                .isPresent();
+    }
+
     public boolean isUndecided() {
         return undecided;
     }
@@ -187,7 +206,7 @@ public final class SimulatedRun {
 
     /// Whether the server has to report its fields after this call.
     public boolean needsFields(HandlerCall call) {
-        return isShown() || rules.inspects(call);
+        return (isShown() && recording.fullAt() == Fault.FOREVER) || rules.inspects(call);
     }
 
     /// Counts the servers' actions by [category][ServerAction#family]. Only counted without [RandomFaultInjector].
@@ -199,7 +218,7 @@ public final class SimulatedRun {
     public Optional<HandlerCall> next() {
         while (cluster.waiting().isEmpty() && failure.isEmpty() && !clients.areDone()) {
             agenda.advance();
-            if (agenda.size() > EVENTS_MAX || calls > CALLS_MAX) {
+            if (agenda.size() > EVENTS_MAX || calls > CALLS_MAX || givesUp.getAsBoolean()) {
                 fail("Messages or timers keep multiplying.", 0);
             }
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -15,6 +16,7 @@ import onsite.labs.world.JsonValues;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedNetwork;
 import onsite.labs.world.SimulatedRun;
@@ -25,10 +27,36 @@ import onsite.labs.world.StoryRandom;
 /// The saga lab: customers book [TripChecker]s at one server, which orders the parts from three [TripVendor]s.
 public record TripSagaRules(int stage) implements LabRules {
     private static final int RECOVERY = 5_000;
+    private static final int TRIPS_MAX = 1_024;
 
     @Override
     public Story story(StoryRandom random, int size) {
         return new TripStoryGenerator(random, stage).of(size);
+    }
+
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return stage == 3 && first.is(TripChecker.BOOK) ? List.of(first) : List.of();
+    }
+
+    /// A customer asks again after more than `limit` other trips, or if that's too many, after as many milliseconds.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (stage < 3 || limit > DAY_MILLIS) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        var rome = ClientRequest.of(10, 1, TripStoryGenerator.AGENCY, TripChecker.BOOK, "Rome");
+        story.add(rome);
+        for (int i = 0; limit <= TRIPS_MAX && i <= limit; i++) {
+            story.add(rome.with("Town" + i));
+        }
+        return List.of(Probe.of(story.build(1, 1, List.of(rome.at(limit + limit / 8)))));
+    }
+
+    @Override
+    public int waitMillisMax(Story story) {
+        return stage == 1 ? 0 : DAY_MILLIS;
     }
 
     @Override

@@ -14,6 +14,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -28,6 +29,7 @@ public record DelayedJobsRules(int stage) implements LabRules {
     static final String FINISH = "finish";
     static final String FAIL = "fail";
     static final String DEAD_LETTERS = "deadLetters";
+    private static final int JOBS_MAX = 1_024;
 
     @Override
     public Story story(StoryRandom random, int size) {
@@ -38,7 +40,8 @@ public record DelayedJobsRules(int stage) implements LabRules {
     @Override
     public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         return switch (planned.method()) {
-            case CANCEL -> Optional.of(planned).filter(_ -> earlier.stream().anyMatch(it -> confirms(it, planned)));
+            case CANCEL ->
+                Optional.of(planned).filter(_ -> earlier.reversed().stream().anyMatch(it -> confirms(it, planned)));
             case FINISH, FAIL -> report(planned, earlier);
             default -> Optional.of(planned);
         };
@@ -61,6 +64,39 @@ public record DelayedJobsRules(int stage) implements LabRules {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        if (stage < 3 || first.is(DEAD_LETTERS)) {
+            return List.of();
+        }
+        ClientRequest rival = first.calling(TAKE, "w4");
+        return first.is(TAKE) ? List.of(rival) : List.of(first, first, rival);
+    }
+
+    /// More than `limit` jobs are canceled, and then the customer asks about the first one again.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (limit > JOBS_MAX) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        var first = ClientRequest.of(10, 1, ServerCrashes.SERVER, SCHEDULE, "mail-0", 0);
+        for (int i = 0; i <= limit; i++) {
+            story.add(first.with("mail-" + i, 0));
+            story.add(first.calling(CANCEL, "mail-" + i));
+        }
+        if (stage == 3) {
+            story.add(first);
+        }
+        var last = List.of(first.calling(TAKE, "w1"), first.calling(CANCEL, "mail-0"));
+        return List.of(Probe.of(story.build(1, 1, last)));
+    }
+
+    @Override
+    public int waitMillisMax(Story story) {
+        return story.faults().isEmpty() ? DAY_MILLIS : 0;
     }
 
     @Override

@@ -42,6 +42,17 @@ public record GroupChatRules(int stage) implements LabRules {
     }
 
     @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(POST) ? List.of(first, first.calling(READ)) : List.of();
+    }
+
+    /// With 15 servers, a long partition takes too many calls.
+    @Override
+    public int waitMillisMax(Story story) {
+        return isLarge() ? 0 : DAY_MILLIS;
+    }
+
+    @Override
     public LabSettings settings() {
         return LabSettings.of(isLarge() ? 84 : 500, Fault.NETWORK)
                 .recoveryMillis(SPREAD)

@@ -38,6 +38,12 @@ public record CacheRebalancingRules(int stage) implements LabRules {
         return new CacheRebalancingStoryGenerator(stage, random, size).story();
     }
 
+    /// The checks tell puts apart by their values, so a get comes instead of a copy.
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(PUT) ? List.of(first.calling(GET, first.argument(0))) : List.of();
+    }
+
     @Override
     public LabSettings settings() {
         return LabSettings.of(stage == 1 ? 400 : stage == 2 ? 100 : 200, Set.of())

@@ -53,6 +53,11 @@ public record LikeCounterRules(int stage) implements LabRules {
     }
 
     @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(LIKE) ? List.of(first, first.calling(TOTAL)) : List.of();
+    }
+
+    @Override
     public LabSettings settings() {
         return LabSettings.of(stage == 1 ? 600 : 1_500, stage == 1 ? Fault.NETWORK : Fault.NETWORK_AND_SERVERS)
                 .maySpreadRequests()

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import onsite.labs.rules.toolkit.FaultWindow;
 import onsite.labs.rules.toolkit.StoryPlayback;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
@@ -34,6 +35,12 @@ public record CacheInvalidationRules(int stage) implements LabRules {
         return stage > 1 && random.oneIn(5)
                 ? Optional.empty()
                 : Optional.of(StoryPlayback.of(new CacheInvalidationStoryGenerator(random, stage).aimed()));
+    }
+
+    /// The checks tell changes apart by their prices, so only reads repeat.
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(PRICE) || first.is(CHANGE) ? List.of(first.calling(PRICE, first.argument(0))) : List.of();
     }
 
     @Override

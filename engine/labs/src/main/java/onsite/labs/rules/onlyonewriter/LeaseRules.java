@@ -66,6 +66,17 @@ public record LeaseRules(int stage) implements LabRules {
         return (method.equals(WRITE) || method.equals(READ)) ? REPORT : LOCK;
     }
 
+    /// A worker has one request under way, so a rival or a reader comes instead of a copy.
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(READ) ? List.of() : List.of(first.calling(first.is(WRITE) ? READ : ACQUIRE));
+    }
+
+    @Override
+    public int waitMillisMax(Story story) {
+        return DAY_MILLIS;
+    }
+
     @Override
     public LabSettings settings() {
         Set<Kind> faults =

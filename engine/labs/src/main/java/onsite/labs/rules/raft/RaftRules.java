@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
@@ -58,6 +59,16 @@ public record RaftRules(int stage) implements LabRules {
         return random.oneIn(6)
                 ? Optional.empty()
                 : Optional.of(script -> new RaftStoryGenerator(stage, random, script).begin());
+    }
+
+    /// A copy of a put would be another put, which no two indexes may have.
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return switch (first.method()) {
+            case RaftRequestGenerator.PUT -> List.of(first.calling(RaftRequestGenerator.GET, first.argument(0)));
+            case RaftRequestGenerator.APPEND, RaftRequestGenerator.COMPACT -> List.of(first);
+            default -> List.of();
+        };
     }
 
     @Override

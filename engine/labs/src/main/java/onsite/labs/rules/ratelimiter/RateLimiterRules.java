@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import onsite.labs.rules.toolkit.FaultWindow;
 import onsite.labs.rules.toolkit.StoryPlayback;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -33,6 +36,7 @@ public record RateLimiterRules(int stage) implements LabRules {
     private static final int LIMIT = 10;
     private static final int SECOND = 1_000;
     private static final int RESPONSE_MAX = 500;
+    private static final int USERS_MAX = 2_048;
 
     /// How many milliseconds back the allowed requests that justify a refusal may be.
     private static final int LOOKBACK = 1_200;
@@ -54,6 +58,20 @@ public record RateLimiterRules(int stage) implements LabRules {
         return stage == 1 || random.oneIn(4)
                 ? Optional.empty()
                 : Optional.of(StoryPlayback.of(stories(random).aimed()));
+    }
+
+    /// More than `limit` other users come between a user's tenth request and the eleventh. Only a single server can be
+    /// expected to decide that many in half a second.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (stage > 1 || limit > USERS_MAX) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        IntStream.range(0, LIMIT).forEach(it -> story.request(10 + it, "n1", ALLOW, "Ann"));
+        IntStream.rangeClosed(0, limit).forEach(it -> story.request(50 + it * 500 / limit, "n1", ALLOW, "User" + it));
+        story.request(600, "n1", ALLOW, "Ann");
+        return List.of(Probe.of(story.build(1)));
     }
 
     @Override

@@ -15,6 +15,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.SimulatedService;
@@ -48,6 +49,28 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
     @Override
     public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         return Optional.of(planned.is(ORDER) ? planned.to(ServerCrashes.SERVER) : planned);
+    }
+
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(ORDER) ? List.of(first) : List.of();
+    }
+
+    @Override
+    public boolean mayCrash(String server) {
+        return stage >= (server.equals(OrderBroker.WAREHOUSE) ? 3 : 2);
+    }
+
+    @Override
+    public List<Probe> beyond(int limit) {
+        return ShippingStoryGenerator.beyond(limit, stage).map(Probe::of).stream()
+                .toList();
+    }
+
+    /// Outages have any length, but a customer clicks again within a minute.
+    @Override
+    public int waitMillisMax(Story story) {
+        return story.requests().stream().filter(it -> it.is(ORDER)).count() == 1 ? DAY_MILLIS : 0;
     }
 
     @Override

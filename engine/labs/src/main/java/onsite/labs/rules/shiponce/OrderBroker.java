@@ -19,7 +19,7 @@ public final class OrderBroker implements SimulatedService {
     /// A request for the number of messages, which stories use to keep a run going.
     static final String SIZE = "size";
 
-    private static final int ACK_MILLISECONDS_MAX = 1_000;
+    static final int ACK_MILLISECONDS_MAX = 1_000;
 
     enum Step {
         PUBLISHED,

@@ -4,6 +4,7 @@ import static onsite.labs.rules.shiponce.OrderBroker.WAREHOUSE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import onsite.labs.rules.toolkit.ScenarioSelector;
 import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
@@ -36,6 +37,8 @@ final class ShippingStoryGenerator {
 
     /// Milliseconds between the orders of a batch: enough for each one's syncs.
     private static final int SPACING = 60;
+
+    private static final int ORDERS_MAX = 5_000;
 
     private enum Scenario {
         FEW_ORDERS,
@@ -75,6 +78,36 @@ final class ShippingStoryGenerator {
         story.outlastingFaultsEnd().ifPresent(at -> story.request(at, BROKER, OrderBroker.SIZE));
         story.sortRequests();
         return story.build(2, random.storySeed());
+    }
+
+    /// Returns a story in which more than `limit` orders come between the first one and its duplicates: another
+    /// click, if that's within a minute, and in stage 3, another delivery.
+    static Optional<Story> beyond(int limit, int stage) {
+        int start = 3_000;
+        if (limit > (stage == 3 ? ORDERS_MAX : (Fault.VERY_LONG_MILLIS - start) / SPACING)) {
+            return Optional.empty();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        var first = ClientRequest.of(20, 1, SHOP, ExactlyOnceShippingRules.ORDER, "ann", "k1", "jam");
+        story.add(first);
+        for (int i = 0; i <= limit; i++) {
+            story.add(first.with("ben", "k" + i, "tea").by(2 + i % 20).at(start + 1 + i * SPACING));
+        }
+        int end = story.requests().getLast().at() + SPACING;
+        if (end < Fault.VERY_LONG_MILLIS + 1_000) {
+            story.add(first.at(end));
+        }
+        // A program that passes the other stories may need twice as long to work off the orders.
+        story.request(2 * end, 1, BROKER, OrderBroker.SIZE);
+        if (stage == 3) {
+            // The broker's restart fixes the times at which it delivers the first order again.
+            story.lose(1, start, WAREHOUSE, BROKER);
+            story.crash(start - 1, start, BROKER);
+            for (int at = start; at < end + 1_000; at += OrderBroker.ACK_MILLISECONDS_MAX) {
+                story.lose(at, at + 1, BROKER, WAREHOUSE);
+            }
+        }
+        return Optional.of(story.build(2));
     }
 
     private int gap() {

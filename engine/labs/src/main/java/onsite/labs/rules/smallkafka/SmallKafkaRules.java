@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.PossibleStatesChecker;
 import onsite.labs.rules.toolkit.ServerCrashes;
@@ -17,6 +18,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -32,6 +34,8 @@ public record SmallKafkaRules(int stage) implements LabRules {
 
     /// This many keys must use every partition. A uniform hash misses one in 2 of a million tries.
     static final int MANY_KEYS = 50;
+
+    private static final int VALUES_MAX = 1_024;
 
     @Override
     public Story story(StoryRandom random, int size) {
@@ -63,6 +67,31 @@ public record SmallKafkaRules(int stage) implements LabRules {
             }
         }
         return Optional.of(choices.get(Math.floorMod(planned.number(3), choices.size())));
+    }
+
+    /// A consumer has only one poll under way, so a new group looks for a value that isn't synced yet.
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        if (stage < 4 || first.is(POLL) || first.is(LEAVE)) {
+            return List.of();
+        }
+        return first.is(DONE) ? List.of(first) : List.of(first, first.calling(POLL, "audit", "ann"));
+    }
+
+    /// One partition gets more than `limit` values, and then a group reads them all.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (limit > VALUES_MAX) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        var poll = ClientRequest.of(10, 1, ServerCrashes.SERVER, POLL, "billing", "ann");
+        IntStream.range(0, limit + 2).forEach(it -> story.add(poll.calling(PUBLISH, "order-1", "paid-" + it)));
+        for (int read = 0; read < limit + 7; read += 5) {
+            story.add(poll);
+            story.add(poll.calling(DONE, "billing", "ann", 0, -1));
+        }
+        return List.of(Probe.of(story.build(1), Probe.address(1, limit + 1)));
     }
 
     @Override

@@ -149,6 +149,11 @@ public record PowerFailureRules(int stage) implements StoreRules {
     }
 
     @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return StoreRules.writes(first) ? List.of(first, first, first.calling("get", first.argument(0))) : List.of();
+    }
+
+    @Override
     public LabSettings settings() {
         return StoreRules.settings(stage >= 3 ? 720 : 1_200, stage == 1 ? Set.of(Kind.CRASH) : POWER_FAILURES);
     }

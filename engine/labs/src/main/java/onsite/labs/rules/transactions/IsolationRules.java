@@ -11,6 +11,7 @@ import onsite.labs.world.HandlerCall;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -30,6 +31,8 @@ public record IsolationRules(int stage) implements LabRules {
 
     /// The statement says 20 ms.
     static final int PATIENCE = 22;
+
+    private static final int COMMITS_MAX = 1_024;
 
     private boolean deletes() {
         return stage == 4;
@@ -75,8 +78,23 @@ public record IsolationRules(int stage) implements LabRules {
     @Override
     public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         boolean begun = planned.is(BEGIN)
-                || earlier.stream().anyMatch(it -> transaction(it.request()).equals(transaction(planned)));
+                || earlier.reversed().stream()
+                        .anyMatch(it -> transaction(it.request()).equals(transaction(planned)));
         return begun ? Optional.of(planned) : Optional.empty();
+    }
+
+    /// In stage 4, no transaction lives long enough to see many commits.
+    @Override
+    public List<Probe> beyond(int limit) {
+        return deletes() || limit > COMMITS_MAX
+                ? List.of()
+                : List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(limit)).beyond(limit))));
+    }
+
+    /// The statement says "minutes".
+    @Override
+    public int waitMillisMax(Story story) {
+        return deletes() ? 0 : 10 * 60_000;
     }
 
     @Override

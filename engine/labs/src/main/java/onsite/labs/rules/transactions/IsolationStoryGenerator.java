@@ -74,6 +74,19 @@ final class IsolationStoryGenerator {
         return requests;
     }
 
+    /// One transaction stays open while more than `limit` others commit: the first changes a key that it writes, and
+    /// the rest one that it reads.
+    List<ClientRequest> beyond(int limit) {
+        Deque<ClientRequest> slow = transaction(List.of("b"), List.of("a"));
+        play(List.of(transaction(List.of(), List.of("b"))), 1);
+        ask(slow.remove());
+        for (int i = 0; i <= limit; i++) {
+            play(List.of(transaction(List.of(), List.of(i == 0 ? "a" : "b"))), 1);
+        }
+        play(List.of(slow), 1);
+        return requests;
+    }
+
     /// Adds a dependency cycle: each transaction reads a key that the next one writes.
     private void ring(List<String> keys) {
         var all = new ArrayList<Deque<ClientRequest>>();

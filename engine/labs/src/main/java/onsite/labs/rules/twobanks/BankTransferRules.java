@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
@@ -23,6 +24,21 @@ public record BankTransferRules(int stage) implements LabRules {
     @Override
     public Story story(StoryRandom random, int size) {
         return new TransferStoryGenerator(random, stage).of(size);
+    }
+
+    /// A copy would be another transfer, so clients look at the balances instead.
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(Transfer.METHOD)
+                ? Transfer.of(first).banks().stream()
+                        .map(it -> first.calling(BalanceChecker.METHOD).to(it))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public int waitMillisMax(Story story) {
+        return DAY_MILLIS;
     }
 
     @Override

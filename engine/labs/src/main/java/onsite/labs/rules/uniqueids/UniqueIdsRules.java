@@ -9,14 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -40,6 +43,24 @@ public record UniqueIdsRules(int stage) implements LabRules {
     @Override
     public Story story(StoryRandom random, int size) {
         return new UniqueIdsStoryGenerator(random, isSorted()).story(size);
+    }
+
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return List.of(first);
+    }
+
+    /// Crashes a server right after the last ID of a block, and after each of the next two.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (limit > UniqueIdsStoryGenerator.IDS_MAX - 5) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        IntStream.range(0, limit + 5).forEach(_ -> story.request(10, 1, "n1", UniqueIdsStoryGenerator.NEW_ID));
+        return IntStream.rangeClosed(limit, limit + 2)
+                .mapToObj(it -> Probe.of(story.build(UniqueIdsStoryGenerator.SERVERS), Probe.address(1, it)))
+                .toList();
     }
 
     @Override

@@ -13,12 +13,12 @@ import onsite.labs.world.StoryRandom;
 final class UniqueIdsStoryGenerator {
     static final String NEW_ID = "newId";
     static final int SERVERS = 3;
+    static final int IDS_MAX = 2_000;
 
     /// The maximum clock skew, in milliseconds.
     static final int BEHIND_MAX = 3_000;
 
     private static final int CLIENTS = 16;
-    private static final int IDS_MAX = 2_000;
 
     private enum Scenario {
         FEW_IDS,

@@ -7,12 +7,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import onsite.labs.rules.toolkit.FaultWindow;
 import onsite.labs.rules.toolkit.StoryPlayback;
+import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.HandlerCall;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.SimulatedService;
@@ -35,6 +38,23 @@ public record WriteBehindRules(int stage) implements LabRules {
         return random.nextInt(3) > 0
                 ? Optional.empty()
                 : Optional.of(StoryPlayback.of(new WriteBehindStoryGenerator(random, stage).aimed()));
+    }
+
+    @Override
+    public List<ClientRequest> repeats(ClientRequest first) {
+        return first.is(VIEW) ? List.of(first, first.calling(VIEWS, first.argument(0))) : List.of();
+    }
+
+    /// The database is down for more than `limit` milliseconds. Other stories have an outage of a minute.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (stage < 3 || limit < 60_000 || limit > DAY_MILLIS) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        story.request(10, "n1", VIEW, "cats");
+        story.crash(1, limit + limit / 8, ViewCountDatabase.NAME);
+        return List.of(Probe.of(story.build(1, 1, ClientRequest.toEach(1, 1, VIEWS, "cats"))));
     }
 
     @Override

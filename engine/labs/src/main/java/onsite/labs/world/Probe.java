@@ -1,0 +1,52 @@
+package onsite.labs.world;
+
+import java.util.List;
+import java.util.Set;
+
+/// A story that's aimed at one program, with a fault that waits for the right moment. Once that has come, the fault
+/// is part of the [recorded story][SimulatedRun#recordedStory] like any other.
+///
+/// The fault hits a server right after it responds to one of the `triggers`. The server crashes, or is cut off if the
+/// stage only allows that.
+///
+/// @param triggers the [addresses][#address] of requests
+/// @param crashesAll whether the other servers crash, too
+public record Probe(Story story, Set<String> triggers, boolean crashesAll) {
+    private static final int CUT_MILLISECONDS = 1_000;
+
+    public Probe {
+        triggers = Set.copyOf(triggers);
+    }
+
+    public static Probe of(Story story, String... triggers) {
+        return new Probe(story, Set.of(triggers), false);
+    }
+
+    /// Returns the address of a client's request.
+    ///
+    /// @param number from 1
+    public static String address(int client, int number) {
+        return "c" + client + "." + number;
+    }
+
+    boolean isTriggeredBy(ServerAction action) {
+        return action.kind() == ServerAction.Kind.REPLY && triggers.contains(action.target());
+    }
+
+    /// Returns the faults that follow the server's next action.
+    List<Fault> faults(SimulatedRun run, SimulatedServer server) {
+        int now = run.now();
+        if (!run.rules.mayCrash(server.name)) {
+            return run.settings.faults().contains(Fault.Kind.CUT)
+                    ? List.of(Fault.of(Fault.Kind.CUT, now + 1, now + CUT_MILLISECONDS, 0, server.name))
+                    : List.of();
+        }
+        int back = now + StorageCrashInjector.DOWN_MILLISECONDS;
+        return run.servers().stream()
+                .filter(it -> it.equals(server.name) || (crashesAll && run.rules.mayCrash(it)))
+                .map(it -> it.equals(server.name)
+                        ? Fault.crash(now, back, it).with(server.done(now) + 1, 0)
+                        : Fault.crash(now + 1, back, it))
+                .toList();
+    }
+}

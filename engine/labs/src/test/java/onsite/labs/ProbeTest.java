@@ -1,0 +1,110 @@
+package onsite.labs;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.labs.program.LabSource;
+import onsite.labs.search.FailureSearch;
+import onsite.labs.world.Story;
+import onsite.workshop.ExecutionSlot;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Wrong programs that ordinary stories find only by luck, or never.
+class ProbeTest {
+    /// Leaves nothing to luck: only the stories without faults, one random one, and the probes.
+    private static final FailureSearch.Plan PROBES = new FailureSearch.Plan(List.of(), 1, 0);
+
+    private static Lab lab(String slug) {
+        return Objects.requireNonNull(Fixture.LABS.labs().get(new Slug(slug)));
+    }
+
+    private static String wrong(String file) throws IOException {
+        try (InputStream text = Objects.requireNonNull(ProbeTest.class.getResourceAsStream("wrong/" + file))) {
+            return new String(text.readAllBytes(), UTF_8);
+        }
+    }
+
+    private static String solution(LabStage stage) {
+        return Objects.requireNonNull(stage.solutions().get(Language.PYTHON)).text();
+    }
+
+    /// Returns the result of the search, after checking that a failing story is fair and fails again.
+    private static LabResult judged(LabStage stage, LabSource source, FailureSearch.Plan plan) throws Exception {
+        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+                var judge = LabJudge.open(slot, stage, source)) {
+            LabResult result = judge.judge(plan, JudgingListener.NONE, _ -> false);
+            if (result instanceof LabResult.Failed failed) {
+                Story story = Story.read(failed.shown().story().json());
+                assertThat(stage.rules().isFair(story)).isTrue();
+                assertThat(LabCheck.describe(judge.replay(story))).isEqualTo(failed.sentence());
+            }
+            return result;
+        }
+    }
+
+    @Test
+    void aServerCrashesRightAfterTheLastIdOfItsBlock() throws Exception {
+        Lab lab = lab("unique-ids");
+        LabSource source = lab.source(Language.PYTHON, wrong("blocks-of-100.py"));
+
+        assertThat(LabCheck.describe(judged(lab.stages().getFirst(), source, PROBES)))
+                .isEqualTo("n1 returns the ID \"n1-99\" twice.");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "power-failure, 5, GO, noop-remove-confirmed-early.go, n1 confirmed remove",
+        "power-failure, 5, GO, stale-tmp.go, n1 confirmed remove",
+        "ship-once, 3, JAVA, dedupe-window-of-1000.java, n2 ships order 1 twice",
+        "delayed-jobs, 3, PYTHON, second-cancel-confirmed-early.py, cancel"
+    })
+    void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
+        LabStage stage = lab(slug).stages().get(number - 1);
+        Optional<String> extended = Optional.of(solution(stage)).filter(_ -> language == Language.PYTHON);
+        var source = new LabSource(language, lab(slug).type(), wrong(file), extended);
+
+        assertThat(judged(stage, source, LabJudge.plan(stage)))
+                .isInstanceOfSatisfying(
+                        LabResult.Failed.class, it -> assertThat(it.sentence()).contains(sentence));
+    }
+
+    @Tag("long")
+    @Test
+    void solutionsPassWhateverNumbersTheyContain() throws Exception {
+        for (Lab lab : Fixture.LABS.labs().values()) {
+            for (LabStage stage : lab.stages()) {
+                String text = solution(stage) + "\nNUMBERS = (100, 1_000, 70_000, 2**31 - 1)\n";
+
+                assertThat(judged(stage, lab.source(Language.PYTHON, text), PROBES))
+                        .as("%s %d", lab.slug(), stage.number())
+                        .isInstanceOf(LabResult.Passed.class);
+            }
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aDiskThatOnlyAProbeFillsIsNoMistake() throws Exception {
+        Lab lab = lab("ship-once");
+        LabStage stage = lab.stages().getLast();
+        String padded = solution(stage)
+                .replace(
+                        "self.relay(self.add(",
+                        "self.world.disk.append('padding', 'x' * 3 * 1_000); self.relay(self.add(");
+
+        assertThat(padded).contains("padding");
+        assertThat(judged(stage, lab.source(Language.PYTHON, padded), PROBES)).isInstanceOf(LabResult.Passed.class);
+    }
+}
