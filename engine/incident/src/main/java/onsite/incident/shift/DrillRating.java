@@ -47,7 +47,7 @@ public record DrillRating(
         if (!fine) {
             return Rating.AGAIN;
         }
-        if (!fixed || !named || !proven || isGuessing() || harmful > 1 || lapses.size() > 1) {
+        if (!fixed || !named || !proven || isGuessing() || harmful + lapses.size() > 1) {
             return Rating.HARD;
         }
         return harmful == 0 && wasted <= 1 && !slow && blind <= 1 && lapses.isEmpty() ? Rating.EASY : Rating.GOOD;
@@ -77,7 +77,7 @@ public record DrillRating(
     private String repair() {
         String done = "You fixed it and named the cause";
         if (harmful > 0 && !isGuessing()) {
-            return done + ", but " + harmful + " of your actions did harm.";
+            return done + ", but " + (harmful == 1 ? "one" : harmful) + " of your actions did harm.";
         }
         if (slow && wasted <= 1) {
             return done + ", but customers waited for minutes after you had the evidence.";
