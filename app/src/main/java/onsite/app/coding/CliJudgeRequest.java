@@ -1,10 +1,12 @@
 package onsite.app.coding;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import onsite.app.context.CliAdapter;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
@@ -47,12 +49,14 @@ record CliJudgeRequest(
     /// Prints the verdict as soon as it is known, and the evidence once it is complete.
     ///
     /// @param reports describes a judgement; not called for a coding problem
+    /// @param home Onsite's data folder
     /// @param saver empty if it isn't stored
     /// @return the exit code
     int run(
             Grader grader,
             Function<GradedSubmission, Report> reports,
             Terminal terminal,
+            Supplier<Path> home,
             Optional<CliSubmissionSaver> saver)
             throws InterruptedException {
         var printed = new AtomicInteger();
@@ -76,6 +80,9 @@ record CliJudgeRequest(
             lines(judgement, reports, terminal.paint()).stream()
                     .skip(printed.get())
                     .forEach(terminal.out()::println);
+            text.filter(_ -> judgement.verdict() == Verdict.WRONG_ANSWER)
+                    .flatMap(it -> it.afterFailure(judgement, home))
+                    .ifPresent(advice -> terminal.out().println("\n  " + advice));
         }
         terminal.out().flush();
         saved.ifPresent(terminal.err()::println);

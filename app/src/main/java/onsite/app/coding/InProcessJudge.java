@@ -38,6 +38,7 @@ record InProcessJudge(CommandContext context, SharedProgramRunner own) implement
                     new PauseRetryingGrader(wanted, context.clock()),
                     graded -> context.report(graded, content.orElseThrow()),
                     terminal,
+                    () -> context.home().directory(),
                     Optional.ofNullable(store).map(open -> new CliSubmissionSaver(open, task, context.clock())));
         }
     }

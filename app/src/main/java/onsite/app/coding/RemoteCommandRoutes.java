@@ -103,6 +103,7 @@ public record RemoteCommandRoutes(AppContext app, CommandContext surroundings, D
                 (_, _, progress) -> judge(task, progress, output),
                 graded -> client.report(graded, app.content()),
                 client.terminal(),
+                () -> client.home().directory(),
                 Optional.of(task)
                         .filter(it -> it.saving() != CliJudgeRequest.Saving.NEVER)
                         .map(it -> new CliSubmissionSaver(app.store(), it, app.clock())));

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 
 /// Adapts an exercise that isn't a coding problem to the `start`, `judge` and `watch` commands.
@@ -81,6 +83,13 @@ public interface CliAdapter {
 
     /// Says how to go on after passing a stage, in a line or two.
     default Optional<String> next(int passed, Language language) {
+        return Optional.empty();
+    }
+
+    /// Says how to go on after a wrong answer.
+    ///
+    /// @param home Onsite's data folder
+    default Optional<String> afterFailure(Judgement judgement, Supplier<Path> home) {
         return Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import onsite.app.text.TextLayout;
+import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Event;
 
 /// Describes disk events in the storage labs.
@@ -13,6 +14,8 @@ final class DiskNarrator {
 
     /// In the lab about orders, each line of this file is a parcel.
     private static final String SHIPMENTS = "shipments";
+
+    private static final int END_MAX = 70;
 
     private DiskNarrator() {}
 
@@ -41,6 +44,32 @@ final class DiskNarrator {
                         TextLayout.cut(text, NarrativeLine.NOTE_MAX),
                         write.target(),
                         StyledText.number(number(write.text())));
+    }
+
+    /// Describes what survives a crash. A file's end matters most, because that's where writes get lost.
+    ///
+    /// @param events the crash, and those that follow it
+    static List<String> files(String server, List<Event> events) {
+        List<String> files = events.stream()
+                .filter(event -> event.kind() == Event.Kind.FILE)
+                .map(file -> {
+                    String text =
+                            afterSpace(file.text()).replaceAll(" {4,}", " … ").replace("\n", "\\n");
+                    String end = text.substring(Math.max(0, text.length() - END_MAX));
+                    String content = (end.length() < text.length() ? ", ending in \"…" : ": \"") + end + "\"";
+                    return "%s's file %s has %s%s"
+                            .formatted(server, file.target(), bytes(number(file.text())), end.isEmpty() ? "" : content);
+                })
+                .toList();
+        return !files.isEmpty()
+                ? files
+                : events.stream()
+                        .limit(1)
+                        .map(crash -> crash.text().equals("{}")
+                                ? "is empty"
+                                : "has " + TextLayout.cut(StyledText.value(crash.text()), Replay.DISK_CHARACTERS_MAX))
+                        .map(disk -> server + "'s disk " + disk)
+                        .toList();
     }
 
     /// Describes the writes that a crash lost or tore.

@@ -2,20 +2,17 @@ package onsite.app.lab;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import onsite.app.lab.NarrativeBuilder.Due;
 import onsite.app.lab.NarrativeBuilder.Span;
 import onsite.app.lab.NarrativeLine.Change;
 import onsite.app.lab.NarrativeLine.Weight;
 import onsite.app.lab.StyledText.Tone;
-import onsite.app.text.TextLayout;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 import onsite.labs.world.SimulatedNetwork;
 
 /// Narrates the faults of a story.
 record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
-    private static final int DISK_MAX = 100;
 
     /// Schedules the fault events that no [ServerHandlerStep] covers. At equal times, ends come before beginnings.
     List<Due> due() {
@@ -155,7 +152,6 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
 
     /// @param events the crash and the writes that it loses; empty if it wasn't recorded
     void crash(int at, String server, List<Replay.Event> events) {
-        Optional<String> files = events.stream().findFirst().map(Replay.Event::text);
         boolean service = replay.services().contains(server);
         NarrativeLine line = service
                 ? storyline.together(at, "down", server, "{} goes down.", "{} go down.")
@@ -163,9 +159,9 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
         line.weigh(Weight.ESSENTIAL).sayInstead(line.words().in(Tone.FAULT));
         line.changes.add(new Change(server, "", "is down"));
         DiskNarrator.losses(events).forEach(loss -> line.say(loss.in(Tone.FAULT)));
-        files.filter(_ -> !service)
-                .map(json -> json.equals("{}") ? "is empty" : "has " + TextLayout.cut(StyledText.value(json), DISK_MAX))
-                .ifPresent(disk -> line.notes.add(server + "'s disk " + disk));
+        if (!service) {
+            line.notes.addAll(DiskNarrator.files(server, events));
+        }
         storyline.end(Span.Kind.PAUSED, server, line);
         storyline.end(Span.Kind.ASKED, server, line);
         storyline.begin(Span.Kind.DOWN, server, server, line);

@@ -6,9 +6,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import onsite.app.context.CliAdapter;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.labs.Lab;
 import onsite.labs.LabCatalog;
@@ -44,5 +46,12 @@ record LabCliAdapter(ExerciseId id, String name, int stages, Lab lab, Path conte
                 .skip(1)
                 .findFirst()
                 .map(next -> "Up next: ./onsite start " + LabType.id(next).text());
+    }
+
+    @Override
+    public Optional<String> afterFailure(Judgement judgement, Supplier<Path> home) {
+        return new RecentStories(home.get())
+                .keep(judgement)
+                .map(story -> "Try a fix on this story: ./onsite lab replay " + story + " FILE");
     }
 }

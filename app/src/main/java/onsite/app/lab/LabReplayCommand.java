@@ -47,7 +47,7 @@ public final class LabReplayCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "ID",
-            description = "of a submission, as its story shows it; or a file with what judge --json printed")
+            description = "of a story, as the page or the terminal shows it; or a file with what judge --json printed")
     private String id = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "your fix")
@@ -68,7 +68,12 @@ public final class LabReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Earlier earlier = Files.isRegularFile(Path.of(id)) ? printed() : stored();
+        Earlier earlier = Files.isRegularFile(Path.of(id))
+                ? printed(Path.of(id))
+                : new RecentStories(context.home().directory())
+                        .find(id)
+                        .map(this::printed)
+                        .orElseGet(this::stored);
         TestScope story = earlier.judgement()
                 .flatMap(LabReport::story)
                 .orElseThrow(() ->
@@ -108,10 +113,9 @@ public final class LabReplayCommand implements Callable<Integer> {
         }
     }
 
-    private Earlier printed() {
+    private Earlier printed(Path saved) {
         try {
-            Judgement judgement =
-                    JudgementJson.read(new ObjectMapper().readTree(Path.of(id).toFile()));
+            Judgement judgement = JudgementJson.read(new ObjectMapper().readTree(saved.toFile()));
             return new Earlier(Optional.of(judgement), Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
             throw new BadInputException(
@@ -125,7 +129,7 @@ public final class LabReplayCommand implements Callable<Integer> {
                     .flatMap(store.journal().history()::find)
                     .orElseThrow(() -> new BadInputException("There's no submission or file "
                             + ErrorText.quoted(id)
-                            + ". The page with the story shows its ID."));
+                            + ". The page and the terminal show a story's ID."));
             return new Earlier(stored.judgement(), Optional.of(stored.submission()));
         }
     }

@@ -8,6 +8,7 @@ import onsite.app.text.DisplaySanitizer;
 /// A mutable line of a story under construction.
 final class NarrativeLine {
     static final int NOTE_MAX = 70;
+    private static final int SHORT_VALUE_MAX = 30;
 
     /// The line's importance to the reader.
     enum Weight {
@@ -90,6 +91,18 @@ final class NarrativeLine {
     NarrativeLine sayInstead(StyledText sentence) {
         sentences.clear();
         return say(sentence);
+    }
+
+    /// Drops the notes about state that is too large to read, and only counts the appends about other keys.
+    void focusOn(List<String> keys) {
+        learned.removeIf(change ->
+                change.value().length() > SHORT_VALUE_MAX || change.value().matches("\\[]|\\{}"));
+        int all = notes.size();
+        notes.removeIf(
+                note -> note.matches("(?s)\\S+ appends .*") && keys.stream().noneMatch(note::contains));
+        if (notes.size() < all) {
+            notes.add(StyledText.count(all - notes.size(), "append", "appends") + " about other keys");
+        }
     }
 
     StyledText words() {

@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.lab.NarrativeLine.Weight;
 
-/// Decides which lines of a story to collapse: first routine ones; then, if it's still long, repetitions; then whatever
-/// is far from a fault, a wrong response and the end.
+/// Decides which lines of a story to collapse: first routine ones; then, if it's still long, those about other keys
+/// than the failing one, and repetitions; then whatever is far from a fault, a wrong response and the end.
 final class NarrativeLineCollapser {
     /// A story with at most this many lines isn't folded.
     private static final int SHORT = 12;
@@ -26,6 +28,7 @@ final class NarrativeLineCollapser {
     /// How often a line may repeat, ignoring its numbers, before it's folded.
     private static final int REPEATS = 4;
 
+    private static final int KEY_LINES_MAX = 6;
     private static final int TEDIOUS = 20;
 
     /// The number of lines that expanding a fold reveals.
@@ -40,11 +43,15 @@ final class NarrativeLineCollapser {
 
     /// Groups lines into rows: a single line, or all lines of a fold.
     ///
+    /// @param keys those that the bug is about; empty to treat all alike
     /// @param unfolded the first line of a fold that the reader has expanded
-    static List<List<NarrativeLine>> rows(List<NarrativeLine> lines, OptionalInt unfolded) {
+    static List<List<NarrativeLine>> rows(List<NarrativeLine> lines, List<String> keys, OptionalInt unfolded) {
         var folds = new NarrativeLineCollapser(lines);
         if (lines.size() > SHORT) {
             folds.fold(i -> lines.get(i).weight == Weight.ROUTINE);
+        }
+        if (!keys.isEmpty()) {
+            folds.foldOtherKeys(keys);
         }
         if (folds.rows().size() > LONG) {
             folds.foldRepeats();
@@ -59,6 +66,21 @@ final class NarrativeLineCollapser {
 
     private void fold(IntPredicate which) {
         IntStream.range(0, lines.size()).filter(which).forEach(folded::set);
+    }
+
+    /// Keeps the latest lines about the keys, and the essential ones with what led up to them.
+    private void foldOtherKeys(List<String> keys) {
+        Pattern key = Pattern.compile(
+                keys.stream().map(it -> Pattern.quote('"' + it + '"')).collect(Collectors.joining("|")));
+        var kept = new BitSet();
+        lines.reversed().stream()
+                .filter(line -> key.matcher(line.words().text()).find())
+                .limit(KEY_LINES_MAX)
+                .forEach(line -> kept.set(line.number));
+        lines.stream()
+                .filter(line -> line.weight == Weight.ESSENTIAL)
+                .forEach(line -> kept.set(Math.max(0, line.number - 1), line.number + 1));
+        fold(i -> !kept.get(i));
     }
 
     /// Folds repeated lines. Near the end, only those that repeat more than [#TEDIOUS] times.

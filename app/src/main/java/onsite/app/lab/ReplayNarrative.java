@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.lab.NarrativeBuilder.Span;
 import onsite.app.lab.NarrativeLine.Change;
@@ -26,8 +28,17 @@ record ReplayNarrative(
     private static final int DETAILS_MAX = 40;
     private static final int METHODS_MAX = 3;
 
+    /// A longer story shows only what happens to the failing key, if it has one.
+    private static final int UNFOCUSED_LINES_MAX = 60;
+
     /// A fold that changes more fields doesn't list them.
     private static final int CHANGES_MAX = 3;
+
+    /// More digits than any number has: the filling of a large value. Its ends tell it from the others.
+    private static final Pattern PADDING = Pattern.compile("(\\d{5})[\\d…]{10,}(\\d{6})");
+
+    /// The first argument of a request, if it's a string.
+    private static final Pattern KEY = Pattern.compile("\\[\"([^\"]+)\"");
 
     /// One line, or a fold.
     ///
@@ -56,10 +67,15 @@ record ReplayNarrative(
     }
 
     /// @param unfolded the first line of a fold that the reader has expanded
-    static ReplayNarrative of(Replay replay, OptionalInt unfolded) {
+    static ReplayNarrative of(Replay recorded, OptionalInt unfolded) {
+        Replay replay = Replay.read(PADDING.matcher(recorded.json()).replaceAll("$1…$2"));
         ReplayNarrator narrator = ReplayNarrator.of(replay);
-        List<List<NarrativeLine>> groups =
-                NarrativeLineCollapser.rows(untilTheMistake(narrator.storyline.lines), unfolded);
+        List<NarrativeLine> told = untilTheMistake(narrator.storyline.lines);
+        List<String> keys = told.size() > UNFOCUSED_LINES_MAX ? failingKeys(replay) : List.of();
+        List<List<NarrativeLine>> groups = NarrativeLineCollapser.rows(told, keys, unfolded);
+        if (!keys.isEmpty()) {
+            told.forEach(line -> line.focusOn(keys));
+        }
         var rowOf = new ArrayList<Integer>();
         for (int row = 0; row < groups.size(); row++) {
             for (int i = 0; i < groups.get(row).size(); i++) {
@@ -73,12 +89,23 @@ record ReplayNarrative(
                 groups.stream()
                         .map(lines -> lines.size() == 1
                                 ? row(lines.getFirst(), narrator.traffic)
-                                : fold(lines, narrator.traffic))
+                                : fold(lines, narrator.traffic, keys.isEmpty()))
                         .toList(),
                 arrows(replay, narrator, rowOf),
                 narrator.storyline.spans().stream()
                         .map(it -> new Span(it.kind(), it.server(), row(rowOf, it.from()), row(rowOf, it.to())))
                         .toList());
+    }
+
+    /// The keys of the requests that show the bug, and those that its description quotes.
+    private static List<String> failingKeys(Replay replay) {
+        return replay.requests().stream()
+                .flatMap(asked -> Stream.of(KEY.matcher(asked.arguments()))
+                        .filter(Matcher::lookingAt)
+                        .map(key -> key.group(1))
+                        .filter(key -> asked.wrong() || replay.wrong().contains('"' + key + '"')))
+                .distinct()
+                .toList();
     }
 
     /// Drops the lines after the violation, which happen while the response is in flight to the client.
@@ -122,7 +149,7 @@ record ReplayNarrative(
                         .toList();
     }
 
-    private static Row fold(List<NarrativeLine> lines, MessageNarrator traffic) {
+    private static Row fold(List<NarrativeLine> lines, MessageNarrator traffic, boolean listsChanges) {
         List<Integer> messages =
                 lines.stream().flatMap(line -> line.sent.stream()).toList();
         List<String> methods =
@@ -151,7 +178,7 @@ record ReplayNarrative(
                         steps,
                         routine ? "routine" : "more",
                         parts.isEmpty() ? "" : ": " + HumanFormat.list(parts)),
-                changes.size() > CHANGES_MAX
+                changes.size() > CHANGES_MAX || !listsChanges
                         ? List.of()
                         : changes.stream().flatMap(it -> it.note().stream()).toList(),
                 List.of(),

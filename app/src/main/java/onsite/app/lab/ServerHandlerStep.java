@@ -79,7 +79,9 @@ record ServerHandlerStep(
         if (event.kind() == Event.Kind.CRASH) {
             down.add(event.server());
             turns.add(after(Cause.CRASH, event));
-        } else if (down.contains(event.server()) && event.kind() != Event.Kind.LOSS) {
+        } else if (down.contains(event.server())
+                && event.kind() != Event.Kind.LOSS
+                && event.kind() != Event.Kind.FILE) {
             turns.add(after(Cause.DOWN, event));
         } else if (event.kind() == Event.Kind.SYNC) {
             turns.add(after(Cause.SYNC, event));
@@ -136,7 +138,7 @@ record ServerHandlerStep(
                 case FULL -> DiskNarrator.refused(event);
                 case RENAME -> "renames " + event.target() + " to " + value;
                 case DELETE -> "deletes " + event.target();
-                case REPLY, REFUSE, SYNC, CRASH, LOSS -> "";
+                case REPLY, REFUSE, SYNC, CRASH, LOSS, FILE -> "";
             };
             if (!note.isEmpty() && (showsDisks || event.kind() == Event.Kind.LOG)) {
                 notes.add(server + " " + note);

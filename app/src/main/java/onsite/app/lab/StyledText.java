@@ -73,7 +73,7 @@ public record StyledText(List<Piece> pieces) {
             char next = json.charAt(at);
             if (next == '"') {
                 int end = at + 1;
-                while (end < json.length() && json.charAt(end) != '"' && json.charAt(end) != '…') {
+                while (end < json.length() && json.charAt(end) != '"' && !isGap(json, end)) {
                     end += json.charAt(end) == '\\' ? 2 : 1;
                 }
                 if (!json.startsWith("\"", end)) {
@@ -89,6 +89,13 @@ public record StyledText(List<Piece> pieces) {
             }
         }
         return text.toString();
+    }
+
+    /// An ellipsis between digits only shortens a value.
+    private static boolean isGap(String json, int at) {
+        return json.charAt(at) == '…'
+                && !json.substring(Math.max(0, at - 1), Math.min(json.length(), at + 2))
+                        .matches("\\d…\\d");
     }
 
     static String millis(int milliseconds) {

@@ -223,6 +223,46 @@ class ReplayNarrativeTest {
     }
 
     @Test
+    void aLongStoryShowsTheFailingKeyWithShortValues() {
+        var requests = new ArrayList<Replay.Asked>();
+        for (int i = 0; i < 100; i++) {
+            String arguments = "[\"key-%d\",\"%s\"]".formatted(i == 99 ? 7 : i, "1234567890".repeat(10));
+            requests.add(new Replay.Asked(
+                    "c" + i,
+                    1,
+                    "n1",
+                    "put",
+                    arguments,
+                    10 * i,
+                    10 * i + 5,
+                    CompletedRequest.Outcome.OK,
+                    "null",
+                    false,
+                    i == 99,
+                    i == 99));
+        }
+        var replay = new Replay(
+                "Wrong.", 995, 0, 0, List.of("n1"), List.of(), requests, List.of(), List.of(), List.of(), List.of());
+
+        assertThat(words(ReplayNarrative.of(replay, OptionalInt.empty())))
+                .hasSizeLessThan(10)
+                .contains("70 Client 1 sends put(\"key-7\", \"12345…567890\") to n1.")
+                .noneMatch(line -> line.contains("key-8\""));
+    }
+
+    @Test
+    void aCrashListsEachFileOfALargeDiskWithItsEnd() {
+        var crash = new Replay.Event(Replay.Event.Kind.CRASH, 5, "n1", "9", "{…}", 0, 0);
+        var log = new Replay.Event(Replay.Event.Kind.FILE, 5, "n1", "wal", "2000 " + "x".repeat(90) + "\na=1", 0, 0);
+        var spare = new Replay.Event(Replay.Event.Kind.FILE, 5, "n1", "wal.tmp", "0 ", 0, 0);
+
+        assertThat(DiskNarrator.files("n1", List.of(crash, log, spare)))
+                .containsExactly(
+                        "n1's file wal has 2,000 bytes, ending in \"…" + "x".repeat(65) + "\\na=1\"",
+                        "n1's file wal.tmp has 0 bytes");
+    }
+
+    @Test
     void valuesKeepTheirStringsAsTheyAre() {
         assertThat(StyledText.value("{\"a\":[1,\"1\",\"b,\\\":c\"]}")).isEqualTo("{a: [1, \"1\", \"b,\\\":c\"]}");
         assertThat(StyledText.value("[1,\"ab…d\",\"e\":2]")).isEqualTo("[1, \"ab…d\",\"e\":2]");
