@@ -532,4 +532,25 @@ class ReadingPagesTest {
             assertThat(reading.flatMap(Reading::vote)).contains(Grade.STRONG_NO);
         }
     }
+
+    @Test
+    void aStoryToldAgainInOneRoundIsRefusedAndNeverReachesTheReader() throws Exception {
+        String story = """
+                Last year our payouts were duplicated. I joined our ledger with the bank files and found that every \
+                duplicate followed a failover. I chose keys derived from the payout id, and duplicates fell to zero.""";
+        var second = new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("greatest-impact")), 10);
+        List<RoundPlan.Item> items = List.of(Round.BEHAVIORAL.items().getFirst(), second);
+        Round round = Round.begin(
+                new RoundPlan(Optional.empty(), 1, RoundType.BEHAVIORAL, "Stories", 20, items, OptionalDouble.empty())
+                        .withRubrics());
+        post(round.address() + "/answer", Map.of("item", "0", "text", story));
+        round.add(new MockEvent.Moved(1));
+        post(round.address() + "/answer", Map.of("item", "1", "text", "It was hard. " + story));
+
+        assertThat(page(round.address())).contains("You told me that one. Do you have another?");
+        post(round.address() + "/answer", Map.of("item", "1", "text", "I sped up our builds."));
+        assertThat(chat.request(round.finish().subject()))
+                .containsOnlyOnce(story)
+                .contains("I sped up our builds.");
+    }
 }

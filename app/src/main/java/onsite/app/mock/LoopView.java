@@ -163,7 +163,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
         begun.forEach(round -> results.put(
                 loop.loop().rounds().get(round.plan().number() - 1),
                 mock.sessions().result(round)));
-        return Optional.of(LoopDecision.of(results));
+        return Optional.of(new RepeatedStories(mock, begun).applyTo(LoopDecision.of(results)));
     }
 
     private static Round open(LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {

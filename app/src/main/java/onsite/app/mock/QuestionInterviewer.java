@@ -1,5 +1,7 @@
 package onsite.app.mock;
 
+import static java.util.function.Predicate.not;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -9,9 +11,12 @@ import onsite.app.models.TurnDecision;
 import onsite.app.reading.QuestionAnswers;
 import onsite.app.rounds.InterviewerReply;
 import onsite.app.rounds.MockEvent;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundExerciseState.Intent;
+import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 import onsite.reader.Prober;
+import onsite.reader.Retelling;
 import onsite.reader.Rubric;
 import onsite.reader.Turn;
 import onsite.reader.Turn.Probe;
@@ -23,6 +28,8 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
 
     /// Without a model, a probe may ask what the candidate has just said, so there are fewer.
     private static final int PLAIN_PROBES_MAX = 3;
+
+    private static final Probe ANOTHER = new Probe("another", Retelling.OBJECTION);
 
     /// The question's own follow-ups.
     static List<Probe> followUps(Question question) {
@@ -37,8 +44,17 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
         // A friend asks their own questions.
         Optional<InterviewerReply> reply = request.mock().hasInterviewer(request.round())
                 ? Optional.empty()
-                : Optional.of(reply(request.decide(text)));
+                : Optional.of(isRetold(text) ? InterviewerReply.NONE.asking(ANOTHER, "") : reply(request.decide(text)));
         request.add(MockEvent.Asked.typed(request.index(), text, Intent.ANSWER, reply));
+    }
+
+    private boolean isRetold(String text) {
+        List<String> told = request.round().items().subList(0, request.index()).stream()
+                .filter(each ->
+                        request.mock().question(each).filter(Story::isAskedFor).isPresent())
+                .map(RoundExerciseState::written)
+                .toList();
+        return Story.isAskedFor(question) && Retelling.repeats(text, told);
     }
 
     private InterviewerReply reply(TurnDecision decision) {
@@ -55,7 +71,8 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
 
     private Optional<Probe> next(Turn turn, boolean byModel) {
         Rubric rubric = QuestionAnswers.type(question).rubric();
-        List<Probe> asked = request.item().probes();
+        List<Probe> asked =
+                request.item().probes().stream().filter(not(ANOTHER::equals)).toList();
         Set<String> covered = new HashSet<>(turn.covered());
         request.item().covered().forEach(covered::add);
         if (!byModel) {

@@ -12,6 +12,7 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
 import onsite.exercise.interview.Level;
 import onsite.reader.Answer;
+import onsite.reader.Retelling;
 
 /// Collects the words of a finished round for a reader.
 ///
@@ -38,9 +39,9 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
                         RoundDebrief.of(mock, round).subject(),
                         round.address(),
                         level(mock, round),
-                        round.items().stream()
+                        Retelling.removedFrom(round.items().stream()
                                 .flatMap(item -> answers(mock, round, item))
-                                .toList(),
+                                .toList()),
                         false))
                 .filter(subject -> !subject.answers().isEmpty());
     }

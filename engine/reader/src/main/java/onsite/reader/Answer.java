@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The candidate's words about one question, with what a reader needs to judge them. The components are part of the
@@ -58,6 +59,15 @@ public record Answer(
     Answer followedBy(List<Exchange> more) {
         List<Exchange> all = Stream.concat(conversation.stream(), more.stream()).toList();
         return new Answer(type, title, context, notes, all, spoken, code, values);
+    }
+
+    /// Blanks the messages that repeat a story, and says so in the title.
+    Answer without(Predicate<String> repeats) {
+        List<Exchange> kept = conversation.stream()
+                .map(each -> repeats.test(each.candidate()) ? new Exchange(each.interviewer(), "") : each)
+                .toList();
+        String name = words().stream().anyMatch(repeats) ? title + " (without the story you repeated)" : title;
+        return new Answer(type, name, context, notes, kept, repeats.test(spoken) ? "" : spoken, code, values);
     }
 
     /// The candidate's messages and transcript. A quote has to come from one of them.

@@ -177,7 +177,7 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
 
     /// Adds the candidate's replies. An answer that gained words has to be read again, and confirmed again.
     ///
-    /// @param replies one for each of [#probes]; a blank one leaves its criterion missing
+    /// @param replies one for each of [#probes]; a blank or retold one leaves its criterion missing
     public Reading answered(List<String> replies) {
         List<Probe> probes = probes();
         if (replies.size() != probes.size()) {
@@ -187,14 +187,25 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
         for (int i = 0; i < probes.size(); i++) {
             Part part = next.get(probes.get(i).part());
             List<Exchange> followUps = new ArrayList<>(part.followUps());
-            followUps.add(new Exchange(probes.get(i).question(), replies.get(i).strip()));
+            String reply = retells(next, probes.get(i).part(), replies.get(i))
+                    ? ""
+                    : replies.get(i).strip();
+            followUps.add(new Exchange(probes.get(i).question(), reply));
             next.set(
                     probes.get(i).part(),
-                    replies.get(i).isBlank()
+                    reply.isBlank()
                             ? new Part(part.answer(), followUps, part.findings(), part.reader())
                             : new Part(part.answer(), followUps, Map.of(), Optional.empty()));
         }
         return settled(level, next, attempt, confirmed && replies.stream().allMatch(String::isBlank));
+    }
+
+    private static boolean retells(List<Part> parts, int part, String reply) {
+        return parts.get(part).answer().type() == AnswerType.STORY
+                && IntStream.range(0, parts.size())
+                        .filter(i -> i != part && parts.get(i).answer().type() == AnswerType.STORY)
+                        .anyMatch(i ->
+                                Retelling.repeats(reply, parts.get(i).whole().words()));
     }
 
     public Reading confirm() {

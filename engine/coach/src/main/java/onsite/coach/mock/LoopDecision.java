@@ -15,7 +15,34 @@ import onsite.exercise.interview.Grade;
 
 /// Makes the decision for a finished loop. A hire needs a vote from every round.
 public final class LoopDecision {
+    private static final int TELLINGS_MAX = 2;
+
     private LoopDecision() {}
+
+    /// Names a story that was told more than once. After three tellings, a hire becomes another interview.
+    ///
+    /// @param rounds the round number of each telling
+    public static HiringDecision withStory(HiringDecision decision, String opening, List<Integer> rounds) {
+        if (rounds.size() < 2) {
+            return decision;
+        }
+        List<String> where = rounds.stream().distinct().map(String::valueOf).toList();
+        String told = "You told the same story %s, in %s %s: “%s”"
+                .formatted(
+                        rounds.size() == 2 ? "twice" : rounds.size() + " times",
+                        where.size() == 1 ? "round" : "rounds",
+                        String.join(", ", where).replaceFirst("(.*), ", "$1 and "),
+                        opening);
+        boolean passed = decision.outcome() == Outcome.HIRE || decision.outcome() == Outcome.PASSED_SO_FAR;
+        return passed && rounds.size() > TELLINGS_MAX
+                ? new HiringDecision(
+                        Outcome.REPEAT_INTERVIEW,
+                        List.of(told, "Interviewers compare notes, and one story can't carry a hire."))
+                : new HiringDecision(
+                        decision.outcome(),
+                        Stream.concat(decision.reasons().stream(), Stream.of(told))
+                                .toList());
+    }
 
     /// @param results of the loop's rounds, in order
     public static HiringDecision of(SequencedMap<LoopRound, RoundResult> results) {

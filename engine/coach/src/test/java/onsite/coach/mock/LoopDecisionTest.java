@@ -42,4 +42,18 @@ class LoopDecisionTest {
         assertThat(decision.reasons()).containsExactly("1 of 3 rounds doesn't count.", "Every graded round was a yes.");
         assertThat(LoopDecision.of(List.of(), List.of(), 3).reasons()).containsExactly("3 of 3 rounds don't count.");
     }
+
+    @Test
+    void aStoryToldTwiceIsNamedAndOneToldThreeTimesCannotCarryAHire() {
+        HiringDecision hire = LoopDecision.of(PASSED, List.of(), 0);
+
+        HiringDecision twice = LoopDecision.withStory(hire, "Last year…", List.of(1, 4));
+        HiringDecision thrice = LoopDecision.withStory(hire, "Last year…", List.of(1, 4, 4));
+
+        assertThat(LoopDecision.withStory(hire, "Last year…", List.of(1))).isEqualTo(hire);
+        assertThat(twice.outcome()).isEqualTo(Outcome.HIRE);
+        assertThat(twice.reasons()).contains("You told the same story twice, in rounds 1 and 4: “Last year…”");
+        assertThat(thrice.outcome()).isEqualTo(Outcome.REPEAT_INTERVIEW);
+        assertThat(thrice.reasons().getFirst()).startsWith("You told the same story 3 times");
+    }
 }
