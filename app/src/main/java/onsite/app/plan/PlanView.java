@@ -109,7 +109,12 @@ public record PlanView(
     }
 
     public List<Step> steps(Plan plan, PlanDay day) {
-        return day.date().equals(plan.from()) ? today : TodaysList.steps(day.sessions(), exercises);
+        return day.date().equals(plan.from())
+                ? today
+                : TodaysList.without(
+                        today,
+                        TodaysList.steps(day.sessions(), exercises),
+                        day.date().equals(plan.from().plusDays(1)));
     }
 
     /// The lessons, by the step that each comes before.

@@ -196,9 +196,11 @@ public final class TodayPages implements Routes {
     }
 
     private String tomorrow(UserContext user, StoredInterviewTarget target, LocalDate today) {
-        List<String> titles = lists.of(user).planned(target, today.plusDays(1)).stream()
-                .map(Step::title)
-                .toList();
+        TodaysList list = lists.of(user);
+        List<String> titles =
+                TodaysList.without(list.open().toList(), list.planned(target, today.plusDays(1)), true).stream()
+                        .map(Step::title)
+                        .toList();
         return switch (titles.size()) {
             case 0 -> "";
             case 1, 2 -> "Tomorrow: " + String.join(" and ", titles) + ".";

@@ -235,6 +235,19 @@ public final class TodaysList {
                 : List.of();
     }
 
+    /// A later day's steps, without those on today's list. The list is fixed, but the plan changes during the day, and
+    /// may move one of them.
+    ///
+    /// @param isTomorrow on days after that, a review may be due again
+    static List<Step> without(List<Step> today, List<Step> later, boolean isTomorrow) {
+        return later.stream()
+                .filter(step -> step.exercises().isEmpty()
+                        || step.kind().equals(PracticeSuggester.CARDS)
+                        || !(isTomorrow || step.kind().equals(StudySession.Kind.NEW.id()))
+                        || today.stream().noneMatch(each -> each.exercises().equals(step.exercises())))
+                .toList();
+    }
+
     static List<Step> steps(List<StudySession> sessions, ExerciseRegistry exercises) {
         return sessions.stream().map(session -> step(session, exercises)).toList();
     }
