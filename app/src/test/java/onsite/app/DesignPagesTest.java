@@ -17,6 +17,7 @@ import onsite.app.reading.ScriptedReader;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.MockEventCodec;
 import onsite.app.rounds.MockRoundHistory;
+import onsite.app.rounds.RoundPlan;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.MockEventLog;
 import onsite.app.store.SessionEventLog.StoredEvent;
@@ -26,6 +27,7 @@ import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.terminal.Terminal;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -240,5 +242,18 @@ class DesignPagesTest {
                     .contains("class=\"canvas\"")
                     .doesNotContain("class=\"complaint\"");
         }
+    }
+
+    @Test
+    void theClockShowsTheMinutesThatTheRoundListed() throws Exception {
+        SessionId round = SessionId.next(new Random(2));
+        RoundPlan plan = RoundPlan.single(RoundType.DESIGN, ExerciseId.of("design:url-shortener"), 60);
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            MockEventCodec.append(store.journal().sessions(), round, plan.withRubrics(), Instant.now());
+        }
+
+        String room = post("/design/url-shortener?round=" + round.text(), Map.of());
+
+        assertThat(api.get(room).body()).contains("data-most=\"3600\"");
     }
 }

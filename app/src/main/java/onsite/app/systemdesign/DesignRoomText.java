@@ -34,10 +34,7 @@ record DesignRoomText(DesignRoomView room) {
         }
         List<String> parts = new ArrayList<>();
         parts.add("Step: %s. %d of %d minutes used."
-                .formatted(
-                        now.step().label(),
-                        room.usedSeconds() / 60,
-                        now.interview().minutes()));
+                .formatted(now.step().label(), room.usedSeconds() / 60, room.minutes()));
         parts.add("The problem: " + now.interview().problem());
         parts.add(list("Confirmed", room.confirmed().stream()));
         parts.addAll(

@@ -22,12 +22,14 @@ import onsite.exercise.interview.RoundType;
 
 /// The view model of a design interview in progress.
 ///
+/// @param minutes on the clock
 /// @param more whether the round has another question after this interview
 /// @param remarks that a language model made in an older interview, each placed after `turn` lines
 public record DesignRoomView(
         AppContext app,
         Session<DesignEvent, DesignSession> session,
         DiagramEditorView board,
+        int minutes,
         boolean more,
         List<StoredRemark> remarks) {
     private static final int STEP_MINUTES = 5;

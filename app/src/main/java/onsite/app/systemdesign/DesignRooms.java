@@ -49,7 +49,13 @@ public final class DesignRooms implements RoomAnswerSource {
     public Optional<Snapshot> snapshot(UserContext user, String address) {
         return find(user, address).map(session -> {
             DesignSession now = session.state();
-            var room = new DesignRoomView(app, session, DiagramEditorView.of(now, ""), false, List.of());
+            var room = new DesignRoomView(
+                    app,
+                    session,
+                    DiagramEditorView.of(now, ""),
+                    DesignSessionType.minutes(user, session),
+                    false,
+                    List.of());
             return new Snapshot(
                     DesignTurns.request(now, ""),
                     now.lines().stream()

@@ -132,6 +132,16 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 .flatMap(it -> RoundState.of(user.journal().sessions().of(it)));
     }
 
+    /// The time that the interview's mock round allows for it, which in a loop is the company's.
+    static int minutes(UserContext user, Session<DesignEvent, DesignSession> session) {
+        return round(user, session.state().mockRound()).stream()
+                .flatMap(round -> round.items().stream())
+                .filter(item -> item.room().equals(session.address()))
+                .map(item -> item.plan().minutes())
+                .findFirst()
+                .orElse(session.state().interview().minutes());
+    }
+
     private static String summary(DesignSession over) {
         String points = over.storedPoints();
         return over.isRepair() ? "A repair" : points.matches("0?") ? "The debrief" : points + " of " + Scorecard.MOST;
@@ -155,7 +165,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
         app.understanding().prepare();
         var remarks = StoredRemark.of(user.journal(), "design/" + session.id().text());
         var board = DiagramEditorView.of(session.state(), at);
-        var room = new DesignRoomView(app, session, board, more, remarks);
+        var room = new DesignRoomView(app, session, board, minutes(user, session), more, remarks);
         RequestGuard.allowRecording(request);
         app.show(request, "systemdesign/room", session.state().interview().title(), Section.PRACTICE, room);
     }

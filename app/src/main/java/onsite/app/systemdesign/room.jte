@@ -16,7 +16,7 @@
     <li class="${stage.done() ? "done" : null}" aria-current="${stage.current() ? "step" : null}"><span>@if(stage.done())${Icons.of("check")}@endif${stage.step().label()}</span><progress max="1" value="${stage.done() ? "1" : "0"}" aria-label="${stage.step().label()}, ${stage.minutes()} minutes"></progress></li>
     @endfor
   </ol>
-  <p class="clock left" role="timer" data-seconds="${view.usedSeconds()}" data-most="${60L * now.interview().minutes()}" data-ticking="true"><strong class="time"></strong> <span class="unit">left</span></p>
+  <p class="clock left" role="timer" data-seconds="${view.usedSeconds()}" data-most="${60L * view.minutes()}" data-ticking="true"><strong class="time"></strong> <span class="unit">left</span></p>
   <form method="post" action="${view.address()}/end" data-wait="Measuring…"><button aria-label="End interview"><span>End<span class="wide-only"> interview</span></span></button></form>
 </header>
 `, content = @`

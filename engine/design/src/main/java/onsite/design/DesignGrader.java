@@ -44,16 +44,19 @@ final class DesignGrader {
             rows.add(new PredictionScorer(over, drawing.get()).row());
         }
         rows.add(measured.cost());
-        // If the design can't handle the normal peak, report that first.
-        Optional<Flaw> weakest = rows.stream()
+        // An outage, at the peak or else in a fault, matters more than any points, and no praise comes before it.
+        Optional<Flaw> outage = rows.stream()
+                .flatMap(
+                        row -> row.flaw().filter(flaw -> row.topic() == Topic.PEAK || measured.isOutage(flaw)).stream())
+                .findFirst();
+        Optional<Flaw> weakest = outage.or(() -> rows.stream()
                 .filter(row -> row.flaw().isPresent())
-                .min(Comparator.comparing((Row row) -> row.topic() != Topic.PEAK)
-                        .thenComparingInt(row -> row.points() - row.most())
+                .min(Comparator.comparingInt((Row row) -> row.points() - row.most())
                         .thenComparing(Row::topic))
-                .flatMap(Row::flaw);
+                .flatMap(Row::flaw));
         List<String> headline = new ArrayList<>();
         rows.stream()
-                .filter(row -> row.points() == row.most())
+                .filter(row -> outage.isEmpty() && row.points() == row.most())
                 .map(Row::topic)
                 .min(Comparator.naturalOrder())
                 .map(this::praise)
@@ -135,17 +138,17 @@ final class DesignGrader {
                 all.size() - wrong.size(),
                 all.size(),
                 measured,
-                wrong.stream()
-                        .findFirst()
-                        .map(first -> new Flaw(
-                                first.close()
+                Flaw.first(wrong.stream()
+                        .map(grade -> new Flaw(
+                                grade.close()
                                         ? "You didn't show how you got an estimate."
-                                        : first.written().isPresent()
+                                        : grade.written().isPresent()
                                                 ? "An estimate was far off."
                                                 : "You left out an estimate.",
-                                mistake(first),
+                                mistake(grade),
                                 "Estimate the load and the storage of two other systems on paper.",
-                                over.drawingBegan())));
+                                over.drawingBegan()))
+                        .toList()));
     }
 
     /// Lists each wrong estimate with its calculation, then the skipped ones in one sentence.

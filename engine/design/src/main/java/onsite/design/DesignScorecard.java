@@ -2,10 +2,12 @@ package onsite.design;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.Scorecard;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
 
 /// An interview's score, out of 20. The design has to work first; then every point comes from a measurement. Words go
 /// to a reader instead: see [DesignAnswers].
@@ -61,8 +63,30 @@ public record DesignScorecard(
     /// @param advice what to do next time
     /// @param dive the deep dive that the design has to survive; empty for other flaws
     public record Flaw(String headline, String measured, String advice, Instant at, Optional<DeepDiveQuestion> dive) {
+        private static final Map<String, String> PLURALS = Map.of(
+                "One of your predictions was off.", "# of your predictions were off.",
+                "You skipped a prediction.", "You skipped # predictions.",
+                "You skipped a fault.", "You skipped both faults.",
+                "An estimate was far off.", "# estimates were far off.",
+                "You left out an estimate.", "You left out # estimates.",
+                "You didn't show how you got an estimate.", "You didn't show how you got # estimates.");
+
         Flaw(String headline, String measured, String advice, Instant at) {
             this(headline, measured, advice, at, Optional.empty());
+        }
+
+        /// The first of a row's flaws, with a headline that counts those of its kind.
+        static Optional<Flaw> first(List<Flaw> flaws) {
+            return flaws.stream().findFirst().map(first -> {
+                long count = flaws.stream()
+                        .filter(each -> each.headline.equals(first.headline))
+                        .count();
+                String plural = PLURALS.getOrDefault(first.headline, first.headline)
+                        .replace("#", count == 2 ? "two" : count == 3 ? "three" : String.valueOf(count));
+                return count == 1
+                        ? first
+                        : new Flaw(HumanFormat.capitalize(plural), first.measured, first.advice, first.at, first.dive);
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package onsite.design;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,13 +106,16 @@ final class MeasurementScorer {
                 flaws.add(flaw);
             }
         }
+        flaws.sort(Comparator.comparing(flaw -> !isOutage(flaw)));
         int most = 2 * interview.faults().size();
-        return new Row(
-                Topic.FAULTS,
-                most - 2 * flaws.size(),
-                most,
-                String.join("\n", sentences),
-                flaws.stream().findFirst());
+        return new Row(Topic.FAULTS, most - 2 * flaws.size(), most, String.join("\n", sentences), Flaw.first(flaws));
+    }
+
+    /// Whether the design failed a fault that was run, rather than skipped.
+    boolean isOutage(Flaw flaw) {
+        return flaw.dive()
+                .filter(dive -> over.measured().containsKey(dive.id()))
+                .isPresent();
     }
 
     /// Describes a deep dive's result, as the flaw to report if the design failed it.

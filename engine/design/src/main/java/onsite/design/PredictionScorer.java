@@ -42,7 +42,7 @@ final class PredictionScorer {
                 surprises.isEmpty()
                         ? "You predicted both faults and the first bottleneck."
                         : surprises.stream().map(Flaw::measured).collect(Collectors.joining("\n")),
-                surprises.stream().findFirst());
+                Flaw.first(surprises));
     }
 
     private Optional<Flaw> surprise(DeepDiveQuestion dive) {

@@ -74,8 +74,8 @@ class DesignDiscussionTest {
                 .startsWith("The cache dies.")
                 .contains("Tell me what");
         assertThat(dive.conversation().getLast())
-                .isEqualTo(
-                        new Exchange("With your fix in place, what happens to one request?", "So I added replicas."));
+                .isEqualTo(new Exchange(
+                        "Take one request. What should happen to it, step by step?", "So I added replicas."));
         assertThat(dive.context())
                 .contains("200,000 new links a day", "Simulated: It held.", "changed it to", "machines: 5");
         assertThat(answers().getLast().title()).isEqualTo("Deep dive: hot link");

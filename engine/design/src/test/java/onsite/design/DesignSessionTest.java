@@ -139,7 +139,7 @@ class DesignSessionTest {
         }
         DeepDiveQuestion dive = candidate.now().current().orElseThrow();
         candidate.says("Random codes never collide.");
-        assertThat(candidate.heard()).isEqualTo("With your fix in place, what happens to one request?");
+        assertThat(candidate.heard()).isEqualTo("Take one request. What should happen to it, step by step?");
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
         assertThat(candidate.says("There are so many.").heard()).isEqualTo("What does that cost you?");
         assertThat(candidate.says("Nothing.").heard()).isEqualTo("Noted. Go on.");

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -122,7 +124,7 @@ class MarksTest {
                 .ends();
         assertThat(marks.points(Topic.FAULTS)).isZero();
         assertThat(marks.points(Topic.PREDICTIONS)).isZero();
-        assertThat(marks.headline()).contains("You skipped a fault.");
+        assertThat(marks.headline()).contains("You skipped both faults.");
     }
 
     @Test
@@ -238,5 +240,40 @@ class MarksTest {
                 .contains(
                         "In this system, one machine of Web serves %s/s. It has 40, and every request reaches it once."
                                 .formatted(Quantity.of(one)));
+    }
+
+    @Test
+    void anOutageIsTheHeadlineAndTheWeakestMomentWhateverElseCostPoints() {
+        DesignScorecard marks = marks("booking-system", """
+                entry: lb
+                components:
+                  lb: {kind: balancer, machines: 2, calls: [api]}
+                  api:
+                    kind: service
+                    machines: 12
+                    calls:
+                      - {to: cache, for: calendar, timeout: 50ms, fallback: db}
+                      - {to: db, for: book}
+                      - {to: db, for: price}
+                      - {to: queue, for: book, wait: false}
+                  cache: {kind: cache, machines: 5, misses: [db]}
+                  db: {kind: database, machines: 6}
+                  queue: {kind: queue, machines: 2, calls: [worker]}
+                  worker: {kind: worker, machines: 10, calls: [{to: provider, timeout: 5s, retries: 3, key: true}]}
+                  provider: {kind: external}
+                """);
+
+        DesignScorecard.Flaw weakest = marks.weakest().orElseThrow();
+        assertThat(weakest.dive().map(DeepDiveQuestion::id)).contains("price-upload");
+        assertThat(marks.headline()).containsExactly(weakest.headline());
+    }
+
+    @Test
+    void aHeadlineCountsTheWrongPredictions() {
+        var off = new DesignScorecard.Flaw("One of your predictions was off.", "", "", Instant.EPOCH);
+        var skipped = new DesignScorecard.Flaw("You skipped a prediction.", "", "", Instant.EPOCH);
+
+        assertThat(DesignScorecard.Flaw.first(List.of(off, off, skipped)).map(DesignScorecard.Flaw::headline))
+                .contains("Two of your predictions were off.");
     }
 }

@@ -24,11 +24,11 @@ class RecordedInterviewsTest {
                     senior | 20 | Strong yes | Your design survived every fault.
                     simple | 19 | Strong yes | Your design survived every fault. You drew before asking enough questions.
                     staff | 19 | Strong yes | Your design survived every fault. One of your predictions was off.
-                    repaired | 16 | Yes | You fixed your design until it survived every fault. One of your predictions was off.
-                    few-words | 15 | Yes | Your estimates were right. One link took down all the others.
-                    junior | 14 | Yes | Your design survived every fault. One of your predictions was off.
+                    repaired | 16 | Yes | You fixed your design until it survived every fault. Two of your predictions were off.
+                    few-words | 15 | Yes | One link took down all the others.
+                    junior | 14 | Yes | Your design survived every fault. Three of your predictions were off.
                     rate-limiter-repaired | 18 | Strong yes | You fixed your design until it survived every fault. You drew before asking enough questions.
-                    search-with-prefixes | 18 | Strong yes | Your design survived every fault. One of your predictions was off.
+                    search-with-prefixes | 18 | Strong yes | Your design survived every fault. Two of your predictions were off.
                     plain-feed | 19 | Strong yes | Your design survived every fault. One of your predictions was off.
                     stock-feed | 0 | Strong no | You guessed the load.
                     stock-video | 1 | Strong no | You guessed the load.
