@@ -152,7 +152,10 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
                 .map(stated -> "Are you sure it's " + BigO.of(stated) + "? Go through your loops again." + size())
                 .or(() -> Optional.of("Right. Can you do better?")
                         .filter(_ ->
-                                accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0));
+                                accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0))
+                .or(() -> ComplexityClass.of(costs.space())
+                        .filter(stated -> item.rubrics() && accepted.needsMoreSpaceThan(stated))
+                        .map(stated -> "Are you sure it's " + BigO.of(stated) + " space? Look at what you store."));
     }
 
     TargetComplexity goal() {

@@ -35,6 +35,7 @@ import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
@@ -286,7 +287,8 @@ public final class RoundScorer {
                                 item.at(each.seq()),
                                 item.isClear(each) || new LegacyApproachRule(each.text()).namesTechnique(),
                                 item.isClear(each),
-                                ComplexityClass.of(each.costs().time())))
+                                ComplexityClass.of(each.costs().time()),
+                                ComplexityClass.of(each.costs().space()).filter(_ -> item.rubrics())))
                         .toList(),
                 attempts(item),
                 hints,
@@ -298,18 +300,31 @@ public final class RoundScorer {
         return item.submissions().stream()
                 .flatMap(sent -> judgement(sent.id())
                         .filter(each -> each.verdict() != Verdict.JUDGE_ERROR)
-                        .map(each -> attempt(item.at(sent.seq()), each))
+                        .map(each -> attempt(item.at(sent.seq()), each, space(item, each)))
                         .stream())
                 .toList();
     }
 
-    private static Attempt attempt(Duration at, Judgement judgement) {
+    /// The problem's expected space, unless the code measurably needs less or more. A measurement includes the answer,
+    /// so it only counts as more if it's above what the judge expected with the answer.
+    private Optional<ComplexityClass> space(RoundExerciseState item, Judgement judgement) {
+        Optional<MeasuredMemory> extra =
+                judgement.complexity().flatMap(MeasuredComplexity::memory).flatMap(MeasuredMemory::extra);
+        return catalog.problem(item.exercise().slug())
+                .map(problem -> problem.complexity().space())
+                .map(usual -> extra.flatMap(memory -> memory.measured()
+                                .filter(it -> it.compareTo(usual) < 0 || it.compareTo(memory.expected()) > 0))
+                        .orElse(usual));
+    }
+
+    private static Attempt attempt(Duration at, Judgement judgement, Optional<ComplexityClass> space) {
         return new Attempt(
                 at,
                 judgement.verdict(),
                 judgement.testsPassed(),
                 judgement.testsTotal(),
                 judgement.complexity().flatMap(MeasuredComplexity::measured),
+                space,
                 reason(judgement),
                 judgement.followUp());
     }

@@ -49,9 +49,16 @@ public record CodingEvidence(
     /// @param named whether it counts as an explanation of the code, if only afterward
     /// @param clear whether it also counts for the points
     /// @param time empty if they didn't say
-    public record Plan(Duration at, boolean named, boolean clear, Optional<ComplexityClass> time) {}
+    /// @param space likewise
+    public record Plan(
+            Duration at,
+            boolean named,
+            boolean clear,
+            Optional<ComplexityClass> time,
+            Optional<ComplexityClass> space) {}
 
     /// @param measured empty if the growth wasn't clear
+    /// @param space the extra space that it needs at least
     /// @param reason why it failed, if no test shows that: a compiler's message, or a broken rule
     public record Attempt(
             Duration at,
@@ -59,6 +66,7 @@ public record CodingEvidence(
             int passed,
             int tests,
             Optional<ComplexityClass> measured,
+            Optional<ComplexityClass> space,
             String reason,
             Optional<FollowUp> followUp) {
         public boolean accepted() {
@@ -68,6 +76,10 @@ public record CodingEvidence(
         /// Whether the follow-up asks for faster code.
         public boolean isSlow() {
             return followUp.filter(FollowUp::slow).isPresent();
+        }
+
+        public boolean needsMoreSpaceThan(ComplexityClass stated) {
+            return space.filter(least -> least.compareTo(stated) > 0).isPresent();
         }
 
         /// Whether the code compiled, so that the verdict says something about the candidate.

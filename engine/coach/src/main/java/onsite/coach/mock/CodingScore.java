@@ -251,10 +251,19 @@ public final class CodingScore {
                 .orElse(plans.getLast());
         boolean right =
                 last.time().filter(time -> round.goal().isRight(time, best)).isPresent();
+        Optional<ComplexityClass> space =
+                plans.reversed().stream().flatMap(plan -> plan.space().stream()).findFirst();
+        if (right && space.filter(best::needsMoreSpaceThan).isPresent()) {
+            String said = "You got the time right, but you said %s space. It takes %s."
+                    .formatted(
+                            BigO.of(space.orElseThrow()), BigO.of(best.space().orElseThrow()));
+            return new Mark("Approach", 1, 2, last.at(), said, "You misjudged the space.", advice);
+        }
         boolean unmeasured = best.isSlow() && best.measured().isEmpty();
         String takes = unmeasured ? "more than " + cost(growth) : cost(growth);
         String actual = unmeasured || best.measured().isPresent() ? "Your code takes " : "We expect ";
-        String stated = "You got the complexity right before the verdict: ";
+        String stated = "You got the " + (space.isEmpty() || space.equals(best.space()) ? "complexity" : "time")
+                + " right before the verdict: ";
         String said = last.time()
                 .map(time -> right
                         ? stated + cost(round.goal().perCall() && !unmeasured ? growth : time) + "."

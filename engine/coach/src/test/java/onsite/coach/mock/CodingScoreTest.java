@@ -31,6 +31,7 @@ class CodingScoreTest {
         private final List<Attempt> attempts = new ArrayList<>();
         private final List<Duration> hints = new ArrayList<>();
         private Questioned asked = Questioned.NONE;
+        private Optional<ComplexityClass> space = Optional.empty();
         private boolean perCall;
         private boolean read;
         private Tested tested = Tested.RIGHT;
@@ -57,7 +58,7 @@ class CodingScoreTest {
 
         Interview plans(int at, String text, ComplexityClass time) {
             boolean clear = !text.isBlank();
-            plans.add(new Plan(Duration.ofMinutes(at), clear, clear, Optional.of(time)));
+            plans.add(new Plan(Duration.ofMinutes(at), clear, clear, Optional.of(time), space));
             return this;
         }
 
@@ -68,20 +69,22 @@ class CodingScoreTest {
 
         Interview fails(int at, Verdict verdict, int passed, int tests, String reason) {
             Duration time = Duration.ofMinutes(at);
-            attempts.add(new Attempt(time, verdict, passed, tests, Optional.empty(), reason, Optional.empty()));
+            attempts.add(new Attempt(
+                    time, verdict, passed, tests, Optional.empty(), Optional.empty(), reason, Optional.empty()));
             return this;
         }
 
         Interview solves(int at, ComplexityClass measured) {
             Duration time = Duration.ofMinutes(at);
-            attempts.add(new Attempt(time, Verdict.ACCEPTED, 99, 99, Optional.of(measured), "", Optional.empty()));
+            attempts.add(new Attempt(
+                    time, Verdict.ACCEPTED, 99, 99, Optional.of(measured), Optional.of(LINEAR), "", Optional.empty()));
             return this;
         }
 
         Interview leavesOpen(int at, String question, boolean slow) {
             var followUp = Optional.of(new FollowUp(question, slow, Optional.empty()));
             Duration time = Duration.ofMinutes(at);
-            attempts.add(new Attempt(time, Verdict.ACCEPTED, 9, 9, Optional.empty(), "", followUp));
+            attempts.add(new Attempt(time, Verdict.ACCEPTED, 9, 9, Optional.empty(), Optional.empty(), "", followUp));
             return this;
         }
 
@@ -334,5 +337,20 @@ class CodingScoreTest {
     @Test
     void aPerfectRoundHasNoWeakestMoment() {
         is(planned().solves(20, LINEAR).ends(25), 20, Grade.STRONG_YES, "");
+    }
+
+    @Test
+    void claimingLessSpaceThanTheCodeNeedsCostsAPoint() {
+        Interview interview = medium();
+        interview.space = Optional.of(CONSTANT);
+
+        Scorecard score = interview
+                .plans(3, "A monotonic deque.", LINEAR)
+                .solves(20, LINEAR)
+                .ends(25);
+
+        assertThat(score.points()).isEqualTo(19);
+        assertThat(score.weakest().map(Scorecard.Mark::measured))
+                .contains("You got the time right, but you said O(1) space. It takes O(n).");
     }
 }
