@@ -231,6 +231,9 @@ class CodingRoundTest {
         began(api.form(round + "/ask", Map.of("item", "0", "text", "Two pointers if it's sorted?", "as", "explain")));
         assertThat(latest(round)).contains("That's all from me");
         assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
+        debrief(round, "yes");
+        assertThat(page(round.replace("/interview/session/", "/read/round/") + "/friend"))
+                .containsSubsequence("One more question", "Two pointers if it's sorted?");
     }
 
     @Test

@@ -15,6 +15,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
+import onsite.reader.Answer;
 
 /// The lines of an [InterviewConversation] about a coding problem.
 ///
@@ -108,7 +109,7 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
             return ClarificationTranscript.of(typed, questions, item.asked());
         }
         String reply = reactions().reply(seq, typed.text(), reactions().reaction(typed, onward));
-        // A follow-up is about another problem, so a reader would find that it doesn't match the code.
+        // A follow-up is about another problem, so a reader gets it separately.
         boolean explains = !typed.intent().asks() && typed.intent() != Intent.FOLLOW_UP;
         Role role = explains ? Role.ANSWER : Role.ASIDE;
         return List.of(
@@ -175,7 +176,7 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
         int seq = item.complexitySeq();
         String followUp = problem.interview().followUps().stream()
                 .findFirst()
-                .map(next -> "One more question: " + next.question())
+                .map(next -> Answer.FOLLOW_UP + next.question())
                 .orElse(onward);
         String stated = "My code takes " + ScriptedInterviewerReplies.costs(costs);
         String reply = sessions.accepted(item)

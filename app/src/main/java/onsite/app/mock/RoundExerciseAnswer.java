@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import onsite.app.mock.ConversationLine.Role;
 import onsite.app.reading.QuestionAnswers;
 import onsite.app.rounds.RoundExerciseState;
+import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.app.rounds.RoundState;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
@@ -17,6 +19,9 @@ import onsite.reader.Exchange;
 
 /// Turns the conversation about a question or a coding problem into an [Answer].
 record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExerciseState item) {
+    private static final String VARIANT = "\nThe interviewer's “One more question” is about a variant of the problem,"
+            + " so the reply to it doesn't describe the method or the code.";
+
     /// Empty for other exercises, and for a problem without an approach.
     Optional<Answer> answer() {
         return mock.question(item)
@@ -32,13 +37,27 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
         Exchange first = conversation.getFirst();
         conversation.set(
                 0, new Exchange(("How would you solve it?\n" + first.interviewer()).strip(), first.candidate()));
+        Optional<Exchange> followUp = followUp();
+        followUp.ifPresent(conversation::add);
         return new Answer(
                         AnswerType.APPROACH,
                         problem.name() + ": your approach",
-                        problem.statement() + notation(problem),
+                        problem.statement() + notation(problem) + (followUp.isPresent() ? VARIANT : ""),
                         Map.of(),
                         conversation)
                 .withCode(mock.submitted(item).or(() -> mock.draft(round, item)).orElse(""));
+    }
+
+    /// Whatever the candidate said after stating the complexity, with the question that it replies to.
+    private Optional<Exchange> followUp() {
+        String replies = item.asked().stream()
+                .filter(each -> each.intent() == Intent.FOLLOW_UP)
+                .map(RoundExerciseState.Asked::text)
+                .collect(Collectors.joining("\n"));
+        return InterviewConversation.of(mock, round, item).lines().stream()
+                .filter(line -> line.id().equals("follow-up") && !replies.isBlank())
+                .map(line -> new Exchange(line.words().replaceFirst("^Thanks\\. ", ""), replies))
+                .findFirst();
     }
 
     /// Without this, a reader would hold the form's short list of complexities against the candidate.

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.coach.mock.WordsVote;
 import onsite.exercise.interview.Grade;
 import onsite.reader.AnswerType;
@@ -122,7 +123,13 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
                 .min(Comparator.comparing(Assessment::vote))
                 .orElseThrow();
         if (read.vote().orElseThrow().isForHiring()) {
-            return worst.vote().isForHiring() ? "What you said holds up." : "Most of what you said holds up.";
+            if (!worst.vote().isForHiring()) {
+                return "Most of what you said holds up.";
+            }
+            if (read.assessments().stream().anyMatch(each -> !each.declined().isEmpty())) {
+                return "You didn't answer every follow-up question.";
+            }
+            return "What you said holds up.";
         }
         long failed = read.assessments().stream()
                 .filter(each -> !each.vote().isForHiring())
@@ -179,7 +186,8 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
                 read.answer().title(),
                 read.answer().isBlank()
                         ? "No answer"
-                        : read.met().size() + " of " + read.counted().size() + ": " + vote,
+                        : read.met().size() + " of "
+                                + (read.counted().size() + read.declined().size()) + ": " + vote,
                 read.vote().isForHiring(),
                 read.flags().stream()
                         .map(flag -> new Point(
@@ -196,7 +204,15 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
                 read.met().stream()
                         .map(each -> new Point(each.name(), passage(read, each.id()), "", ""))
                         .toList(),
-                read.optional().stream().map(missing).toList(),
+                Stream.concat(
+                                read.optional().stream().map(missing),
+                                read.declined().stream()
+                                        .map(question -> new Point(
+                                                "Follow-up",
+                                                Optional.empty(),
+                                                "",
+                                                "You didn't answer “" + question + "”")))
+                        .toList(),
                 followUps.stream().filter(each -> !each.candidate().isBlank()).toList());
     }
 

@@ -28,6 +28,9 @@ public record Answer(
         String spoken,
         String code,
         Map<String, String> values) {
+    /// Introduces a coding round's follow-up question.
+    public static final String FOLLOW_UP = "One more question: ";
+
     private static final String VALUE = "value-";
 
     public Answer {

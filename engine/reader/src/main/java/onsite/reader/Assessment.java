@@ -3,6 +3,8 @@ package onsite.reader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
@@ -13,11 +15,18 @@ import onsite.reader.Rubric.RedFlag;
 ///
 /// @param findings by question; a missing one is a no
 public record Assessment(Answer answer, Map<String, Finding> findings, Level level) {
+    /// A whole reply that only declines to answer.
+    private static final Pattern DECLINED = Pattern.compile(
+            "(?:(?:sorry|well|hm+|um+|honestly|pass|skip|no idea|nothing (?:else|more|to add)|that(?:.s| is) (?:all|it)"
+                    + "|(?:I.m |I am )?not sure|I (?:don.t|do not|can.t) (?:know|remember|say)(?: how(?: I.d| I would| to) do \\w+)?)\\W*+)++",
+            Pattern.CASE_INSENSITIVE);
+
     public Finding finding(String question) {
         return findings.getOrDefault(question, Finding.NO);
     }
 
-    /// A red flag is a strong no, and a missing needed criterion a no. A strong yes meets every criterion.
+    /// A red flag is a strong no, and a missing needed criterion a no. A strong yes meets every criterion, and
+    /// leaves no follow-up question unanswered.
     public Grade vote() {
         if (!flags().isEmpty()) {
             return Grade.STRONG_NO;
@@ -25,7 +34,23 @@ public record Assessment(Answer answer, Map<String, Finding> findings, Level lev
         if (needed().stream().anyMatch(each -> !each.scope())) {
             return Grade.NO;
         }
-        return met().size() == counted().size() ? Grade.STRONG_YES : Grade.YES;
+        return met().size() == counted().size() && declined().isEmpty() ? Grade.STRONG_YES : Grade.YES;
+    }
+
+    /// The follow-up questions that the candidate declined to answer. While they work on a problem or a design, not
+    /// knowing yet is normal.
+    public List<String> declined() {
+        boolean isTalk =
+                Set.of(AnswerType.STORY, AnswerType.PROJECT, AnswerType.ANSWER).contains(answer.type());
+        return answer.conversation().stream()
+                .skip(1)
+                .filter(each -> isTalk
+                        ? each.interviewer().endsWith("?")
+                                && !each.interviewer().equals(Retelling.OBJECTION)
+                        : each.interviewer().startsWith(Answer.FOLLOW_UP))
+                .filter(each -> DECLINED.matcher(each.candidate().strip()).matches())
+                .map(each -> each.interviewer().replace(Answer.FOLLOW_UP, ""))
+                .toList();
     }
 
     /// The highest level whose scope the answer has, up to the candidate's own.

@@ -119,4 +119,17 @@ class AssessmentTest {
         assertThat(new Assessment(noted, Map.of(), Level.SENIOR).advice(principle))
                 .endsWith("when you saved $1.");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            STORY | How did you learn it? | That is all. | YES
+            STORY | How did you learn it? | I'm not sure who called, but I read the ticket. | STRONG_YES
+            APPROACH | One more question: What about a stream? | I'm not sure, I don't know how I'd do that. | YES
+            APPROACH | Can you do better? | I don't know. | STRONG_YES
+            """)
+    void aStrongYesLeavesNoFollowUpUnanswered(AnswerType type, String question, String reply, Grade vote) {
+        Answer answer = Answers.answer(type, Answers.WORDS).followedBy(List.of(new Exchange(question, reply)));
+
+        assertThat(new Assessment(answer, allBut(answer), Level.SENIOR).vote()).isEqualTo(vote);
+    }
 }
