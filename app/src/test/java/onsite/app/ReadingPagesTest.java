@@ -131,6 +131,14 @@ class ReadingPagesTest {
             return round;
         }
 
+        static Round ofTwoStories() {
+            var second = new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("greatest-impact")), 10);
+            List<RoundPlan.Item> items = List.of(BEHAVIORAL.items().getFirst(), second);
+            return begin(new RoundPlan(
+                            Optional.empty(), 1, RoundType.BEHAVIORAL, "Stories", 20, items, OptionalDouble.empty())
+                    .withRubrics());
+        }
+
         static Round telling(String story) throws Exception {
             Round round = begin(BEHAVIORAL.withRubrics());
             post(round.address() + "/answer", Map.of("item", "0", "text", story));
@@ -538,11 +546,7 @@ class ReadingPagesTest {
         String story = """
                 Last year our payouts were duplicated. I joined our ledger with the bank files and found that every \
                 duplicate followed a failover. I chose keys derived from the payout id, and duplicates fell to zero.""";
-        var second = new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.question(new Slug("greatest-impact")), 10);
-        List<RoundPlan.Item> items = List.of(Round.BEHAVIORAL.items().getFirst(), second);
-        Round round = Round.begin(
-                new RoundPlan(Optional.empty(), 1, RoundType.BEHAVIORAL, "Stories", 20, items, OptionalDouble.empty())
-                        .withRubrics());
+        Round round = Round.ofTwoStories();
         post(round.address() + "/answer", Map.of("item", "0", "text", story));
         round.add(new MockEvent.Moved(1));
         post(round.address() + "/answer", Map.of("item", "1", "text", "It was hard. " + story));
@@ -552,5 +556,18 @@ class ReadingPagesTest {
         assertThat(chat.request(round.finish().subject()))
                 .containsOnlyOnce(story)
                 .contains("I sped up our builds.");
+    }
+
+    @Test
+    void probesAskForWhatAStoryLacksAndVaryFromStoryToStory() throws Exception {
+        Round round = Round.ofTwoStories();
+
+        post(round.address() + "/answer", Map.of("item", "0", "text", "I reproduced it, and errors fell to zero."));
+        assertThat(page(round.address()))
+                .contains("What was the hardest moment")
+                .doesNotContain("do yourself?");
+        round.add(new MockEvent.Moved(1));
+        post(round.address() + "/answer", Map.of("item", "1", "text", "I wrote a cache, and we saved 20 hours."));
+        assertThat(page(round.address())).contains("Did anyone else change").doesNotContain("How did it end?");
     }
 }

@@ -2,11 +2,15 @@ package onsite.app.mock;
 
 import static java.util.function.Predicate.not;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.app.models.TurnDecision;
 import onsite.app.reading.QuestionAnswers;
 import onsite.app.rounds.InterviewerReply;
@@ -18,6 +22,7 @@ import onsite.exercise.interview.Question;
 import onsite.reader.Prober;
 import onsite.reader.Retelling;
 import onsite.reader.Rubric;
+import onsite.reader.StoryCues;
 import onsite.reader.Turn;
 import onsite.reader.Turn.Probe;
 
@@ -28,6 +33,9 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
 
     /// Without a model, a probe may ask what the candidate has just said, so there are fewer.
     private static final int PLAIN_PROBES_MAX = 3;
+
+    /// A story that lacks these is always asked for them. Otherwise, the question that the loop has asked least wins.
+    private static final Set<String> ESSENTIAL = Set.of("own", "result");
 
     private static final Probe ANOTHER = new Probe("another", Retelling.OBJECTION);
 
@@ -44,7 +52,8 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
         // A friend asks their own questions.
         Optional<InterviewerReply> reply = request.mock().hasInterviewer(request.round())
                 ? Optional.empty()
-                : Optional.of(isRetold(text) ? InterviewerReply.NONE.asking(ANOTHER, "") : reply(request.decide(text)));
+                : Optional.of(
+                        isRetold(text) ? InterviewerReply.NONE.asking(ANOTHER, "") : reply(request.decide(text), text));
         request.add(MockEvent.Asked.typed(request.index(), text, Intent.ANSWER, reply));
     }
 
@@ -57,36 +66,65 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
         return Story.isAskedFor(question) && Retelling.repeats(text, told);
     }
 
-    private InterviewerReply reply(TurnDecision decision) {
+    private InterviewerReply reply(TurnDecision decision, String text) {
         Turn turn = decision.turn().orElse(Turn.NONE);
         if (turn.isQuestion() && turn.probe().isEmpty()) {
             return InterviewerReply.of(turn, "", false);
         }
         var answered = new Turn(List.of(), false, false, turn.covered(), turn.probe());
         InterviewerReply reply = InterviewerReply.of(answered, decision.failure(), false);
-        return next(turn, decision.turn().isPresent())
+        return next(turn, decision.turn().isPresent(), text)
                 .map(probe -> reply.asking(probe, decision.author(probe)))
                 .orElse(reply);
     }
 
-    private Optional<Probe> next(Turn turn, boolean byModel) {
+    private Optional<Probe> next(Turn turn, boolean byModel, String text) {
         Rubric rubric = QuestionAnswers.type(question).rubric();
         List<Probe> asked =
                 request.item().probes().stream().filter(not(ANOTHER::equals)).toList();
         Set<String> covered = new HashSet<>(turn.covered());
         request.item().covered().forEach(covered::add);
-        if (!byModel) {
-            // The question itself asks for the first criterion.
-            covered.add(rubric.criteria().getFirst().id());
+        var prober = new Prober(
+                rubric, request.mock().level(request.round()), byModel ? QUESTIONS_MAX : PLAIN_PROBES_MAX, true);
+        Stream<Probe> followUps = followUps(question).stream()
+                .filter(each -> !covered.contains(each.topic()))
+                .filter(each -> asked.stream()
+                        .noneMatch(before -> before.topic().equals(each.topic())
+                                || before.question().equals(each.question())));
+        if (asked.size() >= QUESTIONS_MAX) {
+            return Optional.empty();
         }
-        return new Prober(
-                        rubric, request.mock().level(request.round()), byModel ? QUESTIONS_MAX : PLAIN_PROBES_MAX, true)
-                .next(asked, covered, turn.probe())
-                .or(() -> followUps(question).stream()
-                        .filter(each -> asked.size() < QUESTIONS_MAX && !covered.contains(each.topic()))
-                        .filter(each -> asked.stream()
-                                .noneMatch(before -> before.topic().equals(each.topic())
-                                        || before.question().equals(each.question())))
-                        .findFirst());
+        if (byModel) {
+            return prober.next(asked, covered, turn.probe()).or(followUps::findFirst);
+        }
+        // The question itself asks for the first criterion.
+        covered.add(rubric.criteria().getFirst().id());
+        String told = Stream.concat(
+                        request.item().answers().stream().map(RoundExerciseState.Asked::text), Stream.of(text))
+                .filter(each -> !isRetold(each))
+                .collect(Collectors.joining("\n"));
+        if (Story.isAskedFor(question)) {
+            covered.addAll(StoryCues.covered(told));
+        }
+        List<Probe> heard = heard();
+        return Stream.concat(prober.remaining(asked, covered).stream(), followUps)
+                .min(Comparator.comparingInt(each ->
+                        !told.isBlank() && ESSENTIAL.contains(each.topic()) ? 0 : Collections.frequency(heard, each)));
+    }
+
+    /// The questions so far in the whole loop, or in a round of its own.
+    private List<Probe> heard() {
+        MockSessionService sessions = request.mock().sessions();
+        return request
+                .round()
+                .plan()
+                .loop()
+                .flatMap(sessions::loop)
+                .map(sessions::rounds)
+                .orElse(List.of(request.round()))
+                .stream()
+                .flatMap(round -> round.items().stream())
+                .flatMap(item -> item.probes().stream())
+                .toList();
     }
 }

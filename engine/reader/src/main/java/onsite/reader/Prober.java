@@ -1,5 +1,6 @@
 package onsite.reader;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,17 @@ public record Prober(Rubric rubric, Level level, int limit, boolean ownWords) {
                                 each.countsAt(level) && !covered.contains(each.id()) && depth(asked, each.id()) == 0)
                         .min(Comparator.comparing(each -> !each.isNeededAt(level)))
                         .map(each -> new Probe(each.id(), each.probe())));
+    }
+
+    /// The prepared probes that [#next] would still ask, in order. Questions on other topics don't use up the limit.
+    public List<Probe> remaining(List<Probe> asked, Set<String> covered) {
+        List<Probe> all = new ArrayList<>(asked);
+        all.removeIf(each -> rubric.criterion(each.topic()).isEmpty());
+        int before = all.size();
+        for (int i = before; i < limit; i++) {
+            next(all, covered, Optional.empty()).ifPresent(all::add);
+        }
+        return all.subList(before, all.size());
     }
 
     /// The model's own question, and then the prepared ones for this level.
