@@ -14,7 +14,7 @@ final class NarrativeLine {
     enum Weight {
         ROUTINE,
         NEWS,
-        /// Never folded.
+        /// Only folded if it repeats dozens of times.
         ESSENTIAL
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -50,6 +51,7 @@ final class NarrativeLineCollapser {
         if (lines.size() > SHORT) {
             folds.fold(i -> lines.get(i).weight == Weight.ROUTINE);
         }
+        folds.foldPeriodicFaults();
         if (!keys.isEmpty()) {
             folds.foldOtherKeys(keys);
         }
@@ -83,14 +85,32 @@ final class NarrativeLineCollapser {
         fold(i -> !kept.get(i));
     }
 
+    private static String shape(NarrativeLine line) {
+        return (line.words().text() + line.notes).replaceAll("\\d[\\d,]*", "");
+    }
+
+    /// Of a fault that comes again and again, only the first two times and the last one stay essential.
+    private void foldPeriodicFaults() {
+        Map<String, List<NarrativeLine>> faults = lines.stream()
+                .filter(line -> line.weight == Weight.ESSENTIAL && !line.words().has(StyledText.Tone.WRONG))
+                .collect(Collectors.groupingBy(NarrativeLineCollapser::shape));
+        for (List<NarrativeLine> same : faults.values()) {
+            if (same.size() > TEDIOUS) {
+                same.subList(2, same.size() - 1).forEach(line -> {
+                    line.weight = Weight.NEWS;
+                    folded.set(line.number);
+                });
+            }
+        }
+    }
+
     /// Folds repeated lines. Near the end, only those that repeat more than [#TEDIOUS] times.
     private void foldRepeats() {
         BitSet ending = needed(0, ENDING);
         BitSet near = needed(AROUND, 0);
         var times = new HashMap<String, Integer>();
         for (NarrativeLine line : lines) {
-            String shape = (line.words().text() + line.notes).replaceAll("\\d+", "");
-            int repeats = times.merge(shape, 1, Integer::sum);
+            int repeats = times.merge(shape(line), 1, Integer::sum);
             if ((repeats > REPEATS && !ending.get(line.number)) || (repeats > TEDIOUS && !near.get(line.number))) {
                 folded.set(line.number);
             }

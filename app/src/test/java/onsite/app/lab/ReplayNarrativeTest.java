@@ -158,6 +158,17 @@ class ReplayNarrativeTest {
     }
 
     @Test
+    void aFaultThatComesEverySecondIsFolded() {
+        Fault[] faults = IntStream.range(0, 30)
+                .mapToObj(i -> Fault.of(Kind.CLOCK, 20 + 10 * i, 25 + 10 * i, 25, "n3"))
+                .toArray(Fault[]::new);
+
+        assertThat(words(told(QUIET, List.of(LIKE), faults)))
+                .filteredOn(line -> line.contains("jumps back"))
+                .hasSize(3);
+    }
+
+    @Test
     void requestsAndFaultsAreToldWhenTheRecordingIsFull() {
         ReplayNarrative story =
                 told(new Counters(1), List.of(ClientRequest.of(900, 1, "n1", "like")), Fault.crash(950, 960, "n2"));
