@@ -125,12 +125,9 @@ final class CandidateMessageRoutes implements Routes {
 
     private static void approach(RoundExerciseRequest request) {
         Context context = request.context();
-        var costs = new Costs(stated(context, "time"), stated(context, "space"));
+        var costs = new Costs(
+                MockFormFields.text(context, "time").isEmpty() ? "" : MockFormFields.growth(context, "time"),
+                MockFormFields.text(context, "space").isEmpty() ? "" : MockFormFields.space(request));
         new CodingInterviewer(request, MockFormFields.text(context, "text")).approach(costs);
-    }
-
-    /// Empty if the candidate didn't choose one.
-    private static String stated(Context context, String name) {
-        return MockFormFields.text(context, name).isEmpty() ? "" : MockFormFields.growth(context, name);
     }
 }

@@ -1,5 +1,6 @@
 package onsite.app.mock;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +11,7 @@ import onsite.app.models.StoredRemark;
 import onsite.app.rounds.InterviewerReply;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
+import onsite.coach.evidence.ExpectedTime;
 import onsite.exercise.interview.RoundType;
 import onsite.reader.Exchange;
 import onsite.reader.Turn;
@@ -23,7 +25,7 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
     }
 
     static InterviewConversation of(MockUserContext mock, RoundState round, RoundExerciseState item) {
-        List<ConversationLine> lines = new ArrayList<>(announcement(round, item));
+        List<ConversationLine> lines = new ArrayList<>(announcement(mock, round, item));
         item.said()
                 .forEach(
                         said -> lines.add(ConversationLine.interviewer(said.seq(), "said-" + said.seq(), said.text())));
@@ -40,12 +42,17 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
 
     /// Announces the number of questions and each one's time budget, so that the candidate doesn't spend the whole
     /// round on the first.
-    private static List<ConversationLine> announcement(RoundState round, RoundExerciseState item) {
+    private static List<ConversationLine> announcement(
+            MockUserContext mock, RoundState round, RoundExerciseState item) {
         int all = round.items().size();
         String text = item.index() == 0
                 ? "I have " + all + " questions for you today. Here's the first one."
                 : item.index() + 1 == all ? "Here's my last question." : "Next question.";
-        String share = " Let's take about " + item.plan().minutes() + " minutes.";
+        long minutes = mock.problem(item)
+                .map(problem -> ExpectedTime.minutesWithin(
+                        problem.difficulty(), Duration.ofMinutes(item.plan().minutes())))
+                .orElse((long) item.plan().minutes());
+        String share = " Let's take about " + minutes + " minutes.";
         return all == 1
                 ? List.of()
                 : List.of(ConversationLine.scripted(0, "announcement", text + share)

@@ -65,6 +65,15 @@ final class MockFormFields {
                         "Choose a " + name + " complexity: " + ComplexityClass.notations() + "."));
     }
 
+    /// Like [#growth], or the problem's own variable, such as `amount`.
+    static String space(RoundExerciseRequest request) {
+        return request.mock()
+                .problem(request.item())
+                .flatMap(problem -> problem.complexity().spaceFactor())
+                .filter(text(request.context(), "space")::equals)
+                .orElseGet(() -> growth(request.context(), "space"));
+    }
+
     static Submission submission(RoundExerciseState item, Language language, String source) {
         try {
             return Submission.of(item.exercise().slug(), language, source);

@@ -69,7 +69,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
 
     private static MockEvent complexity(RoundExerciseRequest request) {
         String time = MockFormFields.growth(request.context(), "time");
-        return new MockEvent.Complexity(request.index(), time, MockFormFields.growth(request.context(), "space"));
+        return new MockEvent.Complexity(request.index(), time, MockFormFields.space(request));
     }
 
     private static MockEvent notes(RoundExerciseRequest request) {

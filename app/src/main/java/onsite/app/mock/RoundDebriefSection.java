@@ -79,7 +79,10 @@ public record RoundDebriefSection(
         strong.add((goal.perCall() ? "That takes %s and O(%s) space." : "That takes %s time and O(%s) space.")
                         .formatted(
                                 goal.words(goal.total()),
-                                HumanFormat.growth(problem.complexity().space()))
+                                problem.complexity()
+                                        .spaceFactor()
+                                        .orElse(HumanFormat.growth(
+                                                problem.complexity().space())))
                 + (goal.perCall() ? "" : HumanFormat.aboutN(size)));
         return strong;
     }

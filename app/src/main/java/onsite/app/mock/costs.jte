@@ -9,6 +9,8 @@
   <select id="${prefix}-${name}" name="${name}" required="${required}">
     <option value="">—</option>
     @for(var growth : coding.growths())<option value="${growth.notation()}" selected="${growth.notation().equals(chosen)}">O(${growth.words()})</option>@endfor
+    !{String factor = coding.problem().complexity().spaceFactor().orElse("");}
+    @if(name.equals("space") && !factor.isEmpty())<option value="${factor}" selected="${factor.equals(chosen)}">O(${factor})</option>@endif
   </select>
   @endfor
   @if(!coding.problem().complexity().sizeMeans().isEmpty())<span class="hint-line">n: ${coding.problem().complexity().sizeMeans()}</span>@endif

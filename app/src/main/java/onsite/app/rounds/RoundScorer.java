@@ -278,6 +278,7 @@ public final class RoundScorer {
         return new CodingEvidence(
                 problem.difficulty(),
                 TargetComplexity.of(problem),
+                Duration.ofMinutes(item.plan().minutes()),
                 round.used(clock.instant()),
                 early,
                 item.askedFirst(),

@@ -9,6 +9,11 @@ import onsite.exercise.Difficulty;
 public final class ExpectedTime {
     private ExpectedTime() {}
 
+    /// The minutes to aim for in a round, which may allow fewer than usual.
+    public static long minutesWithin(Difficulty difficulty, Duration allotted) {
+        return Math.min(of(difficulty).toMinutes(), allotted.isPositive() ? allotted.toMinutes() : Long.MAX_VALUE);
+    }
+
     public static Duration of(Difficulty difficulty) {
         return switch (difficulty) {
             case EASY -> Duration.ofMinutes(20);

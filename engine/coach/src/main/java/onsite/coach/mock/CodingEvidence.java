@@ -11,6 +11,7 @@ import onsite.exercise.Verdict;
 
 /// The record of a candidate's work on one coding problem. Times are measured on the problem's own timer.
 ///
+/// @param allotted its part of the round's time
 /// @param early whether the round ended in its first third
 /// @param plans in order, like `attempts` and `hints`
 /// @param attempts the submissions that got a verdict
@@ -18,6 +19,7 @@ import onsite.exercise.Verdict;
 public record CodingEvidence(
         Difficulty difficulty,
         TargetComplexity goal,
+        Duration allotted,
         Duration used,
         boolean early,
         Questioned asked,

@@ -199,7 +199,10 @@ public final class CodingScore {
                 took <= usual ? 4 : 2 * took <= 3 * usual ? 2 : 0,
                 4,
                 best.at(),
-                "You took %s. Aim for %s min or less.".formatted(took == 0 ? "under a minute" : took + " min", usual),
+                "You took %s. Aim for %s min or less."
+                        .formatted(
+                                took == 0 ? "under a minute" : took + " min",
+                                ExpectedTime.minutesWithin(round.difficulty(), round.allotted())),
                 "It took too long.",
                 "Solve two similar problems against the clock.");
     }

@@ -94,6 +94,7 @@ class CodingScoreTest {
             return CodingScore.of(new CodingEvidence(
                     difficulty,
                     new TargetComplexity(expected, perCall),
+                    Duration.ofMinutes(50),
                     used,
                     early,
                     asked,
@@ -352,5 +353,17 @@ class CodingScoreTest {
         assertThat(score.points()).isEqualTo(19);
         assertThat(score.weakest().map(Scorecard.Mark::measured))
                 .contains("You got the time right, but you said O(1) space. It takes O(n).");
+    }
+
+    @Test
+    void theTimeToAimForIsNoMoreThanTheRoundAllowed() {
+        Scorecard score = new Interview(Difficulty.HARD, LINEAR)
+                .plans(3, "A deque.", LINEAR)
+                .solves(20, LINEAR)
+                .ends(25);
+
+        assertThat(score.marks())
+                .extracting(Scorecard.Mark::measured)
+                .contains("You took 20 min. Aim for 50 min or less.");
     }
 }

@@ -102,7 +102,7 @@ public final class KeywordMatcher {
     /// The answer to a typed question. It names the question that it was written for, unless that's what was asked.
     public static String answer(String typed, int number, Question question) {
         if (number == CONSTRAINTS) {
-            return "The input always meets the constraints. " + question.answer();
+            return "You can assume valid input. " + question.answer();
         }
         return StatementSentenceAnswers.isQuote(number)
                         || KeywordExtractor.of(typed).equals(KeywordExtractor.of(question.question()))
