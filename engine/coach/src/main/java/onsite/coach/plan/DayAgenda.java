@@ -122,7 +122,7 @@ final class DayAgenda {
     /// The time for cards once everything else is planned. With the reviews, they get a quarter of what the day lists,
     /// or of a full day if it's all review.
     int cardMinutes() {
-        int quarter = listed == 0 ? whole() / 4 : Math.min(whole() / 4, listed / 3);
+        int quarter = listed == 0 ? whole() / 4 : Math.min(whole() / 4, listed / 15 * 5);
         return Math.clamp(quarter - reviewed, 0, Math.min(rest, DailyLimits.CARD_MINUTES));
     }
 
