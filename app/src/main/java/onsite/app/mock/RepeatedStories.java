@@ -36,8 +36,8 @@ record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {
         }
         HiringDecision result = decision;
         for (var story : roundsByStory.entrySet()) {
-            result =
-                    LoopDecision.withStory(result, HumanFormat.truncate(story.getKey(), OPENING_MAX), story.getValue());
+            String opening = HumanFormat.truncate(story.getKey(), OPENING_MAX).replaceFirst("\\s+\\S*…$", "…");
+            result = LoopDecision.withStory(result, opening, story.getValue());
         }
         return result;
     }
