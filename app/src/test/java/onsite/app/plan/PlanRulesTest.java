@@ -120,12 +120,12 @@ class PlanRulesTest {
     @MethodSource("all")
     void everyDayIsFullOfThingsThatExist(PlanCase each) {
         int whole = each.plan().target().minutesADay();
-        // Cards don't pad a day, so one with a mock round and reviews, or with nothing new, can be shorter.
-        assertThat(each.plan().minutes()).isGreaterThanOrEqualTo(whole * each.size() * 85 / 100);
+        // Cards don't pad a day, so the last ones, which have nothing new, can be shorter.
+        assertThat(each.plan().minutes()).isGreaterThanOrEqualTo(whole * each.size() * 95 / 100);
         for (PlanDay day : each.plan().days()) {
             assertThat(day.minutes()).isLessThanOrEqualTo(whole);
             assertThat(minutes(day, Kind.REVIEW)).isLessThanOrEqualTo(whole / 5);
-            assertThat(minutes(day, Kind.REVIEW) + minutes(day, Kind.CARDS)).isLessThanOrEqualTo(whole / 4);
+            assertThat(minutes(day, Kind.CARDS)).isLessThanOrEqualTo(30);
             for (StudySession session : day.sessions()) {
                 assertThat(EXERCISES.keySet().containsAll(session.items())).isTrue();
                 assertThat(session.items().isEmpty()).isEqualTo(session.kind() == Kind.MOCK);
@@ -317,7 +317,7 @@ class PlanRulesTest {
             shares.merge(RoundType.DESIGN, 8, Integer::sum);
             shares.merge(RoundType.BEHAVIORAL, 4, Integer::sum);
         }
-        double all = each.size() * each.plan().target().minutesADay();
+        double all = each.plan().minutes();
         shares.forEach((type, percent) -> {
             double minutes = each.minutes(session -> session.kind() != Kind.CARDS
                     && (session.round() == type
@@ -560,8 +560,7 @@ class PlanRulesTest {
         }
         assertThat(both.sessions(Kind.NEW)).extracting(StudySession::items).doesNotHaveDuplicates();
         assertThat(both.plan().days())
-                .allMatch(day -> day.minutes() <= minutes
-                        && minutes(day, Kind.REVIEW) + minutes(day, Kind.CARDS) <= minutes / 4);
+                .allMatch(day -> day.minutes() <= minutes && minutes(day, Kind.REVIEW) <= minutes / 4);
     }
 
     @Test

@@ -50,12 +50,10 @@ final class CardScheduler {
     }
 
     void draw() {
-        // Time that cards may not use counts, too. Otherwise they'd claim it from new problems on later days.
-        owed -= Math.min(agenda.rest(), DailyLimits.CARD_MINUTES);
-        int minutes = agenda.cardMinutes();
-        if (minutes == 0 || cards.isEmpty()) {
+        if (agenda.rest() == 0 || cards.isEmpty()) {
             return;
         }
+        int minutes = Math.min(agenda.rest(), DailyLimits.CARD_MINUTES);
         List<ExerciseId> drawn = new ArrayList<>();
         for (int i = Math.clamp(minutes / CARD_MINUTES, 1, cards.size()); i > 0; i--) {
             ExerciseInfo card = cards.remove();
@@ -63,6 +61,7 @@ final class CardScheduler {
             cards.add(card);
         }
         String title = drawn.size() == 1 ? "1 card" : drawn.size() + " cards";
+        owed -= minutes;
         agenda.add(new StudySession(
                 Kind.CARDS, RoundType.DOMAIN, title, drawn, minutes, Optional.empty(), Optional.empty()));
     }

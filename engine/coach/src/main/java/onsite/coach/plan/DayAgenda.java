@@ -26,10 +26,6 @@ final class DayAgenda {
     private int number;
     private int rest;
     private int reviewed;
-
-    /// The minutes of everything but reviews and cards, as the plan lists them.
-    private int listed;
-
     private DailyLimits limits = new DailyLimits(0);
 
     /// @param owed each round type's deficit from earlier days, in minutes
@@ -46,7 +42,6 @@ final class DayAgenda {
         date = timeline.day(day);
         rest = minutes;
         reviewed = 0;
-        listed = 0;
         limits = new DailyLimits(minutes);
         sessions.clear();
         shares.parts().forEach((type, part) -> owed.merge(type, part * minutes, Double::sum));
@@ -84,7 +79,6 @@ final class DayAgenda {
     void add(StudySession session) {
         sessions.add(session);
         rest -= session.minutes();
-        listed += session.kind() == Kind.MOCK || session.kind() == Kind.READ ? session.minutes() : 0;
     }
 
     void place(StudySession session) {
@@ -95,7 +89,6 @@ final class DayAgenda {
 
     void place(Kind kind, ExerciseInfo exercise, int minutes) {
         place(StudySession.of(kind, exercise, minutes));
-        listed += kind == Kind.REVIEW ? 0 : Math.min(minutes, exercise.minutes());
         reviews.practiced(exercise, date);
     }
 
@@ -117,13 +110,6 @@ final class DayAgenda {
 
     boolean fitsReview(int minutes) {
         return minutes <= rest && reviewed + minutes <= limits.reviewMinutes();
-    }
-
-    /// The time for cards once everything else is planned. With the reviews, they get a quarter of what the day lists,
-    /// or of a full day if it's all review.
-    int cardMinutes() {
-        int quarter = listed == 0 ? whole() / 4 : Math.min(whole() / 4, listed / 15 * 5);
-        return Math.clamp(quarter - reviewed, 0, Math.min(rest, DailyLimits.CARD_MINUTES));
     }
 
     boolean fitsAnyReview() {

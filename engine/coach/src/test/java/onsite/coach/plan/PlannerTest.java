@@ -159,16 +159,4 @@ class PlannerTest {
 
         assertThat(sessions(plan, Kind.NEW)).extracting(StudySession::link).containsExactly(link);
     }
-
-    @Test
-    void reviewsAndCardsTakeAtMostAQuarterOfADay() {
-        for (PlanDay day : plan(22, 120, Catalogs.nothingDone(TODAY)).days()) {
-            int review = day.sessions().stream()
-                    .filter(each -> each.kind() == Kind.REVIEW || each.kind() == Kind.CARDS)
-                    .mapToInt(StudySession::minutes)
-                    .sum();
-
-            assertThat(4 * review).as("%s", day).isLessThanOrEqualTo(review == day.minutes() ? 120 : day.minutes());
-        }
-    }
 }
