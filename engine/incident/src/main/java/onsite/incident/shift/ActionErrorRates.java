@@ -1,5 +1,6 @@
 package onsite.incident.shift;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -64,6 +65,23 @@ final class ActionErrorRates {
         OnCallShift.CompletedAction current = completed.get(index);
         int to = Math.clamp(next(index, journey), current.ended() + 1, current.ended() + OnCallShift.SETTLING);
         return impact.of(journey, current.began(), to);
+    }
+
+    /// Like [#before], unless the last seconds were worse: an earlier action's harm may just have set in.
+    CustomerImpact.Count worstBefore(int index, UserJourney journey) {
+        int began = completed.get(index).began();
+        CustomerImpact.Count usual = before(index, journey);
+        CustomerImpact.Count last = impact.of(journey, began - MEASURED_SECONDS_MIN, began);
+        return last.bad() >= 3 && last.percent() > usual.percent() ? last : usual;
+    }
+
+    /// The worst few seconds while an action ran, or just after it.
+    CustomerImpact.Count peak(int index, UserJourney journey) {
+        return IntStream.rangeClosed(
+                        completed.get(index).began(), completed.get(index).ended())
+                .mapToObj(from -> impact.of(journey, from, from + MEASURED_SECONDS_MIN))
+                .max(Comparator.comparingInt(CustomerImpact.Count::percent))
+                .orElseThrow();
     }
 
     /// Whether the error rate of the alert's journey was measured afterward, and had halved.

@@ -25,6 +25,7 @@ final class ActionEvaluator {
 
     private final ActionErrorRates measures;
     private final ActionHarm harms;
+    private final int repair;
 
     /// @param fixed whether the root cause was gone in the end
     ActionEvaluator(OnCallShift shift, boolean fixed) {
@@ -36,13 +37,11 @@ final class ActionEvaluator {
         actions = completed.stream().map(CompletedAction::action).toList();
         measures = new ActionErrorRates(shift);
         harms = new ActionHarm(shift, actions, measures);
+        repair = repair();
     }
 
     List<EvaluatedAction> all() {
-        int repair = repair();
-        return IntStream.range(0, completed.size())
-                .mapToObj(index -> evaluate(index, repair))
-                .toList();
+        return IntStream.range(0, completed.size()).mapToObj(this::evaluate).toList();
     }
 
     private boolean wasFixedBefore(int index) {
@@ -63,7 +62,7 @@ final class ActionEvaluator {
     /// Whether an earlier action that works was still taking effect.
     private boolean followsRelief(int index) {
         return IntStream.range(0, index)
-                .filter(at -> fixes(at) || isRecommended(at))
+                .filter(at -> fixes(at) || isRecommended(at) || drill.has(actions.get(at), ActionEffect.RETURNS))
                 .anyMatch(at -> completed.get(at).ended() + OnCallShift.SETTLING
                         > completed.get(index).began());
     }
@@ -116,7 +115,7 @@ final class ActionEvaluator {
                 && !measures.halved(index);
     }
 
-    private EvaluatedAction evaluate(int index, int repair) {
+    private EvaluatedAction evaluate(int index) {
         OperatorAction action = actions.get(index);
         Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
@@ -186,13 +185,18 @@ final class ActionEvaluator {
 
     private String useless(int index, boolean hurting, boolean better, Optional<AuthoredActionOutcome> known) {
         if (wasFixedBefore(index)) {
-            return "You had already dealt with the cause.";
+            boolean broken = (repair < 0 || index < repair)
+                    && !shift.troubled(completed.get(index).began()).isEmpty();
+            return broken ? "That didn't solve it." : "You had already dealt with the cause.";
         }
         if (!hurting) {
             return "That didn't remove the cause.";
         }
         if (measures.after(index, shift.watched()).isEmpty()) {
-            return "That didn't remove the cause, and you moved on before its effect could be measured.";
+            return "That didn't remove the cause, and you moved on before "
+                    + (drill.periodSeconds() > 0
+                            ? "the fault had gone through a whole cycle."
+                            : "its effect could be measured.");
         }
         return better
                 ? "Things improved, but not because of that."
@@ -202,15 +206,34 @@ final class ActionEvaluator {
     /// Taking a server out before restarting it, and putting it back, is the careful way.
     private boolean isBetweenOutAndBack(int index) {
         OperatorAction action = actions.get(index);
+        List<OperatorAction> later = actions.subList(index, actions.size());
         return action.verb() == ActionType.TAKE_OUT
-                && actions.subList(index, actions.size())
-                        .contains(new OperatorAction(ActionType.PUT_BACK, action.target()));
+                && later.contains(new OperatorAction(ActionType.PUT_BACK, action.target()))
+                && later.stream()
+                        .takeWhile(it -> it.verb() != ActionType.PUT_BACK)
+                        .anyMatch(it -> it.verb() == ActionType.RESTART
+                                && action.target().startsWith(it.target()));
+    }
+
+    /// When the next action began that could bring the incident back, or the shift ended.
+    private int nextRisk(int index) {
+        return IntStream.range(index + 1, actions.size())
+                .filter(later -> measures.reaches(later, shift.watched()))
+                .filter(later -> ActionHarm.RISKY.contains(actions.get(later).verb())
+                        || EvaluatedAction.undoes(actions.get(later), actions.subList(0, later)))
+                .map(later -> completed.get(later).began())
+                .findFirst()
+                .orElse(shift.now());
     }
 
     private EvaluatedAction improving(int index, Optional<AuthoredActionOutcome> known) {
         int from = completed.get(index).ended() + OnCallShift.SETTLING;
         int percent = measures.before(index, shift.watched()).percent();
-        Optional<Integer> back = IntStream.rangeClosed(from + OnCallShift.WINDOW, measures.next(index, shift.watched()))
+        // A mitigation that's known to hold gets a whole cycle to take effect.
+        int settled = drill.has(actions.get(index), ActionEffect.HELPS)
+                ? measures.window() + drill.periodSeconds()
+                : OnCallShift.WINDOW;
+        Optional<Integer> back = IntStream.rangeClosed(from + settled, nextRisk(index))
                 .filter(end -> shift.isTroubled(shift.watched(), end))
                 .filter(end -> 2
                                 * impact.of(shift.watched(), end - measures.window(), end)
@@ -233,7 +256,7 @@ final class ActionEvaluator {
                 Outcome.HELPED,
                 buysTime
                         ? "That bought time, but it didn't remove the cause."
-                        : "That helped." + says(known, ActionEffect.HELPS));
+                        : "That helped." + says(known, ActionEffect.HELPS) + harms.sideEffects(index));
     }
 
     private EvaluatedAction harmful(int index, ActionHarm.Harm harm, Optional<AuthoredActionOutcome> remedy) {
@@ -273,14 +296,17 @@ final class ActionEvaluator {
         CompletedAction current = completed.get(index);
         var text = new StringBuilder();
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
-            CustomerImpact.Count during = impact.of(journey, current.began(), current.ended());
-            CustomerImpact.Count before = measures.before(index, journey);
+            CustomerImpact.Count running = impact.of(journey, current.began(), current.ended());
+            // Requests that wait for a server's restart only end after it.
+            boolean lags = running.bad() < 3 && current.ended() > current.began() + 1;
+            CustomerImpact.Count during = lags ? measures.during(index, journey) : running;
+            CustomerImpact.Count before = measures.worstBefore(index, journey);
             boolean rose = before.all() > 0 && during.percent() >= before.percent() + ActionHarm.WORSE;
             if (during.bad() >= 3
                     && ActionHarm.RISKY.contains(current.action().verb())
                     && measures.reaches(index, journey)
-                    && (rose || fixes(index))) {
-                text.append(" While it ran, ")
+                    && (rose || (fixes(index) && journey != shift.watched()))) {
+                text.append(lags ? " During it and just afterward, " : " While it ran, ")
                         .append(DebriefPhrases.share(journey, during))
                         .append(rose ? ", up from " + before.percent() + "% just before." : ".");
             }

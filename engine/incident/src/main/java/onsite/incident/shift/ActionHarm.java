@@ -3,6 +3,7 @@ package onsite.incident.shift;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.Drill;
@@ -42,8 +43,26 @@ record ActionHarm(OnCallShift shift, List<OperatorAction> actions, ActionErrorRa
                 .or(() -> journeys.stream()
                         .filter(_ -> expected
                                 || (!needed && RISKY.contains(actions.get(index).verb())))
-                        .flatMap(journey -> meanwhile(index, journey, expected).stream())
+                        .flatMap(journey -> meanwhile(index, journey, rates.during(index, journey)).stream())
+                        .findFirst())
+                .or(() -> journeys.stream()
+                        .filter(journey -> expected && rates.reaches(index, journey))
+                        .flatMap(journey -> meanwhile(index, journey, rates.peak(index, journey)).stream())
                         .findFirst());
+    }
+
+    /// Describes what a mitigation costs on other journeys, if that's too little to count as harm.
+    String sideEffects(int index) {
+        return UserJourney.OF_CUSTOMERS.stream()
+                .filter(journey -> journey != shift.watched() && rates.reaches(index, journey))
+                .flatMap(journey -> rates
+                        .after(index, journey)
+                        .filter(after -> after.bad() >= 3
+                                && after.percent()
+                                        >= rates.worstBefore(index, journey).percent() + WORSE_AS_EXPECTED)
+                        .map(after -> " Afterward, " + DebriefPhrases.share(journey, after) + ".")
+                        .stream())
+                .collect(Collectors.joining());
     }
 
     private boolean isCauseGone(int index) {
@@ -57,25 +76,34 @@ record ActionHarm(OnCallShift shift, List<OperatorAction> actions, ActionErrorRa
         if (!(undoes || RISKY.contains(actions.get(index).verb())) || (journey == shift.watched() && !steady)) {
             return Optional.empty();
         }
-        CustomerImpact.Count before = rates.before(index, journey);
+        CustomerImpact.Count before = rates.worstBefore(index, journey);
         return rates.after(index, journey)
                 .filter(after -> after.bad() >= 3 && after.percent() >= before.percent() + WORSE)
                 .map(after -> new Harm(journey, before, after, true));
     }
 
-    private Optional<Harm> meanwhile(int index, UserJourney journey, boolean expected) {
-        Drill drill = shift.drill();
+    private Optional<Harm> meanwhile(int index, UserJourney journey, CustomerImpact.Count count) {
+        boolean expected = shift.drill().has(actions.get(index), ActionEffect.HURTS);
         boolean faulty = journey == shift.watched() && !expected && !isCauseGone(index);
-        CustomerImpact.Count before = rates.before(index, journey);
-        CustomerImpact.Count during = rates.during(index, journey);
+        CustomerImpact.Count before = expected ? rates.before(index, journey) : rates.worstBefore(index, journey);
         // An error rate that the fault has already reached isn't blamed on the action.
         int usual = faulty
                 ? rates.worst(journey, shift.completedActions().get(index).began())
                 : before.percent();
-        boolean provenHarmless = faulty && drill.remedy(actions.get(index)).isPresent();
-        return Optional.of(new Harm(journey, before, during, false))
-                .filter(_ -> !provenHarmless
-                        && during.bad() >= 3
-                        && during.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE));
+        boolean worse = count.bad() >= 3 && count.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE);
+        return Optional.of(new Harm(journey, before, count, false))
+                .filter(_ -> worse && !(faulty && isExcused(actions.get(index))));
+    }
+
+    /// Whether the fault itself explains more failures: it's one that builds up, like a leak, or the drill's file lists
+    /// an action that stops no server.
+    private boolean isExcused(OperatorAction action) {
+        Drill drill = shift.drill();
+        boolean buildsUp = drill.remedies().stream().anyMatch(it -> it.effect() == ActionEffect.RETURNS);
+        return switch (action.verb()) {
+            case TAKE_OUT -> false;
+            case ROLL_BACK, DEPLOY, RESTART -> buildsUp;
+            default -> buildsUp || drill.remedy(action).isPresent();
+        };
     }
 }

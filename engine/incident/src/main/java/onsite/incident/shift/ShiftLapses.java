@@ -30,9 +30,10 @@ record ShiftLapses(OnCallShift shift) {
                 .max()
                 .orElse(0);
         int owed = shift.impact().of(UserJourney.STATEMENT, from, shift.now()).bad();
-        return Optional.of(
-                        "never refunded " + DebriefPhrases.count(owed, "overcharged customer", "overcharged customers"))
-                .filter(_ -> owed > 0 && shift.seed().isPresent());
+        String lapse = from == 0
+                ? "never refunded " + DebriefPhrases.count(owed, "overcharged customer", "overcharged customers")
+                : "overcharged " + DebriefPhrases.count(owed, "more customer", "more customers") + " after your refund";
+        return Optional.of(lapse).filter(_ -> owed > 0 && shift.seed().isPresent());
     }
 
     private Optional<String> silence() {

@@ -114,6 +114,29 @@ final class CreditAndLapsesTest {
     }
 
     @Test
+    void theNextActionIsNotBlamedForHarmThatHadJustSetIn() {
+        ShiftEvaluation evaluation = sale().act("roll back orders", 3, OVERCHARGING)
+                .pass(4, NOBODY_PAYS)
+                .act("roll back payments", 4, NOBODY_PAYS)
+                .pass(20, NOBODY_PAYS)
+                .diagnosed();
+
+        assertThat(outcomes(evaluation)).containsExactly(Outcome.HARMED, Outcome.NOTHING);
+        assertThat(evaluation.actions().getLast().note()).isEqualTo("That didn't solve it.");
+    }
+
+    @Test
+    void aLeakThatReachesTheSecondServerIsNotBlamedOnASetting() {
+        ShiftEvaluation evaluation = Recording.overcharging("checkout-fails", Optional.empty())
+                .pass(20, "buy=6/3/0")
+                .act("set retries of orders to 1", 1, NOBODY_PAYS)
+                .pass(20, NOBODY_PAYS)
+                .diagnosed();
+
+        assertThat(outcomes(evaluation)).containsExactly(Outcome.NOTHING);
+    }
+
+    @Test
     void undoingAMitigationTooEarlyIsHarm() {
         ShiftEvaluation evaluation = sale().act("switch off sale", 1, OVERCHARGING)
                 .pass(20, FINE)
@@ -133,7 +156,7 @@ final class CreditAndLapsesTest {
                 sale().act("deploy orders", 6, OVERCHARGING).pass(20, FINE).act("refund everybody", 1, FINE);
 
         ShiftEvaluation owing = early.diagnosed();
-        assertThat(owing.headline()).isEqualTo("You fixed it, but never refunded 14 overcharged customers");
+        assertThat(owing.headline()).isEqualTo("You fixed it, but overcharged 14 more customers after your refund");
         assertThat(owing.rating().level()).isEqualTo(Rating.GOOD);
         assertThat(late.diagnosed().rating().level()).isEqualTo(Rating.EASY);
     }
