@@ -45,6 +45,6 @@ final class ToyEditorAdapter implements EditorAdapter<Toy> {
     @Override
     public Optional<StageHints> guidance(Toy toy, int stage) {
         List<String> hints = toy.about().hints();
-        return Optional.of(new StageHints(List.of(), StageHints.numbered(0, hints)));
+        return Optional.of(StageHints.numbered(0, List.of(), hints));
     }
 }
