@@ -30,7 +30,7 @@ class ProbeTest {
     }
 
     private static String wrong(String file) throws IOException {
-        try (InputStream text = Objects.requireNonNull(ProbeTest.class.getResourceAsStream("wrong/" + file))) {
+        try (InputStream text = Objects.requireNonNull(ProbeTest.class.getResourceAsStream("wrong/" + file + ".txt"))) {
             return new String(text.readAllBytes(), UTF_8);
         }
     }
