@@ -53,6 +53,12 @@ public final class OnCallShift {
         return all(ShiftEvent.Begin.class).stream().findFirst().flatMap(ShiftEvent.Begin::seed);
     }
 
+    /// Older versions offered no refunds, and didn't ask for more than a change as evidence. Their shifts keep those
+    /// rules, so that a debrief agrees with the rating in the plan.
+    boolean isFromOlderVersion() {
+        return seed().isEmpty();
+    }
+
     /// As it was drawn for this shift.
     public Drill drill() {
         return drill;

@@ -110,7 +110,7 @@ public final class ShiftEvaluation {
     /// A change doesn't, because anybody can pin the latest ones, unless the drill has no other clue.
     private boolean proves(ShiftEvent.Pin pin) {
         return signals(pin).stream().anyMatch(IncidentSignal::decides)
-                && !(pin.isChange() && shift.drill().hasSymptom());
+                && !(pin.isChange() && shift.drill().hasSymptom() && !shift.isFromOlderVersion());
     }
 
     /// The first pin that points to the cause.

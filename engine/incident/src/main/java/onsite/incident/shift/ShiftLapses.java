@@ -18,11 +18,11 @@ record ShiftLapses(OnCallShift shift) {
 
     List<String> all() {
         return Stream.of(refunds(), silence(), suspects())
+                .filter(_ -> !shift.isFromOlderVersion())
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /// Shifts without a seed are from a version that offered no refunds.
     private Optional<String> refunds() {
         int from = shift.completedActions().stream()
                 .filter(done -> done.action().verb() == ActionType.REFUND)
@@ -33,7 +33,7 @@ record ShiftLapses(OnCallShift shift) {
         String lapse = from == 0
                 ? "never refunded " + DebriefPhrases.count(owed, "overcharged customer", "overcharged customers")
                 : "overcharged " + DebriefPhrases.count(owed, "more customer", "more customers") + " after your refund";
-        return Optional.of(lapse).filter(_ -> owed > 0 && shift.seed().isPresent());
+        return Optional.of(lapse).filter(_ -> owed > 0);
     }
 
     private Optional<String> silence() {

@@ -162,7 +162,7 @@ final class CreditAndLapsesTest {
     }
 
     @Test
-    void silenceAndLeftoversTogetherAreOnlyPartlySolved() {
+    void silenceAndLeftoversTogetherAreOnlyPartlySolvedExceptInOlderShifts() {
         for (Optional<Integer> seed : List.of(Optional.of(1), Optional.<Integer>empty())) {
             DrillRating rating = Recording.overcharging("charged-twice", seed)
                     .pin("two-charges")
@@ -171,7 +171,7 @@ final class CreditAndLapsesTest {
                     .diagnosed()
                     .rating();
 
-            assertThat(rating.level()).isEqualTo(seed.isPresent() ? Rating.HARD : Rating.GOOD);
+            assertThat(rating.level()).isEqualTo(seed.isPresent() ? Rating.HARD : Rating.EASY);
         }
     }
 

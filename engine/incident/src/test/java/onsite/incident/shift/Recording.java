@@ -35,6 +35,7 @@ final class Recording {
     /// Until the pager has rung.
     static Recording silent() {
         return new Recording()
+                .add(at -> new ShiftEvent.Begin(at, "", Optional.empty(), Optional.empty(), Optional.of(0)))
                 .add(at -> new ShiftEvent.Ready(at, OptionalInt.of(53880)))
                 .pass(30, 0)
                 .pass(10, 6)
