@@ -82,7 +82,7 @@ final class ActionEvaluator {
         for (int index = first; fixed && index < actions.size(); index++) {
             int at = index;
             Optional<ActionHarm.Harm> harm = harm(index);
-            boolean mends = broken.filter(it -> measures.reaches(at, it)
+            boolean restores = broken.filter(it -> measures.reaches(at, it)
                             && measures.after(at, it)
                                     .filter(after -> after.bad() >= 3)
                                     .isEmpty())
@@ -90,7 +90,7 @@ final class ActionEvaluator {
             if (harm.isEmpty()
                     && !fellShort(index)
                     && (index == first
-                            || mends
+                            || restores
                             || (broken.isEmpty() && drill.has(actions.get(index), ActionEffect.FIXES)))) {
                 return index;
             }
