@@ -74,29 +74,34 @@ final class ActionEvaluator {
     /// The action that gets the credit for the repair, or -1. That's the one that removed the cause for good, unless
     /// customers were no better off after it: then it's the one that made up for that.
     private int repair() {
-        int first = actions.size();
-        while (first > 0 && wasFixedBefore(first)) {
-            first--;
+        int removal = actions.size();
+        while (removal > 0 && wasFixedBefore(removal)) {
+            removal--;
         }
-        Optional<UserJourney> broken = Optional.empty();
-        for (int index = first; fixed && index < actions.size(); index++) {
-            int at = index;
-            Optional<ActionHarm.Harm> harm = harm(index);
-            boolean restores = broken.filter(it -> measures.reaches(at, it)
-                            && measures.after(at, it)
-                                    .filter(after -> after.bad() >= 3)
-                                    .isEmpty())
-                    .isPresent();
-            if (harm.isEmpty()
-                    && !fellShort(index)
-                    && (index == first
-                            || restores
-                            || (broken.isEmpty() && drill.has(actions.get(index), ActionEffect.FIXES)))) {
-                return index;
-            }
-            broken = index == first ? harm.map(ActionHarm.Harm::journey) : broken;
+        if (!fixed || removal == actions.size()) {
+            return -1;
         }
-        return -1;
+        if (worked(removal)) {
+            return removal;
+        }
+        Optional<UserJourney> broken = harm(removal).map(ActionHarm.Harm::journey);
+        return IntStream.range(removal + 1, actions.size())
+                .filter(this::worked)
+                .filter(later -> broken.map(journey -> restores(later, journey))
+                        .orElseGet(() -> drill.has(actions.get(later), ActionEffect.FIXES)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private boolean worked(int index) {
+        return harm(index).isEmpty() && !fellShort(index);
+    }
+
+    private boolean restores(int index, UserJourney journey) {
+        return measures.reaches(index, journey)
+                && measures.after(index, journey)
+                        .filter(after -> after.bad() >= 3)
+                        .isEmpty();
     }
 
     /// Whether a setting moved in the right direction without helping, and was changed again.
@@ -200,7 +205,7 @@ final class ActionEvaluator {
         }
         return better
                 ? "Things improved, but not because of that."
-                : "That didn't solve it." + says(known, ActionEffect.NOTHING);
+                : "That didn't solve it." + says(known, ActionEffect.NOTHING) + harms.decline(index);
     }
 
     /// Taking a server out before restarting it, and putting it back, is the careful way.
@@ -251,12 +256,16 @@ final class ActionEvaluator {
         }
         boolean buysTime =
                 known.filter(it -> it.effect() == ActionEffect.RETURNS).isPresent();
-        return measured(
-                index,
-                Outcome.HELPED,
-                buysTime
-                        ? "That bought time, but it didn't remove the cause."
-                        : "That helped." + says(known, ActionEffect.HELPS) + harms.sideEffects(index));
+        if (buysTime) {
+            return measured(index, Outcome.HELPED, "That bought time, but it didn't remove the cause.");
+        }
+        String sideEffects = harms.sideEffects(index);
+        return sideEffects.isEmpty()
+                ? measured(index, Outcome.HELPED, "That helped." + says(known, ActionEffect.HELPS))
+                : measured(
+                        index,
+                        Outcome.TRADED,
+                        "That traded one failure for another." + says(known, ActionEffect.HELPS) + sideEffects);
     }
 
     private EvaluatedAction harmful(int index, ActionHarm.Harm harm, Optional<AuthoredActionOutcome> remedy) {
@@ -288,7 +297,7 @@ final class ActionEvaluator {
                 shift.watched(),
                 percent(measures.before(index, shift.watched())),
                 measures.after(index, shift.watched()).map(CustomerImpact.Count::percent),
-                (note + cost(index)).strip());
+                (note + cost(index) + (outcome == Outcome.FIXED ? harms.lastSpike(index) : "")).strip());
     }
 
     /// Describes the failures during a fix, or during another action that raised the error rate.

@@ -65,6 +65,29 @@ record ActionHarm(OnCallShift shift, List<OperatorAction> actions, ActionErrorRa
                 .collect(Collectors.joining());
     }
 
+    /// Describes how the alert's journey got worse after an action, without blaming it: the fault may have grown.
+    String decline(int index) {
+        return rates.after(index, shift.watched())
+                .filter(after -> isWorse(index, after))
+                .map(after -> " Things got worse afterward: " + DebriefPhrases.share(shift.watched(), after) + ".")
+                .orElse("");
+    }
+
+    /// Describes a spike that an intermittent fault still had after its repair.
+    String lastSpike(int index) {
+        int from = shift.completedActions().get(index).ended() + OnCallShift.SETTLING;
+        int to = Math.min(from + OnCallShift.SETTLING, rates.next(index, shift.watched()));
+        CustomerImpact.Count after = shift.impact().of(shift.watched(), from, Math.max(from, to));
+        return shift.drill().periodSeconds() > 0 && isWorse(index, after)
+                ? " Afterward, " + DebriefPhrases.share(shift.watched(), after) + "."
+                : "";
+    }
+
+    private boolean isWorse(int index, CustomerImpact.Count after) {
+        return after.bad() >= 3
+                && after.percent() >= rates.before(index, shift.watched()).percent() + WORSE_AS_EXPECTED;
+    }
+
     private boolean isCauseGone(int index) {
         return shift.drill().isFixedBy(actions.subList(0, index));
     }

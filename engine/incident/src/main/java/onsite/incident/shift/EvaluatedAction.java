@@ -25,6 +25,8 @@ public record EvaluatedAction(
     public enum Outcome {
         FIXED,
         HELPED,
+        /// Relieves the alert's journey at the expense of another: neither credit nor blame.
+        TRADED,
         /// Reverts a mitigation, or prepares or completes a fix.
         TIDIED,
         RETURNED,

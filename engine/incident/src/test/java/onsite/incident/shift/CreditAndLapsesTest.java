@@ -77,6 +77,34 @@ final class CreditAndLapsesTest {
     }
 
     @Test
+    void aMitigationThatBreaksAnotherJourneyIsATradeAndNoRelief() {
+        String failing = "buy=6/1/0,statement=6/0/0";
+        ShiftEvaluation evaluation = Recording.overcharging("charged-twice", Optional.empty())
+                .pass(20, OVERCHARGING)
+                .act("set retries of orders to 0", 1, failing)
+                .pass(30, failing)
+                .diagnosed();
+
+        EvaluatedAction action = evaluation.actions().getFirst();
+        assertThat(action.outcome()).isEqualTo(Outcome.TRADED);
+        assertThat(action.note())
+                .startsWith("That traded one failure for another.")
+                .endsWith("Afterward, 10 of 60 checkouts failed.");
+    }
+
+    @Test
+    void aUselessActionsNoteSaysThatThingsGotWorse() {
+        ShiftEvaluation evaluation = Recording.overcharging("expensive-tea", Optional.empty())
+                .pass(20, "buy=6/2/0")
+                .act("limit 198.51.100.6", 1, NOBODY_PAYS)
+                .pass(30, NOBODY_PAYS)
+                .diagnosed();
+
+        assertThat(evaluation.actions().getFirst().note())
+                .isEqualTo("That didn't solve it. Things got worse afterward: 60 of 60 checkouts failed.");
+    }
+
+    @Test
     void aValueThatFallsShortGetsNoCredit() {
         String failing = "buy=6/2/0";
         ShiftEvaluation evaluation = Recording.overcharging("expensive-tea", Optional.empty())
