@@ -68,7 +68,17 @@ class ProbeTest {
         "power-failure, 5, GO, noop-remove-confirmed-early.go, n1 confirmed remove",
         "power-failure, 5, GO, stale-tmp.go, n1 confirmed remove",
         "ship-once, 3, JAVA, dedupe-window-of-1000.java, n2 ships order 1 twice",
-        "delayed-jobs, 3, PYTHON, second-cancel-confirmed-early.py, cancel"
+        "delayed-jobs, 3, PYTHON, second-cancel-confirmed-early.py, cancel",
+        "group-chat, 3, PYTHON, two-hubs.py, show",
+        "group-chat, 3, PYTHON, batch-cap.py, show",
+        "group-chat, 1, PYTHON, outbox-cap.py, show",
+        "shared-rate-limiter, 3, PYTHON, suspect-too-long.py, turns User",
+        "whos-alive, 2, PYTHON, over-budget.py, but the limit is 50 a second",
+        "unique-ids, 1, PYTHON, no-separator.py, twice",
+        "raft, 5, PYTHON, stale-tmp.py, is still on its disk",
+        "lsm-tree, 3, PYTHON, inputs-survive.py, remove",
+        "lsm-tree, 3, PYTHON, orphans.py, files take",
+        "transactions, 4, PYTHON, eight-versions.py, reads"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

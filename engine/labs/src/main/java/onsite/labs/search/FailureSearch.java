@@ -3,6 +3,7 @@ package onsite.labs.search;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ public final class FailureSearch {
     private final Map<String, Double> habits = new TreeMap<>();
     private final ProbeGenerator generator;
     private final List<Probe> probes = new ArrayList<>();
+    private final List<ProbeGenerator.Merge> merges = new ArrayList<>();
     private Optional<SimulatedRun> simplest = Optional.empty();
     private int passed;
     private int undecided;
@@ -95,7 +97,11 @@ public final class FailureSearch {
     /// Runs the search, and returns the simplest of the first failing runs.
     public Optional<SimulatedRun> run()
             throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
-        play(CALM, this::calm, this::ended);
+        var calm = new ArrayList<SimulatedRun>();
+        play(CALM, this::calm, run -> {
+            ended(run);
+            calm.add(run);
+        });
         play(rules.settings().variations() * plan.known().size(), this::varied, this::ended);
         int before = passed;
         play(plan.stories(), this::atRandom, run -> {
@@ -103,9 +109,18 @@ public final class FailureSearch {
             if (simplest.isEmpty() && probes.size() * PROBED < passed - before) {
                 generator.repeating(run).ifPresent(probes::add);
             }
+            generator.largestMerge(run).ifPresent(merges::add);
         });
         if (plan.stories() > 0 && simplest.isEmpty() && !tooSlow) {
             long budget = Math.max(BEYOND_MIN, program.effort() / BEYOND_SHARE);
+            probes.addAll(generator.interrupting(merges));
+            calm.stream()
+                    .min(Comparator.comparingInt(
+                                    (SimulatedRun it) -> it.faults().size())
+                            .thenComparingInt(it -> -it.now()))
+                    .ifPresent(run -> rules.extremes(run).stream()
+                            .filter(it -> rules.isFair(it.story()))
+                            .forEach(probes::add));
             probe(probes, Long.MAX_VALUE);
             probe(generator.beyond(program.constants()), program.effort() + budget);
         }

@@ -3,13 +3,17 @@ package onsite.labs.search;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.DiskEvent;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
@@ -35,6 +39,13 @@ record ProbeGenerator(LabRules rules, StoryRandom random) {
 
     private static final int CANDIDATES = 240;
     private static final int PROBES_MAX = 48;
+
+    /// A merge has at least this many files, and leaves this many milliseconds for its retries and the recovery.
+    private static final int MERGED_MIN = 3;
+
+    private static final int MERGE_MARGIN = 2_000;
+    private static final int RETRIES = 16;
+
     private static final Set<Kind> OUTAGES = Set.of(Kind.CRASH, Kind.CUT, Kind.LOST);
 
     /// Varies a run that passed by repeating a request while the first is under way.
@@ -71,6 +82,44 @@ record ProbeGenerator(LabRules rules, StoryRandom random) {
         Set<String> both = Set.of(first.address(), Probe.address(client, 1));
         return Optional.of(new Probe(kept.with(requests, kept.faults()), both, random.nextBoolean()))
                 .filter(it -> rules.isFair(it.story()));
+    }
+
+    /// The moment at which a store replaced several files at once.
+    record Merge(Story story, int at, int files) {}
+
+    /// Returns the merge that frees the most space in a run that passed, if the stage has crashes.
+    Optional<Merge> largestMerge(SimulatedRun run) {
+        int end = run.calmSince() - MERGE_MARGIN;
+        Map<Integer, List<DiskEvent>> merges = run.diskUses().stream()
+                .filter(it -> it.kind() == DiskEvent.Kind.DISCARD && it.at() < end)
+                .collect(Collectors.groupingBy(DiskEvent::at, TreeMap::new, Collectors.toList()));
+        return merges.values().stream()
+                .filter(files -> files.size() >= MERGED_MIN
+                        && rules.mayCrash(run.servers().getFirst()))
+                .max(Comparator.comparingInt(
+                        files -> files.stream().mapToInt(DiskEvent::bytes).sum()))
+                .map(files -> new Merge(run.recordedStory(), files.getFirst().at(), files.size()));
+    }
+
+    /// Crashes in the merges that have the most files, in the shortest stories: between any two of those files, and
+    /// every time that the store tries.
+    List<Probe> interrupting(List<Merge> merges) {
+        var probes = new ArrayList<Probe>();
+        for (Merge merge : merges.stream()
+                .sorted(Comparator.comparingInt((Merge it) -> -Math.min(it.files(), MERGED_MIN + 1))
+                        .thenComparingInt(it -> it.story().requests().size()))
+                .toList()) {
+            Story story = merge.story()
+                    .with(
+                            merge.story().requests(),
+                            merge.story().faults().stream()
+                                    .filter(it -> it.at() < merge.at())
+                                    .toList());
+            probes.add(Probe.of(story, new Probe.FileSwap(merge.at(), 0, RETRIES, false)));
+            IntStream.range(1, merge.files())
+                    .forEach(skipped -> probes.add(Probe.of(story, new Probe.FileSwap(merge.at(), skipped, 1, true))));
+        }
+        return probes.stream().limit(PROBES_MAX).toList();
     }
 
     /// Returns stories that go just past each number, taken as a count and as milliseconds.

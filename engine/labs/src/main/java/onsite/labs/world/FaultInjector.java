@@ -19,6 +19,8 @@ final class FaultInjector {
     /// Empty once its fault has been injected.
     Optional<Probe> probe = Optional.empty();
 
+    private int swapSteps;
+
     private final SimulatedRun run;
     private final Optional<RandomFaultInjector> chaos;
     private final Optional<StorageCrashInjector> powerCuts;
@@ -35,6 +37,15 @@ final class FaultInjector {
         if (probe.isPresent() && now < run.calmSince() && probe.get().isTriggeredBy(action)) {
             probe.get().faults(run, server).forEach(this::add);
             probe = Optional.empty();
+        } else if (probe.flatMap(Probe::swap)
+                .filter(it -> now < run.calmSince() && it.isStep(now, server, action))
+                .isPresent()) {
+            Probe.FileSwap swap = probe.flatMap(Probe::swap).orElseThrow();
+            int step = swapSteps++ - swap.skipped();
+            if (step >= 0 && step < swap.crashes()) {
+                add(Fault.crash(now, now + StorageCrashInjector.DOWN_MILLISECONDS, server.name)
+                        .with(server.done(now), 0));
+            }
         } else if (chaos.isEmpty()) {
             habits.merge(action.family(), 1, Integer::sum);
         } else if (now < run.calmSince() && powerCuts.isPresent()) {

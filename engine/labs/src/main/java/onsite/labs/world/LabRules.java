@@ -62,6 +62,13 @@ public interface LabRules {
         return List.of();
     }
 
+    /// Returns stories at the limits of the statement, which random ones hardly reach.
+    ///
+    /// @param calm a run that this program passed, which shows its habits
+    default List<Probe> extremes(SimulatedRun calm) {
+        return List.of();
+    }
+
     /// The largest number in the candidate's code that this story's longest pause may be stretched past.
     default int waitMillisMax(Story story) {
         return 0;

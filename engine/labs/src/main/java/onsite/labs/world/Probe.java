@@ -1,6 +1,7 @@
 package onsite.labs.world;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// A story that's aimed at one program, with a fault that waits for the right moment. Once that has come, the fault
@@ -11,8 +12,32 @@ import java.util.Set;
 ///
 /// @param triggers the [addresses][#address] of requests
 /// @param crashesAll whether the other servers crash, too
-public record Probe(Story story, Set<String> triggers, boolean crashesAll) {
+/// @param swap crashes that wait for a server to replace its files
+public record Probe(Story story, Set<String> triggers, boolean crashesAll, Optional<FileSwap> swap) {
     private static final int CUT_MILLISECONDS = 1_000;
+
+    /// Crashes a server just before it renames or deletes a file, unless it's recovering.
+    ///
+    /// @param from the earliest time
+    /// @param skipped how many of those steps pass first
+    /// @param crashes how many of the following ones are hit
+    /// @param deletes whether deleting counts as a step
+    public record FileSwap(int from, int skipped, int crashes, boolean deletes) {
+        boolean isStep(int now, SimulatedServer server, ServerAction action) {
+            return now >= from
+                    && !server.cause.equals(HandlerCall.START)
+                    && (action.kind() == ServerAction.Kind.RENAME
+                            || (deletes && action.kind() == ServerAction.Kind.DELETE));
+        }
+    }
+
+    public Probe(Story story, Set<String> triggers, boolean crashesAll) {
+        this(story, triggers, crashesAll, Optional.empty());
+    }
+
+    public static Probe of(Story story, FileSwap swap) {
+        return new Probe(story, Set.of(), false, Optional.of(swap));
+    }
 
     public Probe {
         triggers = Set.copyOf(triggers);

@@ -1,5 +1,7 @@
 package onsite.labs.rules.groupchat;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -11,6 +13,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -44,6 +47,37 @@ public record GroupChatRules(int stage) implements LabRules {
     @Override
     public List<ClientRequest> repeats(ClientRequest first) {
         return first.is(POST) ? List.of(first, first.calling(READ)) : List.of();
+    }
+
+    /// All posts come at once on one server, with or without another being cut off. With 15 servers, the two that send
+    /// the most are cut off for good.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        List<String> busiest = calm.servers().stream()
+                .sorted(Comparator.comparingInt(it -> -calm.network().messagesFrom(it)))
+                .toList();
+        var stories = new ArrayList<WorkloadAndFaultBuilder>();
+        for (String author : List.of(busiest.getFirst(), busiest.getLast())) {
+            stories.add(flood(author));
+            stories.add(flood(author));
+            stories.getLast().cutOff(1, SPREAD, busiest.get(1));
+            stories.getLast().request(SPREAD, busiest.get(1), READ);
+        }
+        if (isLarge()) {
+            stories.add(flood(busiest.getLast()));
+            busiest.subList(0, 2).forEach(hub -> stories.getLast().cutOff(1, Fault.FOREVER, hub));
+        }
+        return stories.stream()
+                .map(it -> Probe.of(it.build(servers(), 1, ClientRequest.toEach(servers(), 1, READ))))
+                .toList();
+    }
+
+    private static WorkloadAndFaultBuilder flood(String server) {
+        var story = new WorkloadAndFaultBuilder();
+        for (int i = 0; i < GroupChatStoryGenerator.POSTS_MAX; i++) {
+            story.request(100 + i, server, POST, GroupChatStoryGenerator.text(i));
+        }
+        return story;
     }
 
     /// With 15 servers, a long partition takes too many calls.

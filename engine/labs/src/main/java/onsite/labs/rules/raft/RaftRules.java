@@ -12,6 +12,7 @@ import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.LoggedEvent;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -69,6 +70,20 @@ public record RaftRules(int stage) implements LabRules {
             case RaftRequestGenerator.APPEND, RaftRequestGenerator.COMPACT -> List.of(first);
             default -> List.of();
         };
+    }
+
+    /// A server crashes just before it renames its snapshot, and compacts again once that snapshot is outdated.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var clients = new RaftRequestGenerator(stage, new StoryRandom(1));
+        var story = new WorkloadAndFaultBuilder();
+        int start = RaftLivenessChecker.AFTER_THE_START;
+        for (int at : List.of(start, 3 * start)) {
+            story.add(clients.put(RaftRequestGenerator.KEY).request(at, 1, "n2"));
+            story.add(RaftRequestGenerator.COMPACTION.request(at + 1_000, 2, "n1"));
+        }
+        var swap = new Probe.FileSwap(start + 1_000, 0, 1, false);
+        return stage < SNAPSHOTS ? List.of() : List.of(Probe.of(story.build(SERVERS, 1, clients.last()), swap));
     }
 
     @Override

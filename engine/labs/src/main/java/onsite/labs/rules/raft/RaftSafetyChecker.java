@@ -146,10 +146,10 @@ record RaftSafetyChecker(SimulatedRun run) {
         return Optional.empty();
     }
 
-    /// Checks that compaction removes overwritten values from disk. Only in runs without faults, where no old entry
-    /// can come back from another server.
+    /// Checks that compaction removes overwritten values from disk. Only in runs with at most one crash and no other
+    /// fault, where no old entry can come back from another server.
     Optional<RuleViolation> leftOnDisk() {
-        if (!run.faults().isEmpty()) {
+        if (run.faults().size() > 1 || run.faults().stream().anyMatch(it -> it.kind() != Fault.Kind.CRASH)) {
             return Optional.empty();
         }
         for (CompletedRequest compact : run.answers(it -> it.is(RaftRequestGenerator.COMPACT) && it.isOk())) {
@@ -174,6 +174,7 @@ record RaftSafetyChecker(SimulatedRun run) {
         for (LoggedEvent note : notes(run, APPLIES)) {
             if (note.server().equals(server)
                     && note.at() < before
+                    && run.faults().stream().allMatch(crash -> crash.until() <= note.at()) // it may apply them again
                     && isPutOnce(written(note))
                     && RaftRequestGenerator.KEY.equals(written(note).getFirst())) {
                 values.add(String.valueOf(written(note).getLast()));

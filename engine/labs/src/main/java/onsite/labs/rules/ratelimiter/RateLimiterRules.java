@@ -74,6 +74,26 @@ public record RateLimiterRules(int stage) implements LabRules {
         return List.of(Probe.of(story.build(1)));
     }
 
+    /// Every server is busy until a partition heals, and then has just the time that the statement allows.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        int healed = SETTLING + SECOND;
+        var probes = new ArrayList<Probe>();
+        for (String alone : stage == 3 ? calm.servers() : List.<String>of()) {
+            var story = new WorkloadAndFaultBuilder();
+            story.cutOff(1, healed, alone);
+            for (int at : List.of(healed - RESPONSE_MAX, healed - 100, healed + SETTLING + 20)) {
+                for (String server : calm.servers()) {
+                    IntStream.range(0, SHARED_MIN)
+                            .forEach(it -> story.request(at + it, server, ALLOW, "User" + server.substring(1)));
+                }
+            }
+            story.sortRequests();
+            probes.add(Probe.of(story.build(calm.servers().size())));
+        }
+        return probes;
+    }
+
     @Override
     public LabSettings settings() {
         // Stage 2 may reply late during faults, and a late `true` counts, too.

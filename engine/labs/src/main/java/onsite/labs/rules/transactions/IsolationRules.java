@@ -91,6 +91,11 @@ public record IsolationRules(int stage) implements LabRules {
                 : List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(limit)).beyond(limit))));
     }
 
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        return List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).snapshots())));
+    }
+
     /// The statement says "minutes".
     @Override
     public int waitMillisMax(Story story) {

@@ -87,6 +87,19 @@ final class IsolationStoryGenerator {
         return requests;
     }
 
+    /// Every version of a key has a reader of its own, which waits until old versions have had time to be deleted.
+    List<ClientRequest> snapshots() {
+        var readers = new ArrayList<Deque<ClientRequest>>();
+        for (int i = 0; i < 18; i++) {
+            play(List.of(transaction(List.of(), List.of("a"))), 1);
+            readers.add(transaction(List.of("a"), List.of()));
+            ask(readers.getLast().remove());
+        }
+        at += OldVersionChecker.GRACE + 100;
+        play(readers, 1);
+        return requests;
+    }
+
     /// Adds a dependency cycle: each transaction reads a key that the next one writes.
     private void ring(List<String> keys) {
         var all = new ArrayList<Deque<ClientRequest>>();

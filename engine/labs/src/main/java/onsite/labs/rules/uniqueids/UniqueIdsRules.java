@@ -63,6 +63,19 @@ public record UniqueIdsRules(int stage) implements LabRules {
                 .toList();
     }
 
+    /// Both the number of restarts and the IDs between them reach two digits.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var story = new WorkloadAndFaultBuilder();
+        for (int life = 0; life < 15; life++) {
+            for (int client = 1; client <= 15; client++) {
+                story.request(1_000 * life + 100 + 30 * client, client, "n1", UniqueIdsStoryGenerator.NEW_ID);
+            }
+            story.crash(1_000 * life + 990, 1_000 * life + 1_000, "n1");
+        }
+        return List.of(Probe.of(story.build(UniqueIdsStoryGenerator.SERVERS)));
+    }
+
     @Override
     public LabSettings settings() {
         return LabSettings.of(1_200, isSorted() ? Set.of(Fault.Kind.CRASH, Fault.Kind.CLOCK) : Set.of(Fault.Kind.CRASH))

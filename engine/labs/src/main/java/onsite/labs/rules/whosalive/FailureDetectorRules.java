@@ -15,6 +15,7 @@ import onsite.labs.world.JsonValues;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -25,12 +26,23 @@ import onsite.labs.world.StoryRandom;
 public record FailureDetectorRules(int stage) implements LabRules {
     private static final int MESSAGES_PER_SECOND_MAX = 50;
 
+    private static final int QUIET_MILLIS = 30_000;
+
     /// The maximum number of crashed servers and broken links, combined.
     private static final int BROKEN_MAX = 2;
 
     @Override
     public Story story(StoryRandom random, int size) {
         return new FailureDetectorStoryGenerator(stage, random, size).story();
+    }
+
+    /// The most servers for a long time, so that the extra messages hide no steady excess.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var story = new WorkloadAndFaultBuilder();
+        story.request(QUIET_MILLIS, "n1", FailureDetectorStoryGenerator.LIST);
+        return List.of(Probe.of(
+                story.build(stage == 1 ? FailureDetectorStoryGenerator.FEW : FailureDetectorStoryGenerator.MANY)));
     }
 
     @Override
