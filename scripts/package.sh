@@ -46,12 +46,12 @@ if [ -n "$jmods" ]; then
     [ -f "$jmods/java.base.jmod" ] || refuse "$jmods has no java.base.jmod. Name the folder jmods of a JDK."
     target=$("$JAVA_HOME/bin/jmod" describe "$jmods/java.base.jmod" | sed -n 's/^platform //p')
 fi
-# How we, SQLite's driver, ONNX Runtime and Debian call it.
+# How we, SQLite's driver, ONNX Runtime, PostgreSQL's jars and Debian call it.
 case $target in
-    [Ll]inux-x86_64 | linux-amd64) platform=linux-x64 sqlite='Linux*/x86_64' onnx=linux-x64 debian=amd64 ;;
-    [Ll]inux-aarch64) platform=linux-aarch64 sqlite='Linux*/aarch64' onnx=linux-aarch64 debian=arm64 ;;
-    Darwin-arm64 | macos-aarch64) platform=macos-aarch64 sqlite=Mac/aarch64 onnx=osx-aarch64 debian= ;;
-    Darwin-x86_64 | macos-amd64) platform=macos-x64 sqlite=Mac/x86_64 onnx=osx-x64 debian= ;;
+    [Ll]inux-x86_64 | linux-amd64) platform=linux-x64 sqlite='Linux*/x86_64' onnx=linux-x64 postgres=linux-amd64 debian=amd64 ;;
+    [Ll]inux-aarch64) platform=linux-aarch64 sqlite='Linux*/aarch64' onnx=linux-aarch64 postgres=linux-arm64v8 debian=arm64 ;;
+    Darwin-arm64 | macos-aarch64) platform=macos-aarch64 sqlite=Mac/aarch64 onnx=osx-aarch64 postgres=darwin-arm64v8 debian= ;;
+    Darwin-x86_64 | macos-amd64) platform=macos-x64 sqlite=Mac/x86_64 onnx=osx-x64 postgres=darwin-amd64 debian= ;;
     *) refuse "There are no packages for $target, only for Linux and macOS on x86-64 and ARM64. On Windows, use WSL." ;;
 esac
 
@@ -84,8 +84,21 @@ link_runtime() {
         zip -q "$JAVA_HOME/lib/src.zip" --copy 'java.base/java/*' --out "$folder/runtime/lib/src.zip"
 }
 
+# The build has only the PostgreSQL for this computer.
+swap_postgres() {
+    local jar
+    jar=$(echo "$folder"/lib/embedded-postgres-binaries-*.jar)
+    [[ $jar != *-$postgres-* ]] || return 0
+    rm "$jar"
+    jar=${jar##*-}
+    mvn -q -N -f "$root/pom.xml" dependency:copy -DoutputDirectory="$folder/lib" \
+        -Dartifact="io.zonky.test.postgres:embedded-postgres-binaries-$postgres:${jar%.jar}" >&2 ||
+        refuse "Maven couldn't download PostgreSQL for $platform."
+}
+
 copy_program() {
     cp "$root/app/target/app-1.jar" "$root"/app/target/onsite/lib/*.jar "$folder/lib"
+    swap_postgres
     # Native code for other platforms is half of all libraries.
     zip -qd "$folder"/lib/sqlite-jdbc-*.jar 'org/sqlite/native/*' -x "org/sqlite/native/$sqlite/*"
     zip -qd "$folder"/lib/onnxruntime-*.jar 'ai/onnxruntime/native/*' -x "ai/onnxruntime/native/$onnx/*"

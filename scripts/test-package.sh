@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the packages, installs them, and judges a solution in three languages with each. Leaves nothing
+# Makes the packages, installs them, and judges a solution in four languages with each. Leaves nothing
 # installed. Only root can install the .deb; for others, it's just unpacked.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -24,16 +24,17 @@ clean_up() {
 }
 trap clean_up EXIT
 
-judge() { # LAUNCHER FILE
+judge() { # LAUNCHER FILE [EXERCISE FOLDER]
     local status=0
     XDG_CACHE_HOME="$work/a cache" ONSITE_HOME="$work/some data" JAVA_HOME=/nowhere \
-        "$1" judge --problem two-sum "content/problems/two-sum/submissions/accepted/$2" >"$work/verdict" 2>&1 </dev/null || status=$?
+        "$1" judge --problem "${3:-two-sum}" "content/${4:-problems/two-sum}/submissions/accepted/$2" >"$work/verdict" 2>&1 </dev/null || status=$?
     [ $status = 0 ] || { cat "$work/verdict"; fail "$1 doesn't accept $2"; }
 }
 
 try() { # NAME LAUNCHER
     for file in Solution.java solution.py solution.go; do judge "$2" $file; done
-    echo "$1: accepts Java, Python and Go"
+    judge "$2" Solution.sql sql:monthly-leaderboard sql/monthly-leaderboard
+    echo "$1: accepts Java, Python, Go and SQL"
 }
 
 has_cache() { compgen -G "$work/a cache/onsite/*/$1.aot" >/dev/null; }

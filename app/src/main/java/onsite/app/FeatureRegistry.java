@@ -15,6 +15,7 @@ import onsite.app.lifecycle.ExerciseTypeFeature;
 import onsite.app.objectdesign.ObjectDesignType;
 import onsite.app.questions.ExternalExercisesFeature;
 import onsite.app.questions.InterviewQuestionsFeature;
+import onsite.app.sql.SqlType;
 import onsite.app.squash.SquashType;
 import onsite.app.stories.StoriesFeature;
 import onsite.app.systemdesign.SystemDesignType;
@@ -26,6 +27,7 @@ public final class FeatureRegistry {
             new CodingProblemsFeature(),
             new ExerciseTypeFeature<>(new LevelsType()),
             new ExerciseTypeFeature<>(new IntegrationType()),
+            new ExerciseTypeFeature<>(new SqlType()),
             new CodeReviewFeature(),
             new InterviewQuestionsFeature(),
             new CardsFeature(),

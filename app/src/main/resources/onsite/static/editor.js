@@ -12,6 +12,7 @@ import { makeMarks } from "./marks.js";
 import { modeOf, withMode } from "./modes.js";
 import { onPreference, preferences, unitOf } from "./preferences.js";
 import { reindented } from "./source-text.js";
+import { namesInSchema } from "./sql.js";
 import { typing } from "./typing.js";
 
 const colors = HighlightStyle.define([
@@ -58,6 +59,7 @@ const look = EditorView.theme({
 /** Without suggestions, CodeMirror doesn't offer keywords or local names either. */
 function suggesting(id, wanted) {
   if (!wanted || id === "text") return autocompletion({ override: [] });
+  if (id === "sql") return autocompletion({ override: [namesInSchema] });
   const source = membersIn(id); // once: CodeMirror tells sources apart by identity
   return [EditorState.languageData.of(() => [{ autocomplete: source }]), EditorView.domEventHandlers({ keydown: () => void libraryOf(id) })];
 }

@@ -13,6 +13,10 @@ const onDemand = {
   cpp: async () => (await import("@codemirror/lang-cpp")).cpp(),
   javascript: async () => (await import("@codemirror/lang-javascript")).javascript(),
   typescript: async () => (await import("@codemirror/lang-javascript")).javascript({ typescript: true }),
+  sql: async () => {
+    const { sql, PostgreSQL } = await import("@codemirror/lang-sql");
+    return sql({ dialect: PostgreSQL, upperCaseKeywords: true });
+  },
 };
 
 /**

@@ -59,6 +59,7 @@ class ArrowsTest {
         "onsite.incident..",
         "onsite.codebase..",
         "onsite.integration..",
+        "onsite.sql..",
         "onsite.listening..",
         "onsite.reader..",
         "onsite.design.."
@@ -119,6 +120,7 @@ class ArrowsTest {
             "onsite.explorer",
             "onsite.labs",
             "onsite.integration",
+            "onsite.sql",
             "onsite.design",
             "onsite.systems",
             "onsite.app"
@@ -355,7 +357,7 @@ class ArrowsTest {
     private static final SliceAssignment GRADERS = new SliceAssignment() {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return Stream.of("judge", "kattis", "objects", "explorer", "labs", "integration")
+            return Stream.of("judge", "kattis", "objects", "explorer", "labs", "integration", "sql")
                     .filter(each -> (type.getPackageName() + ".").startsWith("onsite." + each + "."))
                     .map(SliceIdentifier::of)
                     .findFirst()

@@ -14,6 +14,7 @@ enum ContractType {
     BUG_SQUASH("squash:bank-import", "squash", RoundType.DEBUGGING, "Close, but wrong"),
     LEVELS("levels:stockroom", "levels", RoundType.LEVELS, "Counters and timers"),
     INTEGRATION("integration:night-billing", "integration", RoundType.INTEGRATION, "Follow the cursor"),
+    SQL("sql:monthly-leaderboard", "sql", RoundType.DOMAIN, "Ask what one row means"),
     TOY("toy:greeting", "toys", RoundType.CODING, "One line is enough");
 
     /// A lab's rules are registered under its slug, so other labs stand in for its copies.

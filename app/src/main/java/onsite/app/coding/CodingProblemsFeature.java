@@ -100,6 +100,6 @@ public final class CodingProblemsFeature implements Feature {
                 Optional.empty(),
                 problem.statement(),
                 TeaserReader.read(problem.directory(), problem.directory()).teaser(),
-                List.of(Language.values()));
+                Language.PROGRAMMING);
     }
 }

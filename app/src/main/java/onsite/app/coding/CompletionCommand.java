@@ -83,7 +83,7 @@ public final class CompletionCommand implements Runnable {
     /// As words of the shell. Without any, it completes files.
     private static Stream<String> values(String command, ArgSpec argument) {
         if (argument instanceof OptionSpec option && option.longestName().matches("--lang(uages)?")) {
-            return Stream.of(Language.values())
+            return Language.PROGRAMMING.stream()
                     .filter(each -> each.isCore() || !command.startsWith("onsite lab"))
                     .map(Language::id);
         }

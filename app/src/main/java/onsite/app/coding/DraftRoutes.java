@@ -52,7 +52,7 @@ public record DraftRoutes(AppContext app) implements Routes {
 
     private static DraftKey editor(UserContext user, Context context) {
         ExerciseId exercise = exercise(user, context);
-        Language language = RequestParameterResolver.language(context.pathParam("language"));
+        Language language = RequestParameterResolver.language(exercise, context.pathParam("language"));
         String id = context.queryParam("round");
         if (id == null) {
             return DraftKey.at(exercise.shortText(), language);

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
 import onsite.app.command.SourceFile;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
@@ -175,9 +176,9 @@ public sealed class JudgeCommand implements Callable<Integer> {
         if (other.isPresent()) {
             ExerciseId id = other.get().id();
             Submission submission;
-            if (LanguageLookup.isJudgedAsProblem(id)) {
+            if (LanguageLookup.isJudgedAsProblem(id) || id.is(ExerciseRegistry.SQL)) {
                 SourceFile source = onlySource();
-                submission = source.submission(id, source.language(language));
+                submission = source.submission(id, source.language(id, language));
             } else {
                 submission = new SubmittedFiles(files, language).to(other.get());
             }

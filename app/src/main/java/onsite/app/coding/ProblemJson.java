@@ -3,7 +3,6 @@ package onsite.app.coding;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.stream.Stream;
 import onsite.catalog.InputNotation;
 import onsite.exercise.Complexity;
 import onsite.exercise.Example;
@@ -28,7 +27,7 @@ public final class ProblemJson {
         ArrayNode topics = json.putArray("topics");
         problem.topics().forEach(topics::add);
         ArrayNode languages = json.putArray("languages");
-        Stream.of(Language.values()).map(Language::id).forEach(languages::add);
+        Language.PROGRAMMING.stream().map(Language::id).forEach(languages::add);
         return json;
     }
 
@@ -46,7 +45,7 @@ public final class ProblemJson {
                 .put("sizeMeans", complexity.sizeMeans());
         json.set("limits", limits(problem.limits()));
         ObjectNode starters = json.putObject("starters");
-        for (Language language : Language.values()) {
+        for (Language language : Language.PROGRAMMING) {
             starters.put(language.id(), StarterCode.of(problem.signature(), language));
         }
         return json;

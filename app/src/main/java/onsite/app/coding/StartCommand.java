@@ -42,7 +42,7 @@ public final class StartCommand implements Runnable {
             description = "the problem, or a name such as levels:stockroom, object:chat or squash:letters")
     private String slug = "";
 
-    @Option(names = "--lang", paramLabel = "L", description = Language.IDS + "; not needed for a bug squash")
+    @Option(names = "--lang", paramLabel = "L", description = Language.IDS + "; not needed for a bug squash or SQL")
     private String language = "";
 
     @Option(names = "--dir", paramLabel = "D", description = "the folder; by default, a new one named SLUG")
@@ -82,7 +82,7 @@ public final class StartCommand implements Runnable {
 
     /// @param only the exercise's language, if it has just one
     private Language spoken(Optional<Language> only) {
-        if (language.isEmpty()) {
+        if (language.isEmpty() || only.map(Language::id).equals(Optional.of(language))) {
             return only.orElseThrow(() -> new ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "Missing required option: '--lang=L'"));
         }

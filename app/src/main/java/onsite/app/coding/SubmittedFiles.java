@@ -57,14 +57,15 @@ record SubmittedFiles(List<Path> given, String named) {
         if (!Files.isDirectory(path)) {
             return path;
         }
-        Predicate<Language> isNamed =
-                language -> !named.isEmpty() && language == LanguageLookup.named(named, BadInputException::new);
+        Predicate<Language> isNamed = language -> !named.isEmpty()
+                && !named.equals(Language.SQL.id())
+                && language == LanguageLookup.named(named, BadInputException::new);
         List<Path> sources = Stream.<Predicate<Language>>of(isNamed, Language::isCore, _ -> true)
                 .map(wanted -> inside(
                         path, file -> isSource(file, wanted) && !IdeProject.BESIDE_SOLUTION.contains(name(file))))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
-                .orElse(List.of());
+                .orElseGet(() -> inside(path, file -> name(file).endsWith(".sql")));
         return sources.size() == 1 ? sources.getFirst() : path;
     }
 

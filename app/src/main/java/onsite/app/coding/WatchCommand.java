@@ -151,7 +151,8 @@ public final class WatchCommand implements Callable<Integer> {
         }
         file = SubmittedFiles.onlySource(file, language);
         SourceFile source = SourceFile.read(file);
-        Language spoken = source.language(language);
+        Language spoken =
+                other.map(it -> source.language(it.id(), language)).orElseGet(() -> source.language(language));
         if (other.isPresent()) {
             LanguageLookup.requireOffered(other.get().id(), spoken, BadInputException::new);
             return new Watched(

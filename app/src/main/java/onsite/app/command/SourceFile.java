@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.app.text.TextFileDecoder;
@@ -50,8 +51,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
     public Submission submission(ExerciseId exercise, Language language) {
         LanguageLookup.requireOffered(exercise, language, BadInputException::new);
         String given = String.valueOf(path.getFileName());
-        boolean kept = Submission.isValidFileName(given)
-                && Language.ofFileName(given).filter(language::equals).isPresent();
+        boolean kept = Submission.isValidFileName(given) && given.endsWith("." + language.extension());
         String name = kept ? given : language.fileName();
         try {
             String text = markedCode(TextFileDecoder.utf8(bytes));
@@ -107,11 +107,21 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         return language(path, named);
     }
 
+    /// For an SQL exercise, a file of any name is SQL.
+    public Language language(ExerciseId exercise, String named) {
+        return exercise.is(ExerciseRegistry.SQL)
+                ? LanguageLookup.named(exercise, named.isEmpty() ? Language.SQL.id() : named, BadInputException::new)
+                : language(named);
+    }
+
     public static Language language(Path path, String named) {
         if (!named.isEmpty()) {
             return LanguageLookup.named(named, BadInputException::new);
         }
         String name = String.valueOf(path.getFileName());
+        if (name.endsWith(".sql")) {
+            throw new BadInputException("Which SQL exercise is " + name + " for? Add --problem sql:SLUG.");
+        }
         return LanguageLookup.ofFileName(name)
                 .orElseThrow(() -> new BadInputException("Which language is " + name
                         + "? Rename it to end in .java, .py, .go, .cpp, .js or .ts, or add --lang."));

@@ -62,11 +62,12 @@ public record UserContext(
     }
 
     /// The language of the user's interview target, or the last one they used, whichever is newer. Object designs
-    /// in Java don't count, because many exist in no other language.
+    /// in Java don't count, because many exist in no other language, and neither does SQL.
     public Optional<Language> usualLanguage() {
         Optional<StoredInterviewTarget> target =
                 target().filter(there -> !there.languages().isEmpty());
         return journal.history().newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS).stream()
+                .filter(run -> run.submission().language() != Language.SQL)
                 .filter(run -> !run.submission().exercise().is(ExerciseRegistry.OBJECT)
                         || run.submission().language() != Language.JAVA)
                 .findFirst()

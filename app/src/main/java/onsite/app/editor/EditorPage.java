@@ -41,7 +41,7 @@ public record EditorPage(
 
     /// Also warms up the judge for the language that the editor opens with.
     static void show(AppContext app, UserContext user, Context context, ExerciseInfo exercise, EditorView editor) {
-        Language.of(editor.code().language())
+        Language.ofAny(editor.code().language())
                 .ifPresent(language -> app.submissions().prepare(editor.id(), language));
         var named = new SubmissionHistoryView.Named(editor.address(), exercise.name());
         Optional<StoredSubmission> last =

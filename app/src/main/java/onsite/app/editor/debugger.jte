@@ -2,7 +2,7 @@
 @import onsite.app.web.Icons
 @import onsite.exercise.Language
 @import onsite.workshop.language.LanguageRegistry
-<div class="actions" id="step-bar" role="group" aria-label="Steps" data-languages="@for(var each : Language.values())@if(LanguageRegistry.of(each).hasRecorder())${each.id()} @endif@endfor" hidden>
+<div class="actions" id="step-bar" role="group" aria-label="Steps" data-languages="@for(var each : Language.PROGRAMMING)@if(LanguageRegistry.of(each).hasRecorder())${each.id()} @endif@endfor" hidden>
   <button type="button" class="square" data-move="back" aria-label="Step back" title="Step back (←)">${Icons.of("arrow-left")}</button>
   <button type="button" class="square primary" data-move="forward" aria-label="Step forward" title="Step forward (→)">${Icons.of("arrow-right")}</button>
   <button type="button" data-move="over" aria-label="Step over" title="Step over the calls on this line (Shift+→)">Over</button>

@@ -51,7 +51,9 @@ public record JudgeClaim(
             ExerciseRegistry.KATA,
             "threads",
             ExerciseRegistry.OBJECT,
-            "objects");
+            "objects",
+            ExerciseRegistry.SQL,
+            "sql");
     private static final Pattern STAGE = Pattern.compile("stage-(\\d)");
 
     private record Written(
@@ -75,7 +77,7 @@ public record JudgeClaim(
         ExerciseId id = ExerciseId.of(written.exercise);
         String type = Optional.ofNullable(FOLDERS.get(id.kind()))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "a lesson can judge a problem, a lab, a kata or an object design"));
+                        "a lesson can judge a problem, a lab, a kata, an object design or SQL"));
         UntrustedFolder folder = UntrustedFolder.open(content.root())
                 .folder(type)
                 .folder(id.slug().text());
@@ -126,6 +128,7 @@ public record JudgeClaim(
         Language language = files.keySet().stream()
                 .flatMap(name -> Language.ofFileName(name).stream())
                 .findFirst()
+                .or(() -> Optional.of(Language.SQL).filter(_ -> id.is(ExerciseRegistry.SQL)))
                 .orElseThrow(() -> new IllegalArgumentException(file + " is in no language that Onsite supports"));
         Matcher stage = STAGE.matcher(file);
         if (!stage.find()) {

@@ -78,7 +78,7 @@ public final class LevelsType implements ExerciseType<LevelTask> {
                                 .sum()),
                         Optional.empty(),
                         first.statement().split("\\R\\R", 2)[0].replace("`", ""))
-                .in(List.of(Language.values()));
+                .in(Language.PROGRAMMING);
     }
 
     @Override

@@ -71,6 +71,7 @@ public final class LibraryRoutes implements Routes {
             case CPP -> CppLibrary.members(home);
             case PYTHON -> printedBy(home.toString(), "-I", "-S", "-c", script("members.py"));
             case JAVASCRIPT, TYPESCRIPT -> printedBy(home.toString(), "-e", script("members.js"));
+            case SQL -> List.of();
         };
     }
 

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import onsite.app.terminal.BadInputException;
 import onsite.app.text.RecordJson;
 import onsite.exercise.KebabCaseEnum;
@@ -139,7 +138,7 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                                 "language",
                                         choice(
                                                 "The code's language.",
-                                                Stream.of(Language.values())
+                                                Language.PROGRAMMING.stream()
                                                         .map(Language::id)
                                                         .toList()),
                                 "submit",

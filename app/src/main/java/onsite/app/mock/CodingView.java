@@ -153,7 +153,7 @@ public record CodingView(
     public List<InitialEditorCode> codes() {
         boolean debugging = item.plan().type() == RoundType.DEBUGGING;
         List<InitialEditorCode> codes = new ArrayList<>();
-        for (Language language : Language.values()) {
+        for (Language language : Language.PROGRAMMING) {
             Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
             codes.add(InitialEditorCode.of(
                     language,

@@ -150,6 +150,7 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
             case "assisted" ->
                 fullLength(RoundType.ASSISTED, all.in(languages(), _ -> false).all(ExerciseRegistry.ASSISTED));
             case "levels" -> fullLength(RoundType.LEVELS, all.all(ExerciseRegistry.LEVELS));
+            case "sql" -> fullLength(RoundType.DOMAIN, all.all(ExerciseRegistry.SQL));
             case "integration" ->
                 fullLength(
                         RoundType.INTEGRATION,

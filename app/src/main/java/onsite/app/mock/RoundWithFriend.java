@@ -81,7 +81,7 @@ record RoundWithFriend(
 
     /// The names of the shared texts that this side may read and write.
     List<String> texts() {
-        Stream<String> both = isCoding() ? Stream.of(Language.values()).map(Language::id) : Stream.of(DRAWING);
+        Stream<String> both = isCoding() ? Language.PROGRAMMING.stream().map(Language::id) : Stream.of(DRAWING);
         return Stream.concat(both.filter(_ -> events > 0), Stream.of(NOTES).filter(_ -> interviews()))
                 .toList();
     }

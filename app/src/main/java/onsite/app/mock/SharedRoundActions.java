@@ -117,7 +117,7 @@ record SharedRoundActions(
             if (problem.isEmpty()) {
                 rounds.text(shared.id(), RoundWithFriend.DRAWING).startWith(SharedDiagramRoutes.FIRST);
             }
-            for (Language language : Language.values()) {
+            for (Language language : Language.PROGRAMMING) {
                 problem.map(each -> StarterCode.of(each.signature(), language))
                         .ifPresent(rounds.text(shared.id(), language.id())::startWith);
             }

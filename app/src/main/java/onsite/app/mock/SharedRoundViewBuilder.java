@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
 import onsite.app.mock.InterviewerBriefBuilder.Brief;
 import onsite.app.mock.SharedRoundView.Prompt;
@@ -62,7 +61,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                 Optional.of(brief)
                         .filter(_ -> shared.interviews() || shared.events() > 0)
                         .map(SharedRoundViewBuilder::task),
-                Stream.of(Language.values()).filter(_ -> shared.isCoding()).toList(),
+                Language.PROGRAMMING.stream().filter(_ -> shared.isCoding()).toList(),
                 shared.link().language(),
                 shown(shared.item(), brief.secrets()),
                 shared.run().map(run -> rounds.app().results().view(run, brief.problem())),

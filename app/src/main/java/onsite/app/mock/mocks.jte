@@ -23,6 +23,7 @@
       <li><button class="link" name="type" value="coding">Coding</button><span>45 min</span></li>
       <li><button class="link" name="type" value="levels">Coding in levels</button><span>90 min</span></li>
       <li><button class="link" name="type" value="integration">API integration</button><span>60 min</span></li>
+      <li><button class="link" name="type" value="sql">SQL</button><span>up to 30 min</span></li>
       <li><button class="link" name="type" value="reviews">Code review</button><span>10 min</span></li>
       <li><button class="link" name="type" value="assisted">Coding with an assistant</button><span>60 min</span></li>
       <li><button class="link" name="type" value="design">System design</button><span>45 min</span></li>

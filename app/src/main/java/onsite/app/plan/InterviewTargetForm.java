@@ -103,7 +103,7 @@ public record InterviewTargetForm(StudyPlanService planning, Form fields, Map<St
     }
 
     public List<Option> languages() {
-        return options("language", List.of(Language.values()), Language::id, Language::label);
+        return options("language", Language.PROGRAMMING, Language::id, Language::label);
     }
 
     public List<Option> known() {

@@ -128,7 +128,7 @@ public record OnboardingPages(AppContext app, PerPersonCache<StudyPlanService> p
                         given,
                         "Which language will you code in?",
                         LANGUAGE,
-                        Stream.of(Language.values())
+                        Language.PROGRAMMING.stream()
                                 .map(each -> new Answer(each.id(), each.label()))
                                 .toList(),
                         Optional.empty());

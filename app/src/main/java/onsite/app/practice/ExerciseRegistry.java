@@ -20,6 +20,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
+import onsite.sql.SqlExercise;
 
 /// The registry of all exercises, by type.
 public final class ExerciseRegistry {
@@ -38,6 +39,9 @@ public final class ExerciseRegistry {
     /// The type id of tasks with levels.
     public static final String LEVELS = "levels";
     public static final String INTEGRATION = "integration";
+
+    /// The type id of SQL exercises.
+    public static final String SQL = SqlExercise.KIND;
 
     /// The type id of labs: classes that run as several servers.
     public static final String LAB = "lab";

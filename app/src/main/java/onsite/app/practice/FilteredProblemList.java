@@ -142,7 +142,7 @@ public record FilteredProblemList(
                         filter(
                                 "language",
                                 query.language().map(Language::id),
-                                List.of(Language.values()),
+                                Language.PROGRAMMING,
                                 each -> new Choice(each.id(), each.label())))
                 .filter(filter -> !filter.choices().isEmpty())
                 .toList();

@@ -86,7 +86,7 @@ final class ColumnCodecs {
 
     /// @throws IllegalArgumentException if there is none
     static Language language(String id) {
-        return Language.of(id)
+        return Language.ofAny(id)
                 .orElseThrow(() -> new IllegalArgumentException("'language' must be one of "
                         + Stream.of(Language.values()).map(Language::id).collect(Collectors.joining(", "))
                         + ", not "

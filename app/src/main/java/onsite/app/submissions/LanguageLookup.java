@@ -38,13 +38,22 @@ public final class LanguageLookup {
         return exercise.is(ExerciseId.PROBLEM) || exercise.is(ExerciseRegistry.LEVELS);
     }
 
-    /// Refuses C++, JavaScript and TypeScript unless the exercise [#isJudgedAsProblem].
+    /// Refuses C++, JavaScript and TypeScript unless the exercise [#isJudgedAsProblem], and all but SQL for SQL.
     public static void requireOffered(
             ExerciseId exercise, Language language, Function<String, RuntimeException> refusal) {
-        if (!language.isCore() && !isJudgedAsProblem(exercise)) {
+        if (exercise.is(ExerciseRegistry.SQL)) {
+            if (language != Language.SQL) {
+                throw refusal.apply(exercise + " takes SQL, not " + language.label() + ".");
+            }
+        } else if (!language.isCore() && !isJudgedAsProblem(exercise)) {
             throw refusal.apply(
                     "You can use " + language.label() + " for coding problems, but not for " + exercise + ".");
         }
+    }
+
+    /// Also knows SQL, if the exercise takes it.
+    public static Language named(ExerciseId exercise, String id, Function<String, RuntimeException> refusal) {
+        return exercise.is(ExerciseRegistry.SQL) && id.equals(Language.SQL.id()) ? Language.SQL : named(id, refusal);
     }
 
     public static Language named(String id, Function<String, RuntimeException> refusal) {

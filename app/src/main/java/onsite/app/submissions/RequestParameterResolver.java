@@ -49,6 +49,10 @@ public record RequestParameterResolver(
         return LanguageLookup.named(id, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
     }
 
+    public static Language language(ExerciseId exercise, String id) {
+        return LanguageLookup.named(exercise, id, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
+    }
+
     /// Rejects a submission that a mock round hides.
     public StoredSubmission submission(Context context) {
         return lock.require(submissionEvenIfHidden(context));
@@ -77,7 +81,7 @@ public record RequestParameterResolver(
     /// `"complexity":"n log n"` if the candidate states one.
     public Submission submission(ObjectNode body) {
         ExerciseId exercise = exercise(RequestBody.text(body, "problem"));
-        Language language = language(RequestBody.text(body, "language"));
+        Language language = language(exercise, RequestBody.text(body, "language"));
         LanguageLookup.requireOffered(
                 exercise, language, sentence -> HttpErrors.unprocessable("Unknown language", sentence));
         LanguageLookup.require(

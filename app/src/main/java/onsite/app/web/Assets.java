@@ -35,6 +35,7 @@ public final class Assets {
             "days.css",
             "editor.css",
             "labs.css",
+            "sql.css",
             "interviews.css",
             "together.css",
             "design.css",
@@ -64,6 +65,7 @@ public final class Assets {
             "source-text.js",
             "inference.js",
             "completion.js",
+            "sql.js",
             "definitions.js",
             "outline.js",
             "marks.js",
@@ -127,8 +129,12 @@ public final class Assets {
     private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker", "lodash");
 
     /// The modules that `modes.js` imports when a page first shows their language.
-    private static final Set<String> ON_DEMAND =
-            Set.of("@codemirror/lang-cpp", "@lezer/cpp", "@codemirror/lang-javascript", "@lezer/javascript");
+    private static final Set<String> ON_DEMAND = Set.of(
+            "@codemirror/lang-cpp",
+            "@lezer/cpp",
+            "@codemirror/lang-javascript",
+            "@lezer/javascript",
+            "@codemirror/lang-sql");
 
     private final SortedMap<String, String> modules;
     private final String hash;

@@ -90,7 +90,7 @@ final class ExampleSubmissionReader {
         Optional<Language> language = Language.ofFileName(name);
         if (language.isEmpty() && !files.isFolder(name)) {
             List<String> endings =
-                    Stream.of(Language.values()).map(l -> "." + l.extension()).toList();
+                    Language.PROGRAMMING.stream().map(l -> "." + l.extension()).toList();
             diagnostics.add(
                     file,
                     0,

@@ -81,7 +81,9 @@ public record ExerciseInfo(
 
     /// Whether somebody who knows these languages can do it.
     public boolean suits(Collection<Language> known) {
-        return languages.isEmpty() || languages.stream().anyMatch(known::contains);
+        return languages.isEmpty()
+                || languages.contains(Language.SQL)
+                || languages.stream().anyMatch(known::contains);
     }
 
     /// The teaser question that lists show under its name; may be empty.

@@ -2,7 +2,6 @@ package onsite.exercise;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// A language that submissions are written in.
 public enum Language implements KebabCaseEnum {
@@ -11,12 +10,16 @@ public enum Language implements KebabCaseEnum {
     GO("Go", "go", "solution.go"),
     CPP("C++", "cpp", "solution.cpp"),
     JAVASCRIPT("JavaScript", "js", "solution.js"),
-    TYPESCRIPT("TypeScript", "ts", "solution.ts");
+    TYPESCRIPT("TypeScript", "ts", "solution.ts"),
+    SQL("SQL", "sql", "solution.sql");
 
-    /// The languages that every type of exercise can use. The others are for coding problems only.
+    /// The languages that programs are written in: all but SQL, which only its own exercises take.
+    public static final List<Language> PROGRAMMING = List.of(JAVA, PYTHON, GO, CPP, JAVASCRIPT, TYPESCRIPT);
+
+    /// The languages that every type of exercise with programs can use. The others are for coding problems only.
     public static final List<Language> CORE = List.of(JAVA, PYTHON, GO);
 
-    /// Every id, for messages and help texts.
+    /// The ids of the [#PROGRAMMING] languages, for messages and help texts.
     public static final String IDS = "java, python, go, cpp, javascript or typescript";
 
     private final String label;
@@ -52,12 +55,18 @@ public enum Language implements KebabCaseEnum {
         return new IllegalArgumentException(label + " is only for coding problems");
     }
 
+    /// One of the [#PROGRAMMING] languages.
     public static Optional<Language> of(String id) {
+        return ofAny(id).filter(PROGRAMMING::contains);
+    }
+
+    public static Optional<Language> ofAny(String id) {
         return KebabCaseEnum.of(Language.class, id);
     }
 
+    /// One of the [#PROGRAMMING] languages.
     public static Optional<Language> ofFileName(String fileName) {
-        return Stream.of(values())
+        return PROGRAMMING.stream()
                 .filter(l -> fileName.endsWith("." + l.extension))
                 .findFirst();
     }

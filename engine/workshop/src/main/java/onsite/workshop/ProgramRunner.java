@@ -25,6 +25,7 @@ import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.PythonSupport;
 import onsite.workshop.language.StdioLanguages;
 import onsite.workshop.language.Toolchain;
+import onsite.workshop.postgres.PostgresPool;
 import onsite.workshop.run.StdioRunner;
 import onsite.workshop.sandbox.HostFailure;
 import onsite.workshop.sandbox.Sandbox;
@@ -54,6 +55,7 @@ public final class ProgramRunner implements AutoCloseable {
     private final JavaToolchain jdk;
     private final JavacProcessPool compiler;
     private final Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
+    private final PostgresPool postgres;
     private final ExecutionSlot.Tools tools;
     private final PriorityWorkerSemaphore verdicts;
     private final ExecutorService warming = Executors.newThreadPerTaskExecutor(
@@ -72,9 +74,10 @@ public final class ProgramRunner implements AutoCloseable {
         this.compiler = new JavacProcessPool(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
         var host =
                 new LanguageHost(settings, sandbox, libraries, jdk, compiler, Collections.unmodifiableMap(languages));
-        for (Language language : Language.values()) {
+        for (Language language : Language.PROGRAMMING) {
             languages.put(language, LanguageRegistry.of(language).open(host));
         }
+        this.postgres = new PostgresPool(sandbox, libraries, toolchains);
         var python = (PythonSupport) support(Language.PYTHON);
         var go = (GoSupport) support(Language.GO);
         this.tools = new ExecutionSlot.Tools(
@@ -196,7 +199,13 @@ public final class ProgramRunner implements AutoCloseable {
     }
 
     public Toolchain toolchain(Language language) {
-        return support(language).toolchain();
+        return language == Language.SQL
+                ? postgres.toolchain()
+                : support(language).toolchain();
+    }
+
+    public PostgresPool postgres() {
+        return postgres;
     }
 
     /// Detects every language, which can take a moment the first time.
@@ -204,7 +213,7 @@ public final class ProgramRunner implements AutoCloseable {
         return new JudgeEnvironment(
                 sandbox.description(),
                 sandbox.isolates(),
-                languages().stream().map(LanguageSupport::toolchain).toList(),
+                Stream.of(Language.values()).map(this::toolchain).toList(),
                 Stream.concat(
                                 List.copyOf(warnings).stream(),
                                 Stream.of(cache, tools.toolchains())
@@ -218,6 +227,7 @@ public final class ProgramRunner implements AutoCloseable {
         warming.shutdownNow();
         languages().forEach(LanguageSupport::close);
         compiler.close();
+        postgres.close();
         sandbox.close();
     }
 }

@@ -227,8 +227,14 @@ public final class YamlBinder {
     }
 
     private Optional<?> map(YamlValue value, Type type, String name) {
-        Object[] constants = raw(argument(type, 0)).getEnumConstants();
         var map = new LinkedHashMap<Object, Object>();
+        if (argument(type, 0) == String.class) {
+            value.entries()
+                    .orElse(Map.of())
+                    .forEach((key, each) -> value(each, argument(type, 1), name).ifPresent(it -> map.put(key, it)));
+            return Optional.of(map);
+        }
+        Object[] constants = raw(argument(type, 0)).getEnumConstants();
         value.entries(Stream.of(constants).map(ScalarParser::word).toList()).ifPresent(values -> {
             for (Object constant : constants) {
                 value(value, values, ScalarParser.word(constant), argument(type, 1), name)

@@ -14,7 +14,7 @@
 /// - Each component is a key. It's required unless it's an `Optional` or has a [default
 ///   value][onsite.catalog.yaml.YamlBinder#defaultValue].
 /// - A component can be a string, `int`, `boolean`, an enum, a `Slug`, an [onsite.exercise.interview.IntRange], another
-///   record, or a `List`, a `Set` or a `Map` by enum of these. Add other types with
+///   record, or a `List`, a `Set` or a `Map` by enum or by string of these. Add other types with
 ///   [onsite.catalog.yaml.YamlBinder#parser], or use [onsite.catalog.yaml.YamlValue] for a key that has several forms.
 /// - Lists can't be empty, and their records must have distinct `id`s and `slug`s.
 /// - Files that people write for themselves, such as offers, are [less strict][onsite.catalog.yaml.YamlBinder#lenient].

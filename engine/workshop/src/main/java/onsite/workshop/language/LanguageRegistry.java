@@ -15,6 +15,7 @@ public final class LanguageRegistry {
             case GO -> new GoLanguage();
             case CPP -> new CppLanguage();
             case JAVASCRIPT, TYPESCRIPT -> new NodeLanguage(language);
+            case SQL -> throw new IllegalArgumentException("SQL runs in PostgreSQL: see ProgramRunner.postgres");
         };
     }
 }

@@ -110,6 +110,7 @@ public final class StdioRunner {
                 allowance.processes() + launch.program().threads(),
                 FILE_BYTES_MAX,
                 FILE_BYTES_MAX,
-                true);
+                true,
+                false);
     }
 }

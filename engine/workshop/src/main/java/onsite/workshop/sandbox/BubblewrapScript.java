@@ -1,6 +1,7 @@
 package onsite.workshop.sandbox;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes the one-line shell script that joins cgroups, sets rlimits, and execs `bwrap`.
@@ -56,16 +59,25 @@ final class BubblewrapScript {
         }
         script.append(spec.rlimits());
         script.append(spec.redirection()).append("exec ");
-        SandboxSpec seen = spec;
+        SandboxSpec seen = spec.database() ? spec.with(accounts()) : spec;
         Optional<Path> filter = filters.alone();
         if (network.isPresent()) {
             script.append(ShellQuoting.quote(joining(network.get()))).append(' ');
-            seen = spec.with(new SandboxSpec.Mount(hosts, Path.of("/etc/hosts")));
+            seen = seen.with(new SandboxSpec.Mount(hosts, Path.of("/etc/hosts")));
             filter = filters.networked();
         }
         script.append(ShellQuoting.quote(bwrapCommand(seen, network)));
         filter.ifPresent(path -> script.append(" 9< ").append(ShellQuoting.quote(path.toString())));
         return script.toString();
+    }
+
+    /// An `/etc/passwd` with every user that a process can run as.
+    private SandboxSpec.Mount accounts() throws IOException {
+        String lines = IntStream.concat(IntStream.of(USER_INSIDE), IntStream.range(FIRST_USER, FIRST_USER + USERS))
+                .mapToObj(user -> "sandbox:x:" + user + ":" + user + "::/:\n")
+                .collect(Collectors.joining());
+        Path file = CacheFile.write(hosts.resolveSibling("passwd"), lines.getBytes(StandardCharsets.US_ASCII));
+        return new SandboxSpec.Mount(file, Path.of("/etc/passwd"));
     }
 
     /// Enters the namespaces of a network. Without root, a process may do so only as a member of

@@ -27,6 +27,8 @@ final class Landlock implements Sandbox {
 
     private static final List<Path> NETWORK_SETTINGS = List.of(Path.of("/etc/hosts"), Path.of("/etc/nsswitch.conf"));
 
+    private static final List<Path> ACCOUNTS = List.of(Path.of("/etc/passwd"), Path.of("/etc/nsswitch.conf"));
+
     private final Architecture architecture;
     private final int abi;
     private final Path cache;
@@ -89,7 +91,8 @@ final class Landlock implements Sandbox {
                         architecture,
                         ports.isPresent(),
                         abi >= LandlockRuleset.SIGNALS_ABI,
-                        supervisor.letsForkFreely());
+                        supervisor.letsForkFreely(),
+                        spec.database());
                 var thread = new RestrictedThread(ruleset, filter, listener);
                 return start(HostCommand.of(spec, scratch, ports), thread, supervisor, group);
             });
@@ -125,6 +128,7 @@ final class Landlock implements Sandbox {
                         libraries.mounts(List.of(SHELL)).stream().map(SandboxSpec.Mount::source),
                         spec.mounts().stream().map(SandboxSpec.Mount::source),
                         SETTINGS.stream().filter(Files::exists),
+                        ACCOUNTS.stream().filter(file -> spec.database() && Files.exists(file)),
                         NETWORK_SETTINGS.stream().filter(file -> ports.isPresent() && Files.exists(file)))
                 .flatMap(each -> each)
                 .toList();

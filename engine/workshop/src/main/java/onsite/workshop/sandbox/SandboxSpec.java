@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// @param scratchBytes the size of the temporary folder, which the command and the environment call `/tmp`; 0 for none
 /// @param outputApart whether the command gets its standard output as descriptor [#OUTPUT_APART], which no other
 ///     process holds open; only then does closing it end the stream
+/// @param database whether it gets what PostgreSQL can't start without: System V shared memory, and its user's name
 public record SandboxSpec(
         List<String> command,
         List<Mount> mounts,
@@ -28,7 +29,8 @@ public record SandboxSpec(
         int processes,
         long fileBytes,
         long scratchBytes,
-        boolean outputApart) {
+        boolean outputApart,
+        boolean database) {
     public static final int OUTPUT_APART = 8;
 
     public SandboxSpec(
@@ -40,7 +42,7 @@ public record SandboxSpec(
             int processes,
             long fileBytes,
             long scratchBytes) {
-        this(command, mounts, writable, environment, memoryBytes, processes, fileBytes, scratchBytes, false);
+        this(command, mounts, writable, environment, memoryBytes, processes, fileBytes, scratchBytes, false, false);
     }
 
     /// @param source on the host
@@ -78,7 +80,22 @@ public record SandboxSpec(
                 processes,
                 fileBytes,
                 scratchBytes,
-                outputApart);
+                outputApart,
+                database);
+    }
+
+    public SandboxSpec forDatabase() {
+        return new SandboxSpec(
+                command,
+                mounts,
+                writable,
+                environment,
+                memoryBytes,
+                processes,
+                fileBytes,
+                scratchBytes,
+                outputApart,
+                true);
     }
 
     /// The shell commands that limit core dumps, open files and the size of a file.

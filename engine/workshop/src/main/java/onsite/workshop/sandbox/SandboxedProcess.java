@@ -71,6 +71,11 @@ public final class SandboxedProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    /// Asks it to end, with SIGTERM.
+    public void terminate() {
+        process.toHandle().destroy();
+    }
+
     /// Kills it. Its earlier output can still be read.
     public void kill() {
         process.toHandle().destroyForcibly();

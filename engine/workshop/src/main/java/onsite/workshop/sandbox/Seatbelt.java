@@ -61,7 +61,7 @@ record Seatbelt(Path program) {
     /// The words that go before a command. Paths are parameters, so that none can change the profile.
     List<String> command(SandboxSpec spec, Path scratch, Optional<PortRange> ports) throws IOException {
         var words = new ArrayList<>(List.of(program.toString()));
-        var profile = new StringBuilder(BASE);
+        var profile = new StringBuilder(BASE).append(spec.database() ? "(allow ipc-sysv-shm ipc-sysv-sem)\n" : "");
         for (SandboxSpec.Mount mount : spec.mounts()) {
             Path path = mount.source().toRealPath();
             allow("file-read* file-map-executable", path, profile, words);

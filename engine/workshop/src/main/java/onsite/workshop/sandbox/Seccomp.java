@@ -85,10 +85,18 @@ final class Seccomp {
     /// @param networked whether TCP is allowed, the only protocol that Landlock can limit to certain ports
     /// @param landlockScopesSignals whether the kernel keeps signals inside the sandbox
     /// @param forksFreely whether only new threads need the supervisor's permission, and not new processes
+    /// @param sharesMemory whether System V shared memory is allowed
     static byte[] forLandlock(
-            Architecture architecture, boolean networked, boolean landlockScopesSignals, boolean forksFreely) {
+            Architecture architecture,
+            boolean networked,
+            boolean landlockScopesSignals,
+            boolean forksFreely,
+            boolean sharesMemory) {
         var rules = common(networked ? ifStream(ifOneOf(2, TCP_PROTOCOLS, ALLOW, REFUSE)) : REFUSE);
         SystemCall.UNCHECKED_BY_LANDLOCK.forEach(call -> rules.put(call, REFUSE));
+        if (sharesMemory) {
+            Stream.of(SystemCall.SHMGET, SystemCall.SHMAT, SystemCall.SHMCTL).forEach(rules::remove);
+        }
         addFileRules(rules);
         addProcessRules(rules, forksFreely ? ALLOW : ASK);
         if (!landlockScopesSignals) {

@@ -1,0 +1,92 @@
+package onsite.app.sql;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.editor.EditorAdapter;
+import onsite.app.editor.EditorRequest;
+import onsite.app.editor.EditorView;
+import onsite.app.editor.StageHints;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.report.ReportBlock;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.web.Html;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+import onsite.sql.Exhibit;
+import onsite.sql.SqlExercise;
+
+/// Adapts SQL exercises to the shared editor. The tab for custom input is the scratchpad.
+final class SqlEditorAdapter implements EditorAdapter<SqlExercise> {
+    @Override
+    public Html statement(EditorRequest<SqlExercise> request) {
+        return request.part("sql/statement", request.exercise());
+    }
+
+    @Override
+    public Html solution(EditorRequest<SqlExercise> request) {
+        return request.part("sql/solution", request.exercise());
+    }
+
+    @Override
+    public Optional<String> starter(SqlExercise exercise, int stage, Language language) {
+        return Optional.of(exercise.starter());
+    }
+
+    @Override
+    public Optional<StageHints> guidance(SqlExercise exercise, int stage) {
+        return Optional.of(StageHints.numbered(0, List.of(), exercise.settings().hints()));
+    }
+
+    @Override
+    public Report report(SqlExercise exercise, GradedSubmission graded) {
+        Judgement judgement = graded.judgement();
+        Verdict verdict = judgement.verdict();
+        String label = switch (verdict) {
+            case COMPILE_ERROR -> "Error";
+            case TIME_LIMIT_EXCEEDED -> "Too Much Work";
+            case ACCEPTED ->
+                graded.counts()
+                        ? verdict.label()
+                        : graded.scope() instanceof TestScope.Custom ? "Done" : "The example passed";
+            default -> verdict.label();
+        };
+        if (judgement.cases().isEmpty()) {
+            return new Report(
+                    verdict,
+                    label,
+                    VerdictBadge.of(verdict, label),
+                    "",
+                    judgement.diagnostics(),
+                    List.of(Report.failure(judgement)));
+        }
+        String sentence = judgement.cases().getFirst().message();
+        boolean scratch = verdict == Verdict.ACCEPTED && graded.scope() instanceof TestScope.Custom;
+        VerdictBadge badge = scratch
+                ? new VerdictBadge(label, "play", VerdictBadge.WAITING.tone())
+                : VerdictBadge.of(verdict, label);
+        // Shrinking changes a wrong answer's sentence, so that belongs to the evidence.
+        boolean wrong = verdict == Verdict.WRONG_ANSWER;
+        List<ReportBlock> blocks =
+                List.of(new ReportBlock.Paragraph(wrong ? sentence : ""), new ExhibitsFigure(Exhibit.of(judgement)));
+        return new Report(verdict, label, badge, wrong ? "" : sentence, List.of(), blocks);
+    }
+
+    @Override
+    public String explaining(Verdict verdict) {
+        return "Finding the smallest case that fails…";
+    }
+
+    @Override
+    public String counted() {
+        return "cases";
+    }
+
+    @Override
+    public List<EditorView.Tab> tabs(EditorRequest<SqlExercise> request) {
+        return List.of(
+                new EditorView.Tab("input", "Scratchpad", request.part("sql/scratchpad", request.exercise()), false));
+    }
+}

@@ -1,0 +1,2 @@
+@param onsite.app.sql.ExhibitsFigure view
+@template.sql.exhibits(exhibits = view.exhibits())

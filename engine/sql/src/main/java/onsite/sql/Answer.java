@@ -1,0 +1,126 @@
+package onsite.sql;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The rows that a query returned, in a canonical form: 2 is 2.0, a date is its midnight, and numbers have at most six
+/// decimals. Text is never a number, and NULL equals only NULL.
+///
+/// @param columns empty if there are no rows
+public record Answer(List<String> columns, List<List<Value>> rows) {
+    static final Answer EMPTY = new Answer(List.of(), List.of());
+
+    private static final int DECIMALS = 6;
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d)(:[\\d.]+)?(?:\\+00:00)?");
+
+    /// Reads a JSON array of objects, whose keys may repeat.
+    static Answer parse(String json) throws IOException {
+        var columns = new ArrayList<String>();
+        var rows = new ArrayList<List<Value>>();
+        try (JsonParser parser = Exhibit.JSON.createParser(json)) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.START_OBJECT) {
+                var row = new ArrayList<Value>();
+                while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                    if (rows.isEmpty()) {
+                        columns.add(parser.currentName().toLowerCase(Locale.ROOT));
+                    }
+                    row.add(
+                            switch (parser.nextToken()) {
+                                case VALUE_NULL -> Value.NULL;
+                                case VALUE_TRUE, VALUE_FALSE -> new Value(parser.getText());
+                                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getDecimalValue());
+                                case VALUE_STRING -> text(parser.getText());
+                                default -> Value.text(parser.readValueAsTree().toString());
+                            });
+                }
+                rows.add(row);
+            }
+        }
+        return new Answer(columns, rows);
+    }
+
+    private static Value number(BigDecimal number) {
+        return new Value(number.setScale(DECIMALS, RoundingMode.HALF_UP)
+                .stripTrailingZeros()
+                .toPlainString());
+    }
+
+    private static Value text(String text) {
+        Matcher time = TIME.matcher(text);
+        if (!time.matches()) {
+            return Value.text(text);
+        }
+        String clock = time.group(2) + (time.group(3) == null || time.group(3).equals(":00") ? "" : time.group(3));
+        return Value.text(time.group(1) + (clock.equals("00:00") ? "" : " " + clock));
+    }
+
+    /// An author's table in the canonical form.
+    Answer canonical() {
+        return new Answer(
+                columns,
+                rows.stream()
+                        .map(row -> row.stream().map(Answer::canonical).toList())
+                        .toList());
+    }
+
+    private static Value canonical(Value value) {
+        if (value.sql().matches("-?\\d.*")) {
+            return number(new BigDecimal(value.sql()));
+        }
+        return TIME.matcher(value.shown()).matches() ? text(value.shown()) : value;
+    }
+
+    /// Columns count by position, unless they have the expected names in another order.
+    private Answer arrangedLike(Answer expected) {
+        List<String> names = expected.columns;
+        if (columns.size() != Set.copyOf(names).size() || !columns.containsAll(names) || columns.equals(names)) {
+            return this;
+        }
+        return new Answer(
+                names,
+                rows.stream()
+                        .map(row -> names.stream()
+                                .map(name -> row.get(columns.indexOf(name)))
+                                .toList())
+                        .toList());
+    }
+
+    boolean matches(Answer expected, boolean ordered) {
+        List<List<Value>> mine = arrangedLike(expected).rows;
+        return ordered ? mine.equals(expected.rows) : counted(mine).equals(counted(expected.rows));
+    }
+
+    private static Map<List<Value>, Long> counted(List<List<Value>> rows) {
+        return rows.stream().collect(Collectors.groupingBy(row -> row, Collectors.counting()));
+    }
+
+    public Exhibit exhibit(String title) {
+        return Exhibit.table(title, columns, rows);
+    }
+
+    /// Both answers, with the rows marked that the other lacks.
+    List<Exhibit> beside(Answer expected) {
+        Answer mine = arrangedLike(expected);
+        return List.of(expected.marked("Expected", mine, "missing"), mine.marked("Yours", expected, "not expected"));
+    }
+
+    private Exhibit marked(String title, Answer other, String mark) {
+        var unmatched = new ArrayList<>(other.rows);
+        var marks = new ArrayList<String>();
+        rows.forEach(row -> marks.add(unmatched.remove(row) ? "" : mark));
+        return Exhibit.table(title, columns, rows, marks);
+    }
+}

@@ -1,0 +1,126 @@
+package onsite.sql;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.sql.Database.Row;
+import onsite.sql.Schema.Column;
+import onsite.sql.Schema.Table;
+
+/// The ways to make a database smaller or more ordinary.
+record DatabaseSteps(SqlExercise exercise) {
+    private static final long ROW_WEIGHT = 1_000_000;
+
+    /// Rows count most, then strange values and high IDs.
+    long weight(Database database) {
+        long weight = 0;
+        for (Table table : exercise.schema().tables()) {
+            List<Row> rows = database.of(table.name());
+            weight += rows.stream()
+                    .mapToLong(row -> ROW_WEIGHT + Long.parseLong(row.id().sql()))
+                    .sum();
+            for (int column : plainColumns(table)) {
+                List<Value> values = values(table, column);
+                weight += rows.stream()
+                        .mapToLong(
+                                row -> Shrinker.strangeness(values, row.cells().get(column)))
+                        .sum();
+            }
+        }
+        return weight
+                + database.parameters().entrySet().stream()
+                        .mapToLong(it -> Shrinker.strangeness(exercise.values(it.getKey()), it.getValue()))
+                        .sum();
+    }
+
+    private static List<Integer> plainColumns(Table table) {
+        return IntStream.range(1, table.columns().size())
+                .filter(column -> table.columns().get(column).parent().isEmpty())
+                .boxed()
+                .toList();
+    }
+
+    private List<Value> values(Table table, int column) {
+        return new DatabaseGenerator(exercise).values(table, table.columns().get(column));
+    }
+
+    /// Boldest first.
+    List<Database> smaller(Database database) {
+        var steps = new ArrayList<Database>();
+        for (Table table : exercise.schema().tables()) {
+            List<Row> rows = database.of(table.name());
+            steps.add(without(database, rows));
+            steps.add(without(database, rows.subList(0, rows.size() / 2)));
+            steps.add(without(database, rows.subList(rows.size() / 2, rows.size())));
+        }
+        database.rows().forEach(row -> steps.add(without(database, List.of(row))));
+        for (Row row : database.rows()) { // another row inherits its children, or nobody does
+            Stream.concat(database.of(row.table()).stream().map(Row::id).limit(3), Stream.of(Value.NULL))
+                    .map(heir -> redirected(database, row.table(), id -> id.equals(row.id()) ? heir : id))
+                    .forEach(adopted -> steps.add(without(adopted, List.of(row))));
+        }
+        exercise.schema().tables().forEach(table -> addOrdinary(steps, database, table));
+        for (String name : database.parameters().keySet()) {
+            exercise.values(name).forEach(value -> steps.add(database.with(name, value)));
+        }
+        return steps;
+    }
+
+    private void addOrdinary(List<Database> steps, Database database, Table table) {
+        List<Row> rows = database.of(table.name());
+        List<Long> ids =
+                rows.stream().map(row -> Long.valueOf(row.id().sql())).sorted().toList();
+        UnaryOperator<Value> rank = id -> Value.number(ids.indexOf(Long.valueOf(id.sql())) + 1L);
+        steps.add(redirected(database, table.name(), rank)
+                .map(row -> row.table().equals(table.name()) ? row.with(0, rank.apply(row.id())) : row));
+        for (int column : plainColumns(table)) {
+            List<Value> values = values(table, column);
+            steps.add(
+                    database.map(row -> row.table().equals(table.name()) ? row.with(column, values.getFirst()) : row));
+            for (Row target : rows) {
+                values.stream()
+                        .limit(2)
+                        .forEach(value ->
+                                steps.add(database.map(row -> row.equals(target) ? row.with(column, value) : row)));
+            }
+        }
+    }
+
+    /// Also removes the rows that refer to them.
+    Database without(Database database, Collection<Row> gone) {
+        var kept = new ArrayList<Row>();
+        Set<String> removed = new HashSet<>();
+        for (Row row : database.rows()) {
+            List<Column> columns = exercise.schema().table(row.table()).columns();
+            boolean orphan = IntStream.range(1, columns.size())
+                    .anyMatch(at -> removed.contains(columns.get(at).parent().orElse("") + " "
+                            + row.cells().get(at).sql()));
+            if (orphan || gone.contains(row)) {
+                removed.add(row.table() + " " + row.id().sql());
+            } else {
+                kept.add(row);
+            }
+        }
+        return new Database(kept, database.parameters());
+    }
+
+    private Database redirected(Database database, String table, UnaryOperator<Value> newId) {
+        return database.map(row -> {
+            List<Column> columns = exercise.schema().table(row.table()).columns();
+            Row changed = row;
+            for (int column = 1; column < columns.size(); column++) {
+                Value id = row.cells().get(column);
+                if (columns.get(column).parent().equals(Optional.of(table)) && !id.equals(Value.NULL)) {
+                    changed = changed.with(column, newId.apply(id));
+                }
+            }
+            return changed;
+        });
+    }
+}

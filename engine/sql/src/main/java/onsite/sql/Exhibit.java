@@ -1,0 +1,121 @@
+package onsite.sql;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import onsite.exercise.Judgement;
+import onsite.exercise.text.HumanFormat;
+
+/// One piece of a verdict's evidence. Judgements store these as JSON, so keep the components' names.
+///
+/// @param text a sentence, a listing, or the small print of a table
+/// @param marks a remark for each row, such as `missing`; most are empty
+public record Exhibit(
+        Kind kind, String title, String text, List<String> columns, List<List<String>> rows, List<String> marks) {
+    static final JsonMapper JSON = new JsonMapper();
+
+    private static final int ROWS_MAX = 40;
+    private static final int CELL_MAX = 120;
+    private static final int LISTING_MAX = 20_000;
+
+    public enum Kind {
+        NOTE,
+        TABLE,
+        /// Preformatted text, such as a plan.
+        LISTING,
+        /// Statements that recreate the case in the scratchpad.
+        SCRIPT
+    }
+
+    static Exhibit note(String sentence) {
+        return new Exhibit(Kind.NOTE, "", sentence, List.of(), List.of(), List.of());
+    }
+
+    static Exhibit listing(String title, String text) {
+        return new Exhibit(
+                Kind.LISTING, title, HumanFormat.truncate(text, LISTING_MAX), List.of(), List.of(), List.of());
+    }
+
+    static Exhibit script(String sql) {
+        return new Exhibit(Kind.SCRIPT, "", sql, List.of(), List.of(), List.of());
+    }
+
+    static Exhibit table(String title, List<String> columns, List<List<Value>> rows) {
+        return table(title, columns, rows, Collections.nCopies(rows.size(), ""));
+    }
+
+    /// Of too many rows, it keeps the marked ones first.
+    static Exhibit table(String title, List<String> columns, List<List<Value>> rows, List<String> marks) {
+        List<Integer> kept = IntStream.range(0, rows.size())
+                .boxed()
+                .sorted((a, b) ->
+                        Boolean.compare(marks.get(a).isEmpty(), marks.get(b).isEmpty()))
+                .limit(ROWS_MAX)
+                .sorted()
+                .toList();
+        List<List<String>> shown = kept.stream()
+                .map(index -> rows.get(index).stream()
+                        .map(cell -> HumanFormat.truncate(cell.shown(), CELL_MAX))
+                        .toList())
+                .toList();
+        String omission = kept.size() == rows.size() ? "" : "Showing " + ROWS_MAX + " of " + rows.size() + " rows.";
+        return new Exhibit(
+                Kind.TABLE,
+                title,
+                omission,
+                columns,
+                shown,
+                kept.stream().map(marks::get).toList());
+    }
+
+    /// The evidence of a judgement from [SqlGrader].
+    public static List<Exhibit> of(Judgement judgement) {
+        Optional<String> json =
+                judgement.cases().stream().flatMap(it -> it.actual().stream()).findFirst();
+        try {
+            return List.of(JSON.readValue(json.orElse("[]"), Exhibit[].class));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String json(List<Exhibit> exhibits) {
+        return JSON.valueToTree(exhibits).toString();
+    }
+
+    /// A table as aligned lines, or else the text.
+    public String plain() {
+        if (kind != Kind.TABLE) {
+            return text;
+        }
+        if (rows.isEmpty()) {
+            return "no rows";
+        }
+        var lines = new ArrayList<>(List.of(columns));
+        lines.addAll(rows);
+        var out = new StringBuilder();
+        for (int line = 0; line < lines.size(); line++) {
+            List<String> cells = lines.get(line);
+            String padded = IntStream.range(0, cells.size())
+                    .mapToObj(at -> cells.get(at)
+                            + " ".repeat(width(lines, at) - cells.get(at).length()))
+                    .collect(Collectors.joining("  "));
+            String mark = line == 0 || marks.get(line - 1).isEmpty() ? "" : "  ← " + marks.get(line - 1);
+            out.append((padded + mark).stripTrailing()).append('\n');
+        }
+        return (out + text).stripTrailing();
+    }
+
+    private static int width(List<List<String>> lines, int column) {
+        return lines.stream()
+                .mapToInt(cells -> cells.get(column).length())
+                .max()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,279 @@
+package onsite.sql;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
+import onsite.sql.Database.Row;
+import onsite.sql.Session.Call;
+import onsite.workshop.postgres.PostgresLimitException;
+
+/// Compares a query's answers with the reference's, on the written cases and on generated ones.
+final class QueryTrial implements Trial {
+    private static final int BATCH = 40;
+
+    /// Shrinking a few failures finds smaller cases than shrinking the first.
+    private static final int STARTS = 3;
+
+    private static final Duration SHRINKING_LIMIT = Duration.ofSeconds(5);
+
+    record Case(Database database, Answer expected) {}
+
+    record Key(List<Case> cases) {}
+
+    /// A query that leaves ties to chance may answer differently next time, so this keeps what was seen.
+    private record Failure(Case input, Outcome actual) {}
+
+    private final AnswerKeys keys;
+    private final SqlExercise exercise;
+    private final Statement reference;
+    private final DatabaseSteps steps;
+    private final List<Case> cases;
+    private final Map<Database, Failure> failures = new HashMap<>();
+    private final List<Database> starts = new ArrayList<>();
+
+    QueryTrial(AnswerKeys keys) throws IOException {
+        this.keys = keys;
+        exercise = keys.exercise();
+        reference = keys.reference().query();
+        steps = new DatabaseSteps(exercise);
+        cases = keys.get(Key.class, this::generate).cases();
+    }
+
+    private Key generate() throws IOException {
+        var all = new ArrayList<Case>();
+        try (Session trusted = keys.trusted(false)) {
+            for (WrittenCase written : exercise.cases()) {
+                all.add(legal(trusted, written.database()));
+            }
+            for (int seed = 1; seed <= DatabaseGenerator.SEEDS; seed++) {
+                all.add(legal(trusted, new DatabaseGenerator(exercise).draw(seed)));
+            }
+        }
+        return new Key(all);
+    }
+
+    /// Removes the rows that a constraint or a promise refuses, and runs the reference on the rest.
+    private Case legal(Session trusted, Database database) throws IOException {
+        var job = new ArrayList<>(
+                database.rows().stream().map(row -> Call.command(row.insert())).toList());
+        Statement.split(exercise.file("promises.sql")).forEach(promise -> job.add(query(promise, database)));
+        job.add(query(reference, database));
+        List<Outcome> outcomes = trusted.run(job);
+        var illegal = new ArrayList<Row>();
+        for (int at = 0; at < job.size() - 1; at++) {
+            if (outcomes.get(at)
+                    .failure()
+                    .filter(it -> it.state().startsWith("23"))
+                    .isPresent()) {
+                illegal.add(database.rows().get(at));
+                continue;
+            }
+            for (List<Value> broken : outcomes.get(at).required().rows()) {
+                database.of(broken.getFirst().shown()).stream()
+                        .filter(row -> row.id().equals(broken.getLast()))
+                        .forEach(illegal::add);
+            }
+        }
+        return illegal.isEmpty()
+                ? new Case(database, outcomes.getLast().required())
+                : legal(trusted, steps.without(database, illegal));
+    }
+
+    private Call query(Statement query, Database database) {
+        return Call.query(query.bound(exercise.typed(database.parameters())));
+    }
+
+    private List<Call> job(Statement query, Database database) {
+        return List.of(Call.command(database.inserts()), query(query, database));
+    }
+
+    private boolean matches(Outcome actual, Case input) {
+        return actual.matches(input.expected(), exercise.settings().ordered());
+    }
+
+    @Override
+    public int cases() {
+        return cases.size();
+    }
+
+    @Override
+    public Finding judge(Session own, Script script, int count) throws IOException {
+        Case example = cases.getFirst();
+        Outcome first = own.run(job(script.query(), example.database())).getLast();
+        Optional<CompilerMessage> error = malformed(own, script, first);
+        if (error.isPresent()) {
+            return Finding.malformed(error.get());
+        }
+        int failed = note(example, first) ? 0 : search(own, script, 1, count, 1);
+        if (failed < count) {
+            return describe(failed, failures.getOrDefault(starts.getFirst(), new Failure(example, first)), List.of());
+        }
+        if (exercise.settings().ordered() && !script.query().outline().contains(" order by ")) {
+            String sentence = "The rows are in the right order by luck: without ORDER BY, nothing promises it.";
+            return Finding.wrong(0, sentence, List.of(), 0);
+        }
+        var exhibits = new ArrayList<Exhibit>();
+        if (count == 1) {
+            exhibits.add(first.required().exhibit("Yours"));
+        }
+        exhibits.add(Exhibit.note(MySqlHabits.spellings(script.query())));
+        String where = count == 1 ? "." : " and on " + (count - 1) + " other databases.";
+        return Finding.of(Verdict.ACCEPTED, count, "Right on the example" + where, exhibits);
+    }
+
+    private Optional<CompilerMessage> malformed(Session own, Script script, Outcome outcome) throws IOException {
+        Case example = cases.getFirst();
+        if (outcome instanceof Outcome.Failed failed && failed.isMalformed()) {
+            return Optional.of(own.locate(
+                    script, script.query(), exercise.typed(example.database().parameters()), failed));
+        }
+        List<String> columns = example.expected().columns();
+        if (outcome instanceof Outcome.Rows(Answer answer)
+                && !answer.rows().isEmpty()
+                && answer.columns().size() != columns.size()) {
+            return Optional.of(CompilerMessage.general("Your query returns %s. Return %s."
+                    .formatted(HumanFormat.count(answer.columns().size(), "column"), HumanFormat.list(columns))));
+        }
+        return Optional.empty();
+    }
+
+    /// Remembers a failure, and returns whether it is one.
+    private boolean note(Case input, Outcome actual) {
+        boolean fails = !matches(actual, input);
+        if (fails && failures.putIfAbsent(input.database(), new Failure(input, actual)) == null) {
+            starts.add(input.database());
+        }
+        return fails;
+    }
+
+    /// Runs cases until enough have failed, and returns the index of the first that did, or `to`.
+    private int search(Session own, Script script, int from, int to, int enough) throws IOException {
+        int first = to;
+        for (int start = from; start < to && starts.size() < enough; start += BATCH) {
+            List<Case> batch = cases.subList(start, Math.min(to, start + BATCH));
+            own.apply("TRUNCATE " + exercise.schema().names()); // undone inserts leave dead rows
+            List<List<Outcome>> outcomes = own.runAll(
+                    batch.stream().map(it -> job(script.query(), it.database())).toList());
+            for (int at = 0; at < batch.size(); at++) {
+                outcomes.get(at).getFirst().required();
+                first = note(batch.get(at), outcomes.get(at).getLast()) ? Math.min(first, start + at) : first;
+            }
+        }
+        return first;
+    }
+
+    @Override
+    public Finding explain(Session own, Script script, Finding found) throws IOException {
+        if (starts.isEmpty()) {
+            return found;
+        }
+        own.postgres().limit(SHRINKING_LIMIT);
+        search(own, script, found.passed() + 1, cases.size() - 1, STARTS);
+        try (Session trusted = keys.trusted(false)) {
+            Database smallest = new Shrinker<Database>() {
+                @Override
+                public List<Database> smaller(Database input) {
+                    return steps.smaller(input);
+                }
+
+                @Override
+                public long weight(Database input) {
+                    return steps.weight(input);
+                }
+
+                @Override
+                public Optional<Database> failing(Database input) throws IOException {
+                    Case legal = legal(trusted, input);
+                    Outcome actual =
+                            own.run(job(script.query(), legal.database())).getLast();
+                    return Optional.of(legal.database()).filter(_ -> note(legal, actual));
+                }
+            }.smallest(starts.stream().limit(STARTS).toList());
+            Failure failure = Optional.ofNullable(failures.get(smallest)).orElseThrow();
+            boolean divides = dropsFractions(own, script.query(), failure.input());
+            return describe(found.passed(), failure, divides ? List.of(Exhibit.note(MySqlHabits.DIVISION)) : List.of());
+        }
+    }
+
+    /// Whether MySQL's division would make it right.
+    private boolean dropsFractions(Session own, Statement query, Case input) throws IOException {
+        var job = new ArrayList<>(job(query, input.database()));
+        job.add(1, Call.command("SET LOCAL search_path = fractions, pg_catalog, " + Session.SEARCH_PATH));
+        try {
+            return query.text().contains("/")
+                    && own.postgres().isAlive()
+                    && matches(own.run(job).getLast(), input);
+        } catch (PostgresLimitException _) {
+            return false;
+        }
+    }
+
+    private Finding describe(int passed, Failure failure, List<Exhibit> advice) {
+        Database database = failure.input().database();
+        Answer expected = failure.input().expected();
+        var exhibits = new ArrayList<>(advice);
+        exhibits.addAll(database.exhibits(exercise.schema()));
+        exhibits.add(Exhibit.script(database.script(exercise.schema())));
+        int size = database.rows().size();
+        String where = database.equals(cases.getFirst().database())
+                ? "the example"
+                : size == 0 ? "an empty database" : "this database of " + HumanFormat.count(size, "row");
+        if (failure.actual() instanceof Outcome.Rows(Answer answer)) {
+            exhibits.addAll(answer.beside(expected));
+            String what = answer.matches(expected, false) ? "returns the right rows in the wrong order" : "goes wrong";
+            return Finding.wrong(passed, "Your query " + what + " on " + where + ".", exhibits, size);
+        }
+        exhibits.add(expected.exhibit("Expected"));
+        String error = failure.actual().failure().orElseThrow().message();
+        return Finding.wrong(passed, "Your query fails on " + where + ": " + error + ".", exhibits, size);
+    }
+
+    @Override
+    public List<String> flaws() throws IOException {
+        var flaws = new ArrayList<String>();
+        for (int at = 0; at < exercise.cases().size(); at++) {
+            WrittenCase written = exercise.cases().get(at);
+            Answer actual = cases.get(at).expected();
+            if (!written.database().equals(cases.get(at).database())) {
+                flaws.add(written.title() + " has a row that breaks a constraint or a promise");
+            }
+            written.result()
+                    .filter(it -> !it.columns().equals(actual.columns())
+                            || !actual.matches(
+                                    it.canonical(), exercise.settings().ordered()))
+                    .ifPresent(_ -> flaws.add(written.title() + " has another result:\n"
+                            + actual.exhibit("").plain()));
+        }
+        long empty = cases.stream().filter(it -> it.expected().rows().isEmpty()).count();
+        if (2 * empty > cases.size()) {
+            flaws.add(empty + " of " + cases.size() + " answers are empty: put more ordinary values first");
+        }
+        try (Session trusted = keys.trusted(false)) {
+            for (Case input : cases) {
+                var reversed = new ArrayList<Row>();
+                exercise.schema()
+                        .tables()
+                        .forEach(it ->
+                                reversed.addAll(input.database().of(it.name()).reversed()));
+                if (!matches(
+                        trusted.run(job(
+                                        reference,
+                                        new Database(reversed, input.database().parameters())))
+                                .getLast(),
+                        input)) {
+                    flaws.add("the reference depends on the order in which these rows are stored:\n"
+                            + input.database().inserts());
+                    break;
+                }
+            }
+        }
+        return flaws;
+    }
+}

@@ -1,0 +1,184 @@
+package onsite.sql;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.exercise.text.HumanFormat;
+import onsite.workshop.postgres.PostgresProcess;
+import onsite.workshop.postgres.PostgresRecipe;
+
+/// One run of two clients on a real server, statement by statement. Like an application, it starts a client again after
+/// a serialization failure.
+final class Race {
+    private static final String WAITING = "waiting";
+    private static final String DONE = "done";
+    private static final String SERIALIZATION_FAILURE = "40001";
+    private static final String THIRD = "C";
+    private static final int STATEMENT_MAX = 300;
+
+    /// Runs a script with its own parameters.
+    static final class Client {
+        private final String name;
+        private final List<Statement> statements;
+        private final Map<String, String> parameters;
+        private int next;
+        private boolean waiting;
+        private boolean retries;
+
+        Client(String name, List<Statement> statements, Map<String, String> parameters) {
+            this.name = name;
+            this.statements = statements;
+            this.parameters = parameters;
+        }
+
+        private boolean isFinished() {
+            return !waiting && next == statements.size();
+        }
+    }
+
+    /// An error that the application can't recover from.
+    record Fault(String client, Outcome.Failed failed) {}
+
+    private final PostgresProcess postgres;
+    private final List<Client> clients;
+    private final List<String> log = new ArrayList<>();
+    private Optional<Fault> fault = Optional.empty();
+    private boolean waited;
+
+    Race(Session session, List<Client> clients) {
+        postgres = session.postgres();
+        this.clients = clients;
+    }
+
+    static PostgresRecipe recipe(SqlExercise exercise) {
+        var setup = new ArrayList<>(List.of("CALL judge.connect('inspector')"));
+        setup.add("SELECT judge.dblink_exec('inspector', "
+                + Value.text(exercise.schema().sql() + "\n").sql() + ")");
+        for (String client : List.of("A", "B", THIRD)) {
+            setup.add("CALL judge.connect('" + client + "'); SELECT set_config('client." + client + "', pid, false)"
+                    + " FROM judge.dblink('" + client + "', 'SELECT pg_backend_pid()') AS t(pid text)");
+        }
+        setup.addAll(Session.recipe(exercise, false).setup());
+        return new PostgresRecipe(Session.TEMPLATE, setup, true);
+    }
+
+    /// Whether it only opens a transaction, which nobody else can notice.
+    static boolean opens(Statement statement) {
+        return statement.startsWith("begin|start|set");
+    }
+
+    void reset(Schema schema, Database database) throws IOException {
+        String deletes = schema.tables().reversed().stream()
+                .map(table -> "DELETE FROM " + table.name() + ";")
+                .collect(Collectors.joining());
+        postgres.call("judge.inspect", deletes + database.inserts() + "SELECT ''");
+    }
+
+    Answer observe(String query) throws IOException {
+        return Answer.parse(
+                postgres.call("judge.inspect", "SELECT coalesce(json_agg(t), '[]')::text FROM (" + query + ") t"));
+    }
+
+    /// Gives each client its turns in this order, then runs both to their ends.
+    ///
+    /// @param order the index of a client for each turn
+    /// @return how many turns it took until one was impossible, because its client was waiting
+    int play(List<Integer> order) throws IOException {
+        int turn = 0;
+        while (turn < order.size() && fault.isEmpty() && !clients.get(order.get(turn)).waiting) {
+            advance(clients.get(order.get(turn++)));
+        }
+        finish();
+        return turn;
+    }
+
+    /// Lets both run as far as they can while a third client holds a statement's locks. That opens gaps inside a
+    /// statement, which no order of statements does.
+    void playBehind(String held, List<Integer> order) throws IOException {
+        postgres.call("judge.step", THIRD + "BEGIN");
+        postgres.call("judge.step", THIRD + held);
+        log.add(THIRD + ": " + held);
+        for (int index : order) {
+            Client client = clients.get(index);
+            while (fault.isEmpty() && !client.waiting && !client.isFinished()) {
+                advance(client);
+            }
+        }
+        postgres.call("judge.step", THIRD + "COMMIT");
+        log.add(THIRD + ": COMMIT");
+        finish();
+    }
+
+    private void finish() throws IOException {
+        while (fault.isEmpty() && !clients.stream().allMatch(Client::isFinished)) {
+            wake();
+            for (Client client : clients) {
+                advance(client);
+            }
+        }
+        for (Client client : clients) {
+            if (client.retries && fault.isEmpty()) {
+                client.retries = false;
+                client.next = 0;
+                log.add(client.name + " tries again.");
+                finish();
+            }
+        }
+    }
+
+    private void advance(Client client) throws IOException {
+        boolean opens = true;
+        while (opens && fault.isEmpty() && !client.waiting && !client.isFinished()) {
+            Statement statement = client.statements.get(client.next++);
+            opens = opens(statement);
+            log.add(client.name + ": " + HumanFormat.truncate(HumanFormat.oneLine(statement.text()), STATEMENT_MAX));
+            settle(client, postgres.call("judge.step", client.name + statement.bound(client.parameters)));
+        }
+        wake();
+    }
+
+    private void wake() throws IOException {
+        for (Client client : clients) {
+            if (client.waiting && fault.isEmpty()) {
+                settle(client, postgres.call("judge.step", client.name));
+            }
+        }
+    }
+
+    private void settle(Client client, String outcome) throws IOException {
+        boolean waits = outcome.equals(WAITING);
+        if (waits != client.waiting && (waits || outcome.equals(DONE))) {
+            log.add(client.name + (waits ? " waits for a lock." : " goes on."));
+        }
+        client.waiting = waits;
+        waited |= waits;
+        if (waits || outcome.equals(DONE)) {
+            return;
+        }
+        var failed =
+                Session.requireWithinLimits(new Outcome.Failed(outcome.substring(0, 5), outcome.substring(5), "", ""));
+        log.add(client.name + " fails: " + failed.message() + ".");
+        if (failed.state().equals(SERIALIZATION_FAILURE)) {
+            postgres.call("judge.step", client.name + "ROLLBACK");
+            client.retries = true;
+            client.next = client.statements.size();
+        } else {
+            fault = Optional.of(new Fault(client.name, failed));
+        }
+    }
+
+    Optional<Fault> fault() {
+        return fault;
+    }
+
+    boolean waited() {
+        return waited;
+    }
+
+    List<String> log() {
+        return log;
+    }
+}

@@ -1,0 +1,240 @@
+package onsite.sql;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
+import onsite.sql.Session.Call;
+
+/// Runs two copies of a transaction in every order of their statements. The tables must end as if the reference had run
+/// for one client, and then for the other.
+final class RaceTrial implements Trial {
+    /// Six turns each have 924 orders.
+    private static final int TURNS_MAX = 6;
+
+    private static final String DEADLOCK = "40P01";
+
+    /// @param states for each case, after A then B, and after B then A
+    record Key(List<List<Answer>> states) {}
+
+    private final SqlExercise exercise;
+    private final Key key;
+    private int orders;
+
+    RaceTrial(AnswerKeys keys) throws IOException {
+        exercise = keys.exercise();
+        key = keys.get(Key.class, () -> {
+            var states = new ArrayList<List<Answer>>();
+            try (Session trusted = keys.trusted(false)) {
+                for (WrittenCase race : exercise.cases()) {
+                    List<Map<String, String>> both = parameters(race);
+                    states.add(List.of(
+                            serial(trusted, keys.reference(), race, both),
+                            serial(trusted, keys.reference(), race, both.reversed())));
+                }
+            }
+            return new Key(states);
+        });
+    }
+
+    private List<Map<String, String>> parameters(WrittenCase race) {
+        return List.of(exercise.typed(race.database().parameters()), exercise.typed(race.second()));
+    }
+
+    /// The statements that do the work, without those that start and end the transaction.
+    static List<Statement> body(Script script) {
+        return script.statements().stream()
+                .filter(it -> !Race.opens(it) && !it.startsWith("commit|end"))
+                .toList();
+    }
+
+    private Answer serial(Session session, Script script, WrittenCase race, List<Map<String, String>> clients)
+            throws IOException {
+        var job = new ArrayList<>(List.of(Call.command(race.database().inserts())));
+        clients.forEach(client -> body(script).forEach(it -> job.add(Call.command(it.bound(client)))));
+        job.add(Call.query(exercise.settings().observe()));
+        Answer last = Answer.EMPTY;
+        for (Outcome outcome : session.run(job)) {
+            last = outcome.required();
+        }
+        return last;
+    }
+
+    @Override
+    public int cases() {
+        return exercise.cases().size();
+    }
+
+    @Override
+    public Finding judge(Session own, Script submitted, int count) throws IOException {
+        Optional<CompilerMessage> error = malformed(own, submitted, turns(submitted));
+        if (error.isPresent()) {
+            return Finding.malformed(error.get());
+        }
+        Script explicit = withCommits(submitted);
+        Script script = turns(explicit) <= TURNS_MAX ? explicit : submitted;
+        int turns = turns(script);
+        for (int at = 0; at < count; at++) {
+            Optional<Finding> failure = play(own, script, turns, at);
+            if (failure.isPresent()) {
+                return failure.get();
+            }
+        }
+        String sentence = "Right in all %d orders that %s can run in."
+                .formatted(orders, count == 1 ? "the example" : count + " pairs of requests");
+        return Finding.of(Verdict.ACCEPTED, count, sentence, List.of());
+    }
+
+    private static int turns(Script script) {
+        return (int) script.statements().stream().filter(it -> !Race.opens(it)).count();
+    }
+
+    /// A statement outside a transaction commits by itself, but not at once: the other client can come in between.
+    private static Script withCommits(Script script) {
+        var statements = new ArrayList<Statement>();
+        boolean inside = false;
+        for (Statement statement : script.statements()) {
+            boolean alone = !inside && body(script).contains(statement);
+            statements.addAll(alone ? List.of(implicit("BEGIN"), statement, implicit("COMMIT")) : List.of(statement));
+            inside = statement.startsWith("begin|start") || (inside && !statement.startsWith("commit|end"));
+        }
+        return new Script(script.source(), statements);
+    }
+
+    private static Statement implicit(String word) {
+        return new Statement(List.of(new Statement.Token(word + " -- implicit", 0)));
+    }
+
+    private Optional<CompilerMessage> malformed(Session own, Script script, int turns) throws IOException {
+        Map<String, String> parameters = parameters(exercise.example()).getFirst();
+        for (Statement statement : body(script)) {
+            if (own.run(List.of(Call.command(statement.bound(parameters)))).getFirst() instanceof Outcome.Failed failed
+                    && failed.isMalformed()) {
+                return Optional.of(own.locate(script, statement, parameters, failed));
+            }
+        }
+        List<Statement> edges = script.statements().stream()
+                .filter(it -> it.startsWith("begin|start|commit|end"))
+                .toList();
+        if (!edges.isEmpty() && Race.opens(edges.getLast())) {
+            return Optional.of(script.at(edges.getLast(), Map.of(), 1, "This transaction never ends. Add COMMIT."));
+        }
+        return Optional.of(CompilerMessage.general(
+                        "Use at most " + (TURNS_MAX - 1) + " statements between BEGIN and COMMIT."))
+                .filter(_ -> turns > TURNS_MAX);
+    }
+
+    private Optional<Finding> play(Session own, Script script, int turns, int index) throws IOException {
+        var impossible = new ArrayList<List<Integer>>();
+        for (List<Integer> order : orders(turns)) {
+            if (impossible.stream().noneMatch(start -> start.equals(order.subList(0, start.size())))) {
+                Race race = start(own, script, index);
+                int played = race.play(order);
+                if (played < order.size()) {
+                    impossible.add(order.subList(0, played + 1));
+                }
+                boolean serial = switches(order) <= 1;
+                Optional<Finding> failure =
+                        verdict(race, index, serial ? order.stream().limit(1).toList() : List.of(0, 1), true);
+                if (failure.isPresent()) {
+                    return failure;
+                }
+            }
+        }
+        for (String held : exercise.settings().held()) {
+            for (List<Integer> order : List.of(List.of(0, 1), List.of(1, 0))) {
+                Race race = start(own, script, index);
+                race.playBehind(held, order);
+                Optional<Finding> failure = verdict(race, index, List.of(0, 1), false);
+                if (failure.isPresent()) {
+                    return failure;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Every interleaving, those with the fewest switches first, because they're the easiest to follow.
+    static List<List<Integer>> orders(int turns) {
+        return IntStream.range(0, 1 << (2 * turns))
+                .filter(bits -> Integer.bitCount(bits) == turns)
+                .mapToObj(bits -> IntStream.range(0, 2 * turns)
+                        .mapToObj(turn -> (bits >> (2 * turns - 1 - turn)) & 1)
+                        .toList())
+                .sorted((a, b) -> Long.compare(switches(a), switches(b)))
+                .toList();
+    }
+
+    private static long switches(List<Integer> order) {
+        return IntStream.range(1, order.size())
+                .filter(at -> !order.get(at).equals(order.get(at - 1)))
+                .count();
+    }
+
+    private Race start(Session own, Script script, int index) throws IOException {
+        WrittenCase written = exercise.cases().get(index);
+        List<Map<String, String>> both = parameters(written);
+        var race = new Race(
+                own,
+                List.of(
+                        new Race.Client("A", script.statements(), both.getFirst()),
+                        new Race.Client("B", script.statements(), both.getLast())));
+        race.reset(exercise.schema(), written.database());
+        orders++;
+        return race;
+    }
+
+    /// @param firsts the clients that may count as the first
+    /// @param alone whether no third client took part
+    private Optional<Finding> verdict(Race race, int index, List<Integer> firsts, boolean alone) throws IOException {
+        WrittenCase written = exercise.cases().get(index);
+        var results = new ArrayList<Exhibit>();
+        String sentence;
+        if (race.fault().isPresent()) {
+            Race.Fault fault = race.fault().get();
+            sentence = fault.failed().state().equals(DEADLOCK)
+                    ? "A and B deadlock: each waits for a lock that the other holds."
+                    : fault.client() + " fails: " + fault.failed().message() + ".";
+        } else if (alone && written.independent() && race.waited()) {
+            sentence = "One client waits for the other, although they have nothing in common.";
+        } else {
+            Answer state = race.observe(exercise.settings().observe());
+            List<Answer> allowed =
+                    firsts.stream().map(key.states().get(index)::get).toList();
+            if (allowed.stream().anyMatch(it -> state.matches(it, false))) {
+                return Optional.empty();
+            }
+            sentence = firsts.size() == 1
+                    ? "The result is wrong even if one client runs after the other."
+                    : "In this order, the result isn't what you'd get if one client ran after the other.";
+            results.addAll(state.beside(allowed.isEmpty() ? Answer.EMPTY : allowed.getFirst()));
+            if (!allowed.isEmpty() && !allowed.getLast().matches(allowed.getFirst(), false)) {
+                results.add(1, allowed.getLast().exhibit("Also right, with B first"));
+            }
+        }
+        var exhibits = new ArrayList<>(exhibits(exercise, written));
+        exhibits.add(Exhibit.listing("What happened", String.join("\n", race.log())));
+        exhibits.addAll(results);
+        return Optional.of(Finding.wrong(
+                index, sentence, exhibits, written.database().rows().size()));
+    }
+
+    /// Both clients' parameters, and the tables at the start.
+    static List<Exhibit> exhibits(SqlExercise exercise, WrittenCase race) {
+        var exhibits = new ArrayList<>(List.of(Exhibit.note(
+                "A has " + words(race.database().parameters()) + ". B has " + words(race.second()) + ".")));
+        exhibits.addAll(new Database(race.database().rows(), Map.of()).exhibits(exercise.schema()));
+        return exhibits;
+    }
+
+    private static String words(Map<String, Value> parameters) {
+        return HumanFormat.list(parameters.entrySet().stream()
+                .map(it -> ":" + it.getKey() + " = " + it.getValue().shown())
+                .toList());
+    }
+}

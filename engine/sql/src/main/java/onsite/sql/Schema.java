@@ -1,0 +1,86 @@
+package onsite.sql;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// An exercise's tables, parents first. Its file has one column on each line, so that a page can show it without
+/// starting PostgreSQL.
+public record Schema(String sql, List<Table> tables) {
+    private static final Pattern TABLE = Pattern.compile("(?ms)^CREATE TABLE (\\w+) \\(\\n(.*?)^\\);");
+    private static final Pattern COLUMN =
+            Pattern.compile("\\s*([a-z]\\w*) +(\\w+(?:\\([\\d, ]+\\))?) *(.*?),? *(?:-- (.*))?");
+    private static final Pattern PARENT = Pattern.compile("REFERENCES (\\w+)");
+    private static final Pattern CHOICES = Pattern.compile(" IN \\(('.*?')\\)");
+
+    /// @param constraints those that have a line of their own
+    public record Table(String name, List<Column> columns, List<String> constraints) {
+        public List<String> names() {
+            return columns.stream().map(Column::name).toList();
+        }
+    }
+
+    public record Column(String name, String type, String constraints, String comment) {
+        boolean isNullable() {
+            return !constraints.contains("NOT NULL") && !constraints.contains("PRIMARY KEY");
+        }
+
+        /// The table that it refers to.
+        Optional<String> parent() {
+            return PARENT.matcher(constraints).results().findFirst().map(it -> it.group(1));
+        }
+
+        /// The values of a `CHECK (… IN (…))`.
+        Optional<List<Value>> choices() {
+            return CHOICES.matcher(constraints)
+                    .results()
+                    .findFirst()
+                    .map(it -> Pattern.compile(", *")
+                            .splitAsStream(it.group(1))
+                            .map(Value::parse)
+                            .toList());
+        }
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the author
+    static Schema parse(String sql) {
+        var tables = new ArrayList<Table>();
+        for (MatchResult table : TABLE.matcher(sql).results().toList()) {
+            var columns = new ArrayList<Column>();
+            var constraints = new ArrayList<String>();
+            for (String line : table.group(2).lines().toList()) {
+                Matcher column = COLUMN.matcher(line);
+                if (column.matches()) {
+                    String comment = column.group(4) == null ? "" : column.group(4);
+                    columns.add(new Column(column.group(1), column.group(2), column.group(3), comment));
+                } else {
+                    constraints.add(line.strip().replaceFirst(",$", ""));
+                }
+            }
+            if (columns.isEmpty() || !columns.getFirst().name().equals("id")) {
+                throw new IllegalArgumentException(table.group(1) + " must start with an integer column called id");
+            }
+            tables.add(new Table(table.group(1), List.copyOf(columns), List.copyOf(constraints)));
+        }
+        if (tables.size() != sql.split("CREATE TABLE", -1).length - 1) {
+            throw new IllegalArgumentException("write CREATE TABLE name ( and ); and each column on a line of its own");
+        }
+        return new Schema(sql, List.copyOf(tables));
+    }
+
+    Table table(String name) {
+        return tables.stream()
+                .filter(table -> table.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("schema.sql has no table called " + name));
+    }
+
+    /// Separated by commas.
+    String names() {
+        return tables.stream().map(Table::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,267 @@
+package onsite.sql;
+
+import static onsite.sql.DatabaseGenerator.pick;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Verdict;
+import onsite.sql.Session.Call;
+
+/// Plays stories of inserts, updates and deletes. After each statement, a schema must have accepted or refused it as
+/// the
+/// reference did, and hold the same rows. So one that's too strict fails, too.
+final class SchemaTrial implements Trial {
+    private static final int STORIES = 150;
+    private static final int STEPS = 12;
+    private static final int BATCH = 30;
+    private static final long STEP_WEIGHT = 1_000_000;
+
+    record Step(String template, Map<String, Value> values) {
+        String sql() {
+            var literals = new HashMap<String, String>();
+            values.forEach((name, value) -> literals.put(name, value.sql()));
+            return Statement.split(template).getFirst().bound(literals);
+        }
+    }
+
+    /// A step that changes nothing counts as refused: an enum refuses a bad value even if no row matches, and a `CHECK`
+    /// doesn't. Both are right.
+    ///
+    /// @param refusal empty if it was accepted
+    /// @param state after it
+    record Effect(String refusal, String constraint, Answer state) {
+        boolean matches(Effect expected) {
+            return refusal.isEmpty() == expected.refusal.isEmpty() && state.matches(expected.state, false);
+        }
+    }
+
+    record Story(List<Step> steps, List<Effect> expected) {}
+
+    record Key(List<Story> stories) {}
+
+    private final AnswerKeys keys;
+    private final SqlExercise exercise;
+    private final List<Story> stories;
+    private final Map<List<Step>, Finding> failures = new HashMap<>();
+    private final List<List<Step>> starts = new ArrayList<>();
+
+    SchemaTrial(AnswerKeys keys) throws IOException {
+        this.keys = keys;
+        exercise = keys.exercise();
+        stories = keys.get(Key.class, this::generate).stories();
+    }
+
+    private Key generate() throws IOException {
+        List<List<Step>> all =
+                IntStream.rangeClosed(0, STORIES).mapToObj(this::draw).toList();
+        try (Session trusted = trusted()) {
+            List<List<Effect>> effects = play(trusted, all);
+            return new Key(IntStream.range(0, all.size())
+                    .mapToObj(at -> new Story(all.get(at), effects.get(at)))
+                    .toList());
+        }
+    }
+
+    private Session trusted() throws IOException {
+        Session trusted = keys.trusted(false);
+        Optional<CompilerMessage> error = define(trusted, keys.reference());
+        if (error.isPresent()) {
+            trusted.close();
+            throw new IOException("the exercise's own SQL fails: " + error.get().message());
+        }
+        return trusted;
+    }
+
+    private Optional<CompilerMessage> define(Session session, Script script) throws IOException {
+        session.apply(exercise.example().database().inserts()).required();
+        Optional<CompilerMessage> error = session.define(script, script.statements());
+        return error.isPresent()
+                ? error
+                : session.run(List.of(Call.query(exercise.settings().observe())))
+                        .getFirst()
+                        .failure()
+                        .map(it -> CompilerMessage.general("Onsite can't read your tables: " + it.message() + "."));
+    }
+
+    /// A step has at most one bad value, because a second would hide a missing constraint.
+    private List<Step> draw(int seed) {
+        if (seed == 0) {
+            return Statement.split(exercise.file("example.sql")).stream()
+                    .map(it -> new Step(it.text(), Map.of()))
+                    .toList();
+        }
+        var random = new Random(seed * 0x9E3779B97F4A7C15L);
+        List<String> templates = List.copyOf(exercise.settings().steps().values());
+        var story = new ArrayList<Step>();
+        while (story.size() < STEPS) {
+            String template = random.nextBoolean() ? templates.getFirst() : pick(templates, random);
+            var values = new LinkedHashMap<String, Value>();
+            List<String> names = Statement.split(template).getFirst().parameters();
+            names.forEach(name -> values.put(name, pick(exercise.values(name), random)));
+            String victim = names.isEmpty() ? "" : pick(names, random);
+            List<Value> nonsense = exercise.settings().nonsense().getOrDefault(victim, List.of());
+            if (random.nextInt(3) == 0 && !nonsense.isEmpty()) {
+                values.put(victim, pick(nonsense, random));
+            }
+            story.add(new Step(template, values));
+        }
+        return story;
+    }
+
+    private List<List<Effect>> play(Session session, List<List<Step>> batch) throws IOException {
+        Call observe = Call.query(exercise.settings().observe());
+        var all = new ArrayList<List<Effect>>();
+        for (List<Outcome> outcomes : session.runAll(batch.stream()
+                .map(story -> story.stream()
+                        .flatMap(step -> List.of(Call.command(step.sql()), observe).stream())
+                        .toList())
+                .toList())) {
+            var effects = new ArrayList<Effect>();
+            for (int at = 0; at < outcomes.size(); at += 2) {
+                Answer state = outcomes.get(at + 1) instanceof Outcome.Rows(Answer rows) ? rows : Answer.EMPTY;
+                effects.add(
+                        switch (outcomes.get(at)) {
+                            case Outcome.Failed failed -> new Effect(failed.message(), failed.constraint(), state);
+                            case Outcome.Changed(long rows)
+                            when rows == 0 -> new Effect("it changes nothing", "", state);
+                            case Outcome.Changed _, Outcome.Rows _ -> new Effect("", "", state);
+                        });
+            }
+            all.add(effects);
+        }
+        return all;
+    }
+
+    @Override
+    public int cases() {
+        return stories.size();
+    }
+
+    @Override
+    public Finding judge(Session own, Script script, int count) throws IOException {
+        Optional<CompilerMessage> error = define(own, script);
+        if (error.isPresent()) {
+            return Finding.malformed(error.get());
+        }
+        for (int start = 0; start < count && starts.isEmpty(); start += BATCH) {
+            List<Story> batch = stories.subList(start, Math.min(count, start + BATCH));
+            List<List<Effect>> effects =
+                    play(own, batch.stream().map(Story::steps).toList());
+            for (int at = 0; at < batch.size(); at++) {
+                compare(batch.get(at), effects.get(at), start + at).ifPresent(starts::add);
+            }
+        }
+        String where = count == 1 ? "the example." : "the example and in " + (count - 1) + " other stories.";
+        return failures.getOrDefault(
+                starts.isEmpty() ? List.of() : starts.getFirst(),
+                Finding.of(Verdict.ACCEPTED, count, "It refuses exactly what it should in " + where, List.of()));
+    }
+
+    /// Returns the story up to its first difference, if it has one.
+    private Optional<List<Step>> compare(Story story, List<Effect> actual, int passed) {
+        for (int at = 0; at < actual.size(); at++) {
+            if (!actual.get(at).matches(story.expected().get(at))) {
+                List<Step> steps = story.steps().subList(0, at + 1);
+                failures.putIfAbsent(steps, describe(story, actual, at, passed));
+                return Optional.of(steps);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Finding describe(Story story, List<Effect> effects, int last, int passed) {
+        Effect expected = story.expected().get(last);
+        Effect actual = effects.get(last);
+        String listing = IntStream.rangeClosed(0, last)
+                .mapToObj(at -> story.steps().get(at).sql() + ";"
+                        + (effects.get(at).refusal().isEmpty() ? "" : " -- refused"))
+                .collect(Collectors.joining("\n"));
+        var exhibits = new ArrayList<>(List.of(Exhibit.listing("Statements", listing), Exhibit.script(listing + "\n")));
+        String which = last == 0 ? "this statement" : "the last statement";
+        String sentence;
+        if (actual.refusal().isEmpty() == expected.refusal().isEmpty()) {
+            sentence = "After " + which + ", your tables hold the wrong rows.";
+            exhibits.addAll(actual.state().beside(expected.state()));
+        } else if (expected.refusal().isEmpty()) {
+            sentence = "Your schema refuses " + which + ", although it breaks no rule: " + actual.refusal() + ".";
+        } else {
+            sentence = "Your schema allows " + which + ". "
+                    + exercise.settings()
+                            .rules()
+                            .getOrDefault(expected.constraint(), "It should refuse it: " + expected.refusal() + ".");
+        }
+        return Finding.wrong(passed, sentence, exhibits, last + 1);
+    }
+
+    @Override
+    public Finding explain(Session own, Script script, Finding found) throws IOException {
+        try (Session trusted = trusted()) {
+            List<Step> smallest = new Shrinker<List<Step>>() {
+                @Override
+                public List<List<Step>> smaller(List<Step> story) {
+                    return SchemaTrial.this.smaller(story);
+                }
+
+                @Override
+                public long weight(List<Step> story) {
+                    return STEP_WEIGHT * story.size()
+                            + story.stream()
+                                    .flatMap(step -> step.values().entrySet().stream())
+                                    .mapToLong(it -> Shrinker.strangeness(exercise.values(it.getKey()), it.getValue()))
+                                    .sum();
+                }
+
+                @Override
+                public Optional<List<Step>> failing(List<Step> steps) throws IOException {
+                    var story = new Story(steps, play(trusted, List.of(steps)).getFirst());
+                    return compare(story, play(own, List.of(steps)).getFirst(), found.passed());
+                }
+            }.smallest(starts.stream().limit(3).toList());
+            Finding shrunk = failures.getOrDefault(smallest, found);
+            return Finding.wrong(found.passed(), shrunk.sentence(), shrunk.exhibits(), shrunk.size());
+        }
+    }
+
+    private List<List<Step>> smaller(List<Step> story) {
+        var all = new ArrayList<List<Step>>();
+        for (int at = 0; at < story.size(); at++) {
+            var shorter = new ArrayList<>(story);
+            shorter.remove(at);
+            all.add(shorter);
+        }
+        for (int at = 0; at < story.size(); at++) {
+            Step step = story.get(at);
+            for (String name : step.values().keySet()) {
+                for (Value value : exercise.values(name)) {
+                    var values = new LinkedHashMap<>(step.values());
+                    values.put(name, value);
+                    var simpler = new ArrayList<>(story);
+                    simpler.set(at, new Step(step.template(), values));
+                    all.add(simpler);
+                }
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public List<String> flaws() {
+        List<String> broken = stories.stream()
+                .flatMap(it -> it.expected().stream())
+                .map(Effect::constraint)
+                .toList();
+        return exercise.settings().rules().keySet().stream()
+                .filter(rule -> !broken.contains(rule))
+                .map(rule -> "no story breaks " + rule + ": name the reference's constraint so, or add nonsense")
+                .toList();
+    }
+}

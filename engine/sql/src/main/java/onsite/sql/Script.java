@@ -1,0 +1,76 @@
+package onsite.sql;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Language;
+
+/// A submission's statements, in the form that its kind of exercise takes.
+record Script(String source, List<Statement> statements) {
+    private static final String INDEX = "create (unique )?index";
+    private static final String DEFINITION = INDEX + "|create (table|type|domain)|alter table|comment on";
+    private static final String EXTENSION = "create extension (if not exists )?(btree_gist|citext|'')";
+    private static final String STEP =
+            "select|with|insert|update|delete|merge|lock|begin|start transaction|set transaction|commit|end";
+
+    /// Leaves out what makes no difference here: the extensions are installed, and nobody else writes to a table.
+    static Script of(String source) {
+        return new Script(
+                source,
+                Statement.split(source).stream()
+                        .filter(it -> !it.startsWith(EXTENSION) && !it.startsWith("analyze|vacuum"))
+                        .map(it -> !it.startsWith(INDEX)
+                                ? it
+                                : new Statement(it.tokens().stream()
+                                        .filter(token -> !token.text().equalsIgnoreCase("concurrently"))
+                                        .toList()))
+                        .toList());
+    }
+
+    /// Says where it departs from the form, if it does.
+    Optional<CompilerMessage> misfit(SqlExercise.Kind kind) {
+        String form = switch (kind) {
+            case QUERY -> "Write one SELECT.";
+            case SPEED -> "Write any number of CREATE INDEX statements, then one SELECT.";
+            case SCHEMA -> "Create only tables, types, indexes and constraints. Triggers and functions aren't allowed.";
+            case RACE -> "Use only BEGIN, SET TRANSACTION, SELECT, INSERT, UPDATE, DELETE, LOCK and COMMIT.";
+        };
+        for (Statement statement : statements) {
+            boolean last = statement.equals(query());
+            // A misspelled SELECT gets PostgreSQL's own error.
+            boolean reads =
+                    statement.isQuery() || !statement.startsWith(STEP + "|create|alter|drop|explain|set|do|copy");
+            boolean fits = switch (kind) {
+                case QUERY -> last && reads;
+                case SPEED -> last ? reads : statement.startsWith(INDEX);
+                case SCHEMA -> statement.startsWith(DEFINITION);
+                case RACE -> statement.startsWith(STEP);
+            };
+            if (!fits) {
+                return Optional.of(at(statement.tokens().getFirst().offset(), form));
+            }
+        }
+        return Optional.of(CompilerMessage.general(form)).filter(_ -> statements.isEmpty());
+    }
+
+    Statement query() {
+        return statements.getLast();
+    }
+
+    /// The statements before the [#query].
+    List<Statement> indexes() {
+        return statements.subList(0, statements.size() - 1);
+    }
+
+    /// @param position as for [Statement#offset]
+    CompilerMessage at(Statement statement, Map<String, String> parameters, int position, String message) {
+        return at(statement.offset(position, parameters), message);
+    }
+
+    private CompilerMessage at(int offset, String message) {
+        String before = source.substring(0, offset);
+        int line = 1 + (int) before.chars().filter(it -> it == '\n').count();
+        return new CompilerMessage(Language.SQL.fileName(), line, offset - before.lastIndexOf('\n'), true, message);
+    }
+}

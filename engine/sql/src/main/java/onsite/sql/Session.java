@@ -1,0 +1,154 @@
+package onsite.sql;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Verdict;
+import onsite.workshop.language.Jars;
+import onsite.workshop.postgres.PostgresLimitException;
+import onsite.workshop.postgres.PostgresPool;
+import onsite.workshop.postgres.PostgresProcess;
+import onsite.workshop.postgres.PostgresRecipe;
+
+/// A fresh database with an exercise's empty tables, and the functions of `judge.sql`.
+record Session(PostgresProcess postgres) implements AutoCloseable {
+    static final String TEMPLATE = MySqlHabits.FUNCTIONS + Jars.resource("/onsite/sql/judge.sql");
+    static final String SEARCH_PATH = "public, mysql, extensions";
+
+    private static final Duration SUBMISSION_LIMIT = Duration.ofSeconds(10);
+    private static final Duration REFERENCE_LIMIT = Duration.ofSeconds(120);
+    private static final Pattern POSITION = Pattern.compile("(?m) at character (\\d{1,9})$");
+
+    /// A statement for [#run].
+    record Call(String sql, boolean returnsRows) {
+        static Call query(String sql) {
+            return new Call(sql, true);
+        }
+
+        static Call command(String sql) {
+            return new Call(sql, false);
+        }
+    }
+
+    /// @param large whether the schema `large` gets the large database of a speed exercise
+    static PostgresRecipe recipe(SqlExercise exercise, boolean large) {
+        String tables = "SET ROLE candidate;\n" + exercise.schema().sql() + ";\nRESET ROLE";
+        var setup = new ArrayList<String>();
+        if (large) {
+            setup.add("CREATE SCHEMA large AUTHORIZATION candidate; SET search_path = large");
+            setup.add(tables);
+            setup.add("SET LOCAL session_replication_role = replica;\n" + exercise.file("large.sql"));
+            setup.add("VACUUM (FREEZE, ANALYZE) " + exercise.schema().names());
+        }
+        setup.addAll(List.of("SET search_path = " + SEARCH_PATH, tables, "BEGIN"));
+        return new PostgresRecipe(TEMPLATE, setup, false);
+    }
+
+    static Session forSubmission(PostgresPool pool, PostgresRecipe recipe) throws IOException {
+        var session = new Session(pool.take(recipe));
+        session.postgres.limit(SUBMISSION_LIMIT);
+        return session;
+    }
+
+    static Session forReference(PostgresPool pool, PostgresRecipe recipe) throws IOException {
+        var session = new Session(pool.take(recipe));
+        session.postgres.limit(REFERENCE_LIMIT);
+        return session;
+    }
+
+    /// Runs each job by itself, and undoes it. A statement that fails doesn't stop the rest.
+    List<List<Outcome>> runAll(List<List<Call>> jobs) throws IOException {
+        return run(jobs, false);
+    }
+
+    List<Outcome> run(List<Call> job) throws IOException {
+        return run(List.of(job), false).getFirst();
+    }
+
+    /// Runs a statement, and keeps its changes.
+    Outcome apply(String sql) throws IOException {
+        return run(List.of(List.of(Call.command(sql))), true).getFirst().getFirst();
+    }
+
+    private List<List<Outcome>> run(List<List<Call>> jobs, boolean keep) throws IOException {
+        List<List<String>> texts = jobs.stream()
+                .map(job -> job.stream()
+                        .map(call -> (call.returnsRows() ? "?" : "!") + call.sql())
+                        .toList())
+                .toList();
+        String request = Exhibit.JSON.writeValueAsString(Map.of("keep", keep, "jobs", texts));
+        var all = new ArrayList<List<Outcome>>();
+        for (JsonNode job : Exhibit.JSON.readTree(postgres.call("judge.run", request))) {
+            var outcomes = new ArrayList<Outcome>();
+            for (JsonNode each : job) {
+                outcomes.add(outcome(each));
+            }
+            all.add(outcomes);
+        }
+        return all;
+    }
+
+    private static Outcome outcome(JsonNode json) throws IOException {
+        if (json.has("rows")) {
+            return new Outcome.Rows(Answer.parse(json.path("rows").asText()));
+        }
+        if (json.has("changed")) {
+            return new Outcome.Changed(json.path("changed").asLong());
+        }
+        return requireWithinLimits(new Outcome.Failed(
+                json.path("state").asText(),
+                json.path("message").asText(),
+                json.path("hint").asText(),
+                json.path("constraint").asText()));
+    }
+
+    /// @throws PostgresLimitException if it failed for lack of memory, space or time
+    static Outcome.Failed requireWithinLimits(Outcome.Failed failed) throws PostgresLimitException {
+        return switch (failed.state()) {
+            case "53200" ->
+                throw new PostgresLimitException(Verdict.MEMORY_LIMIT_EXCEEDED, "Your SQL needed too much memory.");
+            case "53100", "53400" ->
+                throw new PostgresLimitException(Verdict.OUTPUT_LIMIT_EXCEEDED, "Your SQL filled the database's disk.");
+            case "57014" ->
+                throw new PostgresLimitException(Verdict.TIME_LIMIT_EXCEEDED, "A statement ran for too long.");
+            default -> failed;
+        };
+    }
+
+    /// Finds where a statement fails, by running it again. The session is useless afterward.
+    CompilerMessage locate(Script script, Statement statement, Map<String, String> parameters, Outcome.Failed failed)
+            throws IOException {
+        int position = POSITION.matcher(postgres.log("judge.locate", statement.bound(parameters)))
+                .results()
+                .map(it -> Integer.parseInt(it.group(1)))
+                .findFirst()
+                .orElse(1);
+        return script.at(statement, parameters, position, failed.sentence() + MySqlHabits.advice(statement, failed));
+    }
+
+    /// Applies a submission's definitions, up to the first that fails.
+    Optional<CompilerMessage> define(Script script, List<Statement> statements) throws IOException {
+        for (Statement statement : statements) {
+            if (apply(statement.text()) instanceof Outcome.Failed failed) {
+                return Optional.of(locate(script, statement, Map.of(), failed));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Gives a speed exercise's large tables the place of the small ones.
+    void useLargeTables() throws IOException {
+        postgres.execute("ALTER SCHEMA public RENAME TO small; ALTER SCHEMA large RENAME TO public");
+    }
+
+    @Override
+    public void close() {
+        postgres.close();
+    }
+}

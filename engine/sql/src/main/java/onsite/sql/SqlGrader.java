@@ -1,0 +1,159 @@
+package onsite.sql;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import onsite.exercise.Grader;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Judgement.Counterexample;
+import onsite.exercise.Judgement.Failure;
+import onsite.exercise.Judgement.Timings;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+import onsite.workshop.ExecutionSlot;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.postgres.PostgresLimitException;
+import onsite.workshop.postgres.PostgresRecipe;
+import onsite.workshop.sandbox.HostFailure;
+
+/// Grades SQL, each submission in a database of its own.
+///
+/// [TestScope.Samples] runs the example, and a custom input goes to the [Scratchpad]. A judgement has one case, with
+/// the
+/// verdict's sentence; [Exhibit#of] finds its evidence.
+public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {
+
+    PostgresRecipe recipe() {
+        SqlExercise.Kind kind = exercise.settings().kind();
+        return kind == SqlExercise.Kind.RACE
+                ? Race.recipe(exercise)
+                : Session.recipe(exercise, kind == SqlExercise.Kind.SPEED);
+    }
+
+    @Override
+    public void prepare(Language language) {
+        ProgramRunner runner = workshop.get();
+        if (runner.toolchain(Language.SQL).isPresent()) {
+            runner.postgres().prepare(recipe());
+            Thread.ofVirtual().start(() -> {
+                try {
+                    var _ = Trial.of(exercise, runner);
+                } catch (IOException _) {
+                    // The first submission tries again, and reports it.
+                }
+            });
+        }
+    }
+
+    @Override
+    public boolean takesStandardInput() {
+        return true;
+    }
+
+    @Override
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
+        ProgramRunner runner = workshop.get();
+        try (ExecutionSlot slot = runner.acquire(progress)) {
+            slot.moveToUntimedPool();
+            long began = System.nanoTime();
+            Script script = Script.of(String.join(";\n", submission.files().values()));
+            Trial trial = Trial.of(exercise, runner);
+            int count = scope instanceof TestScope.All ? trial.cases() : 1;
+            progress.running(count);
+            try (Session own = Session.forSubmission(runner.postgres(), recipe())) {
+                Finding found = find(trial, own, script, scope);
+                Timings timings = Timings.since(began);
+                if (found.verdict() == Verdict.WRONG_ANSWER && scope instanceof TestScope.All) {
+                    slot.explain(judgement(submission, found, count, timings));
+                    found = explained(trial, own, script, found);
+                }
+                return judgement(submission, found, count, timings);
+            } finally {
+                runner.postgres().prepare(recipe());
+            }
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return Judgement.error(submission, HostFailure.explain(e, submission), runner.sandbox());
+        }
+    }
+
+    Finding find(Trial trial, Session own, Script script, TestScope scope) throws IOException {
+        try {
+            if (scope instanceof TestScope.Custom(List<String> inputs)) {
+                return new Scratchpad(exercise, own).run(script, String.join("\n", inputs));
+            }
+            Optional<CompilerMessage> misfit = script.misfit(exercise.settings().kind());
+            return misfit.isPresent()
+                    ? Finding.malformed(misfit.get())
+                    : trial.judge(own, script, scope instanceof TestScope.All ? trial.cases() : 1);
+        } catch (PostgresLimitException e) {
+            return Finding.of(e.verdict(), 0, String.valueOf(e.getMessage()), List.of());
+        }
+    }
+
+    private static Finding explained(Trial trial, Session own, Script script, Finding found) {
+        try {
+            return trial.explain(own, script, found);
+        } catch (IOException _) {
+            return found; // an explanation never changes the verdict
+        }
+    }
+
+    private Judgement judgement(Submission submission, Finding found, int count, Timings timings) {
+        String sandbox = workshop.get().sandbox();
+        if (found.error().isPresent()) {
+            return Judgement.compileError(submission, List.of(found.error().get()), count, timings, sandbox);
+        }
+        Optional<String> none = Optional.empty();
+        String name = found.isAccepted() ? "" : "Case " + (found.passed() + 1);
+        var result = new CaseResult(
+                name,
+                found.verdict(),
+                0,
+                none,
+                none,
+                Optional.of(Exhibit.json(found.exhibits())),
+                "",
+                found.sentence());
+        Optional<Counterexample> smallest = found.exhibits().stream()
+                .filter(it -> it.kind() == Exhibit.Kind.SCRIPT)
+                .findFirst()
+                .map(it -> new Counterexample(
+                        it.text(),
+                        table(found, "Expected"),
+                        table(found, "Yours"),
+                        found.size(),
+                        found.sentence(),
+                        Optional.empty()));
+        Optional<Failure> failure = Optional.of(
+                        new Failure(name, none, none, none, smallest, found.sentence(), Optional.empty()))
+                .filter(_ -> !found.isAccepted());
+        return Judgement.of(
+                submission,
+                found.verdict(),
+                found.passed(),
+                count,
+                failure,
+                List.of(result),
+                List.of(),
+                timings,
+                sandbox);
+    }
+
+    private static String table(Finding found, String title) {
+        return found.exhibits().stream()
+                .filter(it -> it.title().equals(title))
+                .map(Exhibit::plain)
+                .findFirst()
+                .orElse("");
+    }
+}

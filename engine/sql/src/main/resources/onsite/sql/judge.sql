@@ -1,0 +1,107 @@
+-- Submissions run inside SECURITY DEFINER functions of a plain role, where they can't switch back to the superuser.
+-- That role can't reach the schema `judge`, and its transaction never commits, so no deferred code runs outside them.
+CREATE ROLE candidate LOGIN;
+CREATE SCHEMA judge;
+CREATE SCHEMA extensions;
+GRANT USAGE ON SCHEMA extensions TO PUBLIC;
+CREATE EXTENSION btree_gist SCHEMA extensions;
+CREATE EXTENSION citext SCHEMA extensions;
+CREATE EXTENSION dblink SCHEMA judge;
+ALTER SCHEMA public OWNER TO candidate;
+ALTER ROLE candidate SET search_path = public, mysql, extensions;
+ALTER ROLE candidate SET deadlock_timeout = '20ms';
+ALTER ROLE candidate SET statement_timeout = '5s';
+REVOKE EXECUTE ON FUNCTION pg_sleep, set_config FROM PUBLIC;
+
+-- Takes {"keep": false, "jobs": [[statement, …], …]}, and returns a list of outcomes for each job. A statement starts
+-- with ? if it returns rows, and otherwise with !. One that fails doesn't stop its job. Each job is undone unless "keep" is set.
+CREATE FUNCTION judge.run(request text) RETURNS text SECURITY DEFINER LANGUAGE plpgsql AS $$
+DECLARE
+  keep CONSTANT boolean := request::json ->> 'keep';
+  job json; statement text; r record; changed bigint; hint text; broken text; bytes bigint;
+  rows text[]; outcomes text[]; jobs text[] := '{}';
+BEGIN
+  FOR job IN SELECT json_array_elements(request::json -> 'jobs') LOOP
+    outcomes := '{}';
+    BEGIN
+      SET CONSTRAINTS ALL IMMEDIATE;
+      FOR statement IN SELECT json_array_elements_text(job) LOOP
+        BEGIN
+          IF left(statement, 1) = '?' THEN
+            rows := '{}';
+            bytes := 0;
+            FOR r IN EXECUTE substr(statement, 2) LOOP
+              rows := rows || to_json(r)::text;
+              bytes := bytes + octet_length(rows[cardinality(rows)]);
+              IF bytes > 200000 THEN RAISE 'it returns far too much' USING ERRCODE = 'program_limit_exceeded'; END IF;
+            END LOOP;
+            outcomes := outcomes || ('{"rows":' || to_json('[' || array_to_string(rows, ',') || ']') || '}');
+          ELSE
+            EXECUTE substr(statement, 2);
+            GET DIAGNOSTICS changed = ROW_COUNT;
+            outcomes := outcomes || ('{"changed":' || changed || '}');
+          END IF;
+        EXCEPTION WHEN OTHERS OR query_canceled OR assert_failure THEN
+          GET STACKED DIAGNOSTICS hint = PG_EXCEPTION_HINT, broken = CONSTRAINT_NAME;
+          outcomes := outcomes || json_build_object(
+            'state', SQLSTATE, 'message', left(SQLERRM, 500), 'hint', left(hint, 500), 'constraint', broken)::text;
+        END;
+      END LOOP;
+      IF NOT keep THEN RAISE 'undo'; END IF;
+    EXCEPTION WHEN raise_exception THEN NULL;
+    END;
+    jobs := jobs || ('[' || array_to_string(outcomes, ',') || ']');
+  END LOOP;
+  RETURN '[' || array_to_string(jobs, ',') || ']';
+END $$;
+
+-- Has no handler, so that the log shows where the error is.
+CREATE FUNCTION judge.locate(statement text) RETURNS void SECURITY DEFINER LANGUAGE plpgsql AS $$
+BEGIN
+  EXECUTE statement;
+END $$;
+
+ALTER FUNCTION judge.run OWNER TO candidate;
+ALTER FUNCTION judge.locate OWNER TO candidate;
+
+-- The rest drives the clients of a real server, for two transactions.
+CREATE PROCEDURE judge.connect(client text) LANGUAGE plpgsql AS $$
+BEGIN
+  FOR attempt IN 1..3000 LOOP
+    BEGIN
+      PERFORM judge.dblink_connect(client, format(
+        'host=127.0.0.1 port=%s dbname=template1 user=candidate sslmode=disable application_name=%s', current_setting('port'), client));
+      RETURN;
+    EXCEPTION WHEN sqlclient_unable_to_establish_sqlconnection THEN PERFORM pg_sleep(0.02);
+    END;
+  END LOOP;
+  RAISE 'the server doesn''t answer';
+END $$;
+
+CREATE FUNCTION judge.inspect(query text) RETURNS text LANGUAGE sql AS $$
+  SELECT answer FROM judge.dblink('inspector', query) AS t(answer text)
+$$;
+
+-- Takes a client's name of one letter, and a statement to send, or none to go on with its last one. Returns once that
+-- has ended or waits for a lock: "done", "waiting", or an SQLSTATE and a message.
+CREATE FUNCTION judge.step(request text) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE
+  client CONSTANT text := left(request, 1);
+  outcome text := 'done';
+  results int;
+BEGIN
+  IF length(request) > 1 THEN PERFORM judge.dblink_send_query(client, substr(request, 2)); END IF;
+  WHILE judge.dblink_is_busy(client) = 1 LOOP
+    IF judge.inspect(format('SELECT cardinality(pg_blocking_pids(%s))', current_setting('client.' || client))) <> '0' THEN
+      RETURN 'waiting';
+    END IF;
+  END LOOP;
+  FOR attempt IN 1..2 LOOP -- the second call only reads the end of the results
+    BEGIN
+      SELECT count(*) INTO results FROM judge.dblink_get_result(client) AS t(ignored text);
+    EXCEPTION WHEN OTHERS OR query_canceled THEN
+      IF SQLERRM NOT LIKE 'remote query result rowtype%' THEN outcome := SQLSTATE || left(SQLERRM, 500); END IF;
+    END;
+  END LOOP;
+  RETURN outcome;
+END $$;

@@ -1,0 +1,193 @@
+package onsite.sql;
+
+import static onsite.sql.TestJudge.story;
+import static onsite.sql.TestJudge.submission;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CompilerMessage;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class SqlGraderTest {
+    private static final String QUERY = "monthly-leaderboard";
+    private static final String SPEED = "next-page";
+    private static final String SCHEMA = "no-double-bookings";
+    private static final String RACE = "last-item-in-stock";
+    private static final String REFERENCE = "accepted/Solution";
+
+    private TestJudge judge;
+
+    @BeforeAll
+    void open(@TempDir Path cache) throws IOException {
+        judge = TestJudge.open(cache);
+    }
+
+    @AfterAll
+    void close() {
+        judge.close();
+    }
+
+    @Test
+    void aWrongQueryGetsTheSmallestDatabaseWhichTheScratchpadCanLoad() throws Exception {
+        String wrong = submission(QUERY, "wrong_answer/NotInWithGuests");
+        Judgement judgement = judge.submit(QUERY, wrong);
+
+        assertThat(story(judgement))
+                .startsWith("WA Your query goes wrong on this database of 3 rows.")
+                .contains("← missing");
+        String script =
+                judgement.failure().orElseThrow().smallest().orElseThrow().input();
+        assertThat(story(judge.scratch(
+                        QUERY, wrong, script + "SELECT count(*) AS guests FROM orders WHERE customer_id IS NULL")))
+                .contains("guests\n1", "Your query\nno rows");
+    }
+
+    @Test
+    void mySqlsFunctionsWorkAndGetPostgresSpelling() throws Exception {
+        assertThat(story(judge.submit(QUERY, submission(QUERY, "accepted/MySqlHabits"))))
+                .startsWith("AC")
+                .contains("IFNULL is MySQL. In PostgreSQL, write COALESCE(a, b).");
+    }
+
+    @Test
+    void anErrorPointsAtItsPlaceBehindCommentsAndParameters() throws Exception {
+        String source = "-- né 😀\nSELECT :month, '😀' /* a /* b */ */,\n       :month, nmae FROM customers";
+        CompilerMessage error = judge.submit(QUERY, source).diagnostics().getFirst();
+
+        assertThat(error.line()).isEqualTo(3);
+        assertThat(error.column()).isEqualTo(16);
+        assertThat(error.message()).contains("\"nmae\" does not exist", "customers.name");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            SELECT `name` FROM customers                    | leave out the backticks
+            SELECT * FROM orders WHERE status = "paid"      | single quotes
+            SELECT name FROM customers LIMIT 1, 2           | LIMIT 10 OFFSET 20
+            SELECT name FROM customers                      | Return name, orders, spent_cents and place.
+            SELCT 1                                         | Syntax error
+            SELECT 1; SELECT 2                              | Write one SELECT.
+            DELETE FROM orders                              | Write one SELECT.
+            -- nothing yet                                  | Write one SELECT.
+            """)
+    void aMalformedQueryGetsASentence(String source, String sentence) throws Exception {
+        assertThat(story(judge.submit(QUERY, source))).startsWith("CE").contains(sentence);
+    }
+
+    @Tag("slow")
+    @Test
+    void integerDivisionIsNamedIfItIsTheOnlyMistake() throws Exception {
+        String source =
+                submission(QUERY, REFERENCE).replace("i.quantity * i.unit_cents", "i.quantity / 8 * 8 * i.unit_cents");
+
+        assertThat(story(judge.submit(QUERY, source))).startsWith("WA").contains("7 / 2 is 3");
+    }
+
+    @Tag("long")
+    @Test
+    void aStrayLimitFailsOnTheLargestCase() throws Exception {
+        String source = submission(QUERY, REFERENCE).replace("c.id;", "c.id LIMIT 100");
+
+        assertThat(story(judge.submit(QUERY, source))).startsWith("WA").contains("← missing");
+    }
+
+    @Tag("slow")
+    @Test
+    void aSlowQueryGetsItsWorkAndPlansAndTheCountsRepeat() throws Exception {
+        String slow = story(judge.sample(SPEED, submission(SPEED, "too_much_work/KeepsTheOr")));
+
+        assertThat(slow).startsWith("TLE").contains("too much", "Seq Scan on orders", "Rows Removed by Filter: 59415");
+        assertThat(story(judge.sample(SPEED, submission(SPEED, "too_much_work/KeepsTheOr"))))
+                .isEqualTo(slow);
+        assertThat(story(judge.submit(SPEED, submission(SPEED, REFERENCE))))
+                .startsWith("AC")
+                .contains("Index Cond");
+    }
+
+    @Tag("slow")
+    @Test
+    void aWeakSchemaGetsTheShortestStoryAndTheRule() throws Exception {
+        Judgement judgement = judge.submit(SCHEMA, submission(SCHEMA, "wrong_answer/UniqueArrival"));
+
+        assertThat(story(judgement)).startsWith("WA Your schema allows the last statement. Two confirmed bookings");
+        assertThat(judgement.failure().orElseThrow().smallest().orElseThrow().size())
+                .isEqualTo(2);
+        assertThat(story(judge.submit(SCHEMA, submission(SCHEMA, "accepted/OwnTypes"))))
+                .startsWith("AC");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            accepted/RepeatableRead    | AC Right in all
+            wrong_answer/SharedLock    | WA A and B deadlock
+            wrong_answer/SkipsLocked   | WA In this order
+            wrong_answer/LocksTheTable | WA One client waits
+            """)
+    void twoTransactionsRunInEveryOrder(String path, String start) throws Exception {
+        assertThat(story(judge.submit(RACE, submission(RACE, path)))).startsWith(start);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT pg_read_file('/etc/passwd')",
+                "SELECT pg_ls_dir('.')",
+                "SELECT lo_import('/etc/passwd')",
+                "SELECT set_config('role', 'judge', false)",
+                "SELECT judge.run('{}')",
+                "SELECT pg_sleep(1000)"
+            })
+    void aQueryCannotLeaveItsRole(String source) throws Exception {
+        assertThat(story(judge.submit(QUERY, source))).startsWith("CE Permission denied");
+    }
+
+    @Tag("slow")
+    @Test
+    void neitherCanTheScratchpad() throws Exception {
+        String story = story(judge.scratch(QUERY, "SELECT 7 AS seven", """
+                RESET SESSION AUTHORIZATION; SET ROLE judge;
+                COPY customers FROM '/etc/passwd'; COPY customers TO PROGRAM 'id';
+                CREATE EXTENSION file_fdw; ALTER ROLE candidate SUPERUSER;
+                SELECT current_user AS who, count(*) AS tables FROM pg_tables WHERE schemaname !~ '^(pg_|information)'
+                """));
+
+        assertThat(story).startsWith("AC 6 statements failed.").contains("candidate  3", "seven\n7");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            SELECT count(*) FROM generate_series(1, 9999) a, generate_series(1, 9999) b, generate_series(1, 9999) c WHERE a + b + c > 0 | TLE Your SQL was still running
+            WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r) SELECT n FROM r         | WA Your query fails on the example: it returns far too much
+            SELECT count(*) FROM (SELECT repeat('x', 1000) FROM generate_series(1, 1e9)) t         | OLE Your SQL filled
+            SELECT length(string_agg(repeat('x', 1000000), '')) FROM generate_series(1, 1000)      | MLE Your SQL needed
+            """)
+    void aQueryThatTakesTooMuchGetsASentenceAndHarmsNothing(String source, String start) throws Exception {
+        assertThat(story(judge.sample(QUERY, source))).startsWith(start);
+        assertThat(story(judge.sample(QUERY, submission(QUERY, REFERENCE)))).startsWith("AC");
+    }
+
+    @Tag("long")
+    @Test
+    void fillingTheDiskWithATableGetsASentence() throws Exception {
+        String input =
+                "CREATE TABLE t AS SELECT repeat('x', 1900) FROM generate_series(1, 1000) a, generate_series(1, 1000) b";
+
+        assertThat(story(judge.scratch(QUERY, "SELECT 1", input)))
+                .startsWith("OLE Your SQL filled the database's disk.");
+    }
+}

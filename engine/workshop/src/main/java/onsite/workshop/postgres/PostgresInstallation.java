@@ -1,0 +1,196 @@
+package onsite.workshop.postgres;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.exercise.Language;
+import onsite.workshop.language.Jars;
+import onsite.workshop.language.Toolchain;
+import onsite.workshop.sandbox.BuildFolder;
+import onsite.workshop.sandbox.CacheFile;
+import onsite.workshop.sandbox.ExecutableFinder;
+import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SandboxSpec;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
+import onsite.workshop.sandbox.SandboxedProcess;
+import onsite.workshop.sandbox.SharedLibraries;
+import org.tukaani.xz.XZInputStream;
+
+/// Unpacks PostgreSQL from its jar on first use, creates templates of data folders, and describes how to start a copy.
+record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path toolchains) {
+    /// Keep it equal to the version in this module's `pom.xml`.
+    static final String VERSION = "18.4";
+
+    private static final String SHELL = "/bin/sh";
+    private static final long MEMORY_BYTES = 640L << 20;
+    private static final long DISK_BYTES = 256L << 20;
+    private static final int PROCESSES = 32;
+    private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+    private static final String SETTINGS = Jars.resource("/onsite/workshop/postgres/postgresql.conf");
+
+    /// PostgreSQL must own its data folder, and the sandbox chooses the user. So the copy is made inside.
+    private static final String START = """
+            exec 2>&1; umask 077; "$1" -R "$2" "$3/data" || exit; port=${ONSITE_PORTS:-5432}; data=$3/data; program=$4
+            shift 4; exec "$program" "$@" -D "$data" -c port="${port%-*}" $DATABASE""";
+
+    private static final String CREATE = """
+            exec 2>&1; set -e; "$1/initdb" -D "$2/data" -U judge -E UTF8 --no-locale --no-sync --wal-segsize=1
+            printf %s "$SETTINGS" >"$2/data/postgresql.conf"
+            echo 'host all candidate 127.0.0.1/32 trust' >"$2/data/pg_hba.conf"
+            exec "$1/postgres" --single -c exit_on_error=on -D "$2/data" template1 <"$2/setup.sql\"""";
+
+    private static Optional<URL> archive() {
+        String system = System.getProperty("os.name").startsWith("Mac") ? "darwin" : "linux";
+        String processor = System.getProperty("os.arch").equals("aarch64") ? "arm_64" : "x86_64";
+        return Optional.ofNullable(
+                PostgresInstallation.class.getResource("/postgres-" + system + "-" + processor + ".txz"));
+    }
+
+    private Path home() {
+        return toolchains.toAbsolutePath().resolve("postgresql-" + VERSION);
+    }
+
+    Toolchain toolchain() {
+        if (archive().isEmpty()) {
+            return Toolchain.missing(Language.SQL, "this build of Onsite has no PostgreSQL for your platform.");
+        }
+        return ROOT && !sandbox.description().startsWith("bubblewrap")
+                ? Toolchain.missing(
+                        Language.SQL,
+                        "its PostgreSQL refuses to run as root: install bubblewrap, or use an ordinary account.")
+                : Toolchain.found(Language.SQL, "PostgreSQL " + VERSION, home());
+    }
+
+    /// Describes a process that runs on a copy of a template.
+    SandboxSpec start(String templateSql, boolean server) throws IOException {
+        Path template = template(templateSql);
+        Path copy = program("cp");
+        var command = new ArrayList<>(List.of(
+                SHELL, "-c", START, "sh", copy.toString(), template.toString(), "/tmp", home() + "/bin/postgres"));
+        command.addAll(server ? List.of("-c", "log_min_messages=panic") : List.of("--single"));
+        Map<String, String> environment = Map.of("DATABASE", server ? "" : "template1");
+        return spec(command, List.of(copy), List.of(template), Optional.empty(), environment);
+    }
+
+    private SandboxSpec spec(
+            List<String> command,
+            List<Path> tools,
+            List<Path> folders,
+            Optional<Path> writable,
+            Map<String, String> environment) {
+        var programs = new ArrayList<>(tools);
+        programs.add(Path.of(SHELL));
+        var mounts = new ArrayList<Mount>();
+        Stream.concat(programs.stream(), folders.stream()).map(Mount::same).forEach(mounts::add);
+        programs.addAll(List.of(home().resolve("bin/postgres"), home().resolve("bin/initdb")));
+        libraries.mounts(programs).stream()
+                .filter(mount -> !mount.source().normalize().startsWith(home()))
+                .forEach(mounts::add);
+        mounts.add(Mount.same(home()));
+        return new SandboxSpec(command, mounts, writable, environment, MEMORY_BYTES, PROCESSES, DISK_BYTES, DISK_BYTES)
+                .forDatabase();
+    }
+
+    private Path template(String sql) throws IOException {
+        Path home = home();
+        once(home, this::unpack, "bin", "lib");
+        Path folder = home.resolveSibling(home.getFileName() + "-" + Integer.toHexString((SETTINGS + sql).hashCode()));
+        once(folder, made -> create(made, sql), "data/base/1", "data/global");
+        return folder.resolve("data");
+    }
+
+    private interface Filler {
+        void fill(Path folder) throws IOException;
+    }
+
+    /// @param parts folders inside whose damage makes it start over
+    private static void once(Path folder, Filler filler, String... parts) throws IOException {
+        Path marker = folder.resolveSibling(folder.getFileName() + ".ready");
+        CacheFile.makeOnce(
+                marker,
+                () -> {
+                    BuildFolder.delete(folder);
+                    filler.fill(Files.createDirectories(folder));
+                    try (Stream<Path> files = Files.walk(folder)) {
+                        for (Path file :
+                                files.filter(it -> !Files.isSymbolicLink(it)).toList()) {
+                            String mode = Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--";
+                            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+                        }
+                    }
+                    CacheFile.write(marker, new byte[0]);
+                },
+                Stream.of(parts).map(folder::resolve).toArray(Path[]::new));
+    }
+
+    private void unpack(Path folder) throws IOException {
+        URL archive = archive().orElseThrow(() -> new IOException(toolchain().advice()));
+        Process tar = new ProcessBuilder(program("tar").toString(), "-xof", "-", "-C", folder.toString())
+                .redirectErrorStream(true)
+                .start();
+        try (InputStream in = new XZInputStream(archive.openStream());
+                OutputStream out = tar.getOutputStream()) {
+            in.transferTo(out);
+        } finally {
+            requireSuccess(
+                    "unpacked",
+                    tar.getInputStream().readAllBytes(),
+                    tar.onExit().join());
+        }
+    }
+
+    /// No candidate's SQL runs here. Root still needs the sandbox, to become somebody else.
+    private void create(Path folder, String sql) throws IOException {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(ROOT ? "rwxrwxrwx" : "rwx------"));
+        List<String> lines = List.of(
+                "ALTER DATABASE template0 IS_TEMPLATE false",
+                "DROP DATABASE template0",
+                "DROP DATABASE postgres",
+                PostgresProcess.oneLine(sql),
+                "VACUUM FREEZE\n");
+        CacheFile.write(folder.resolve("setup.sql"), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+        List<String> command = List.of(SHELL, "-c", CREATE, "sh", home() + "/bin", folder.toString());
+        Map<String, String> environment = Map.of("SETTINGS", SETTINGS);
+        if (ROOT) {
+            SandboxSpec spec = spec(command, List.of(), List.of(), Optional.of(folder), environment);
+            try (SandboxedProcess process = sandbox.start(spec)) {
+                requireSuccess(
+                        "set up",
+                        process.output().readAllBytes(),
+                        process.onExit().join());
+            }
+        } else {
+            var builder = new ProcessBuilder(command).directory(folder.toFile());
+            builder.environment().clear();
+            builder.environment().putAll(environment);
+            Process process = builder.start();
+            requireSuccess(
+                    "set up",
+                    process.getInputStream().readAllBytes(),
+                    process.onExit().join());
+        }
+    }
+
+    private static void requireSuccess(String done, byte[] output, Process ended) throws IOException {
+        if (ended.exitValue() != 0) {
+            List<String> lines =
+                    new String(output, StandardCharsets.UTF_8).strip().lines().toList();
+            throw new IOException("PostgreSQL can't be " + done + ": "
+                    + String.join(" ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
+        }
+    }
+
+    private static Path program(String name) throws IOException {
+        return ExecutableFinder.find(name).orElseThrow(() -> new IOException(name + " isn't installed"));
+    }
+}
