@@ -1,0 +1,10 @@
+-- Wrong: drops a day that follows a day without orders.
+WITH daily AS (
+  SELECT placed_at::date AS day, COUNT(*) AS orders
+  FROM orders
+  GROUP BY placed_at::date
+)
+SELECT t.day, t.orders - COALESCE(y.orders, 0) AS increase
+FROM daily t
+JOIN daily y ON y.day = t.day - 1
+WHERE t.orders > COALESCE(y.orders, 0);

@@ -1,0 +1,13 @@
+-- Wrong: a user with two logins on the next day counts twice.
+WITH firsts AS (
+  SELECT user_id, MIN(at)::date AS day
+  FROM logins
+  GROUP BY user_id
+)
+SELECT f.day,
+       COUNT(f.user_id) AS new_users,
+       COUNT(l.user_id) AS came_back
+FROM firsts f
+LEFT JOIN logins l ON l.user_id = f.user_id
+  AND l.at::date = f.day + 1
+GROUP BY f.day;

@@ -1,0 +1,17 @@
+-- Wrong: after a period inside another, the previous end isn't the latest end.
+WITH periods AS (
+  SELECT account_id, starts_on, LEAST(ends_on, :today) AS last_day
+  FROM subscriptions
+), swept AS (
+  SELECT account_id, starts_on, last_day,
+         LAG(last_day) OVER (
+           PARTITION BY account_id
+           ORDER BY starts_on
+         ) AS covered_until
+  FROM periods
+)
+SELECT a.id AS account_id,
+       SUM(GREATEST(s.last_day - GREATEST(s.starts_on - 1, s.covered_until), 0)) AS days
+FROM accounts a
+LEFT JOIN swept s ON s.account_id = a.id
+GROUP BY a.id;

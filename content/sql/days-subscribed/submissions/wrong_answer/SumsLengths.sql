@@ -1,0 +1,5 @@
+-- Wrong: counts overlapping days more than once.
+SELECT a.id AS account_id, COALESCE(SUM(LEAST(s.ends_on, :today) - s.starts_on + 1), 0) AS days
+FROM accounts a
+LEFT JOIN subscriptions s ON s.account_id = a.id AND s.starts_on <= :today
+GROUP BY a.id;

@@ -1,0 +1,14 @@
+name: Everything Below a Category
+kind: query
+difficulty: hard
+minutes: 25
+chapter: Sequences and graphs
+order: 34
+aliases: [recursive cte, tree, hierarchy]
+values:
+  categories.name: [Home, Kitchen, Knives, Garden]
+hints:
+  - One join finds the children, and two find the grandchildren. How many do you need?
+  - Build all pairs of a category and something at or below it. Start by pairing each category with itself.
+  - "`WITH RECURSIVE` repeats a step until it finds no new rows. Keep the starting category's ID, and step from the other one to its children."
+  - Left join the products to those pairs, and check what each count sees after that join.

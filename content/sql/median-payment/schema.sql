@@ -1,0 +1,5 @@
+CREATE TABLE payments (
+  id         int PRIMARY KEY,
+  account_id int NOT NULL,
+  cents      int NOT NULL CHECK (cents >= 0)
+);

@@ -1,0 +1,17 @@
+-- Wrong: finds users who follow the same person, not paths of two steps.
+WITH paths AS (
+  SELECT a.follower_id AS user_id, b.follower_id AS suggested_id
+  FROM follows a
+  JOIN follows b ON b.followed_id = a.followed_id
+  WHERE b.follower_id <> a.follower_id
+    AND NOT EXISTS (
+      SELECT *
+      FROM follows f
+      WHERE f.follower_id = a.follower_id
+        AND f.followed_id = b.follower_id
+    )
+)
+SELECT u.id AS user_id, p.suggested_id, COUNT(p.suggested_id) AS connections
+FROM users u
+LEFT JOIN paths p ON p.user_id = u.id
+GROUP BY u.id, p.suggested_id;

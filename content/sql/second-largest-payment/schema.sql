@@ -1,0 +1,4 @@
+CREATE TABLE payments (
+  id    int PRIMARY KEY,
+  cents int NOT NULL CHECK (cents >= 0)
+);

@@ -1,0 +1,3 @@
+SELECT MAX(cents) AS cents
+FROM payments
+WHERE cents < (SELECT MAX(cents) FROM payments);

@@ -1,0 +1,10 @@
+-- Wrong: a day and the seven before it are eight days.
+WITH days AS (
+  SELECT generate_series(:first_day, :last_day, INTERVAL '1 day')::date AS day
+)
+SELECT d.day, ROUND(COALESCE(SUM(p.cents), 0) / 7.0, 2) AS average_cents
+FROM days d
+LEFT JOIN payments p ON p.created_at >= d.day - 7
+  AND p.created_at < d.day + 1
+GROUP BY d.day
+ORDER BY d.day DESC;

@@ -1,0 +1,13 @@
+-- Wrong: a later payment can have a lower ID.
+WITH recent AS (
+  SELECT account_id,
+         COUNT(*) FILTER (WHERE status = 'failed') OVER (
+           PARTITION BY account_id
+           ORDER BY id
+           ROWS BETWEEN 2 PRECEDING AND CURRENT ROW
+         ) AS failures
+  FROM payments
+)
+SELECT account_id, MAX(failures) = 3 AS flagged
+FROM recent
+GROUP BY account_id;

@@ -1,0 +1,11 @@
+CREATE TABLE categories (
+  id   int PRIMARY KEY,
+  name text NOT NULL          -- not unique
+);
+
+CREATE TABLE products (
+  id          int PRIMARY KEY,
+  name        text NOT NULL,  -- not unique
+  category_id int NOT NULL REFERENCES categories,
+  stock       int NOT NULL CHECK (stock >= 0)
+);
