@@ -1,0 +1,10 @@
+-- Wrong: divides by zero for an account without finished payments.
+SELECT a.id,
+       ROUND(
+         CAST(COUNT(*) FILTER (WHERE p.status = 'succeeded') AS numeric) / COUNT(p.id),
+         2
+       ) AS approval_rate
+FROM accounts a
+LEFT JOIN payments p ON p.account_id = a.id
+  AND p.status <> 'pending'
+GROUP BY a.id;

@@ -1,0 +1,13 @@
+-- Wrong: counts a product again each time it's bought.
+SELECT o.customer_id, p.category_id
+FROM orders o
+JOIN order_items i ON i.order_id = o.id
+JOIN products p ON p.id = i.product_id
+WHERE o.status <> 'cancelled'
+  AND o.customer_id IS NOT NULL
+GROUP BY o.customer_id, p.category_id
+HAVING COUNT(*) = (
+  SELECT COUNT(*)
+  FROM products
+  WHERE category_id = p.category_id
+);

@@ -1,0 +1,7 @@
+-- Wrong: different pairs can have the same sum.
+SELECT MIN(LEAST(sender_id, receiver_id)) AS first_id,
+       MAX(GREATEST(sender_id, receiver_id)) AS second_id,
+       COUNT(*) AS messages,
+       MAX(sent_at) AS last_sent_at
+FROM messages
+GROUP BY sender_id + receiver_id;

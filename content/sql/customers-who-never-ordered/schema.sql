@@ -1,0 +1,9 @@
+CREATE TABLE customers (
+  id   int PRIMARY KEY,
+  name text NOT NULL  -- not unique
+);
+
+CREATE TABLE orders (
+  id          int PRIMARY KEY,
+  customer_id int REFERENCES customers  -- NULL for a guest
+);

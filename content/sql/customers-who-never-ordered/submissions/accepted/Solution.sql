@@ -1,0 +1,7 @@
+SELECT c.id, c.name
+FROM customers c
+WHERE NOT EXISTS (
+  SELECT *
+  FROM orders o
+  WHERE o.customer_id = c.id
+);

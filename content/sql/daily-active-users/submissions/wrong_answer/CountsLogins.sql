@@ -1,0 +1,6 @@
+-- Wrong: counts logins instead of users.
+SELECT at::date AS day, COUNT(*) AS users
+FROM logins
+WHERE at >= :last_day - INTERVAL '6 days'
+  AND at < :last_day + INTERVAL '1 day'
+GROUP BY at::date;

@@ -1,0 +1,5 @@
+SELECT account_id, request_key, COUNT(*) AS charges
+FROM payments
+WHERE status = 'succeeded'
+GROUP BY account_id, request_key
+HAVING COUNT(*) > 1;

@@ -1,0 +1,5 @@
+-- Wrong: includes deleted posts.
+SELECT p.id,
+       (SELECT COUNT(*) FROM likes l WHERE l.post_id = p.id) AS likes,
+       (SELECT COUNT(*) FROM comments c WHERE c.post_id = p.id) AS comments
+FROM posts p;

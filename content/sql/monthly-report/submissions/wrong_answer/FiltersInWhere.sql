@@ -1,0 +1,9 @@
+-- Wrong: the WHERE removes the other payments from every column.
+SELECT DATE_TRUNC('month', created_at)::date AS month,
+       COUNT(*) AS payments,
+       COUNT(*) FILTER (WHERE status = 'succeeded') AS succeeded,
+       COALESCE(SUM(cents) FILTER (WHERE status = 'succeeded'), 0) AS succeeded_cents
+FROM payments
+WHERE status = 'succeeded'
+GROUP BY month
+ORDER BY month;

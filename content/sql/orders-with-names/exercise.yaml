@@ -1,0 +1,11 @@
+name: Orders with Names
+kind: query
+difficulty: easy
+minutes: 5
+chapter: Filter and join
+order: 4
+aliases: [left join, coalesce]
+hints:
+  - The result has exactly as many rows as one of the tables. Which one?
+  - What does an inner join do with an order whose `customer_id` is NULL?
+  - Start from `orders`, `LEFT JOIN` the customers, and fill in the missing name with `COALESCE`.

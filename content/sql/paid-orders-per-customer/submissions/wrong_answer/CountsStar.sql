@@ -1,0 +1,6 @@
+-- Wrong: COUNT(*) counts the row of NULLs that the outer join adds.
+SELECT c.name, COUNT(*) AS paid_orders
+FROM customers c
+LEFT JOIN orders o ON o.customer_id = c.id
+  AND o.status = 'paid'
+GROUP BY c.id, c.name;

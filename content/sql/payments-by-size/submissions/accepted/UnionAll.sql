@@ -1,0 +1,6 @@
+-- An aggregate without GROUP BY always returns one row.
+SELECT 'small' AS size, COUNT(*) AS payments FROM payments WHERE status = 'succeeded' AND cents < 1000
+UNION ALL
+SELECT 'medium', COUNT(*) FROM payments WHERE status = 'succeeded' AND cents BETWEEN 1000 AND 9999
+UNION ALL
+SELECT 'large', COUNT(*) FROM payments WHERE status = 'succeeded' AND cents >= 10000;

@@ -1,0 +1,4 @@
+SELECT id, cents
+FROM payments
+WHERE status = 'pending'
+  AND (cents < 100 OR cents >= 50000);
