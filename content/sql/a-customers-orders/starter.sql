@@ -1,0 +1,5 @@
+SELECT COUNT(DISTINCT o.id) AS orders,
+       COALESCE(SUM(i.quantity * i.unit_cents), 0) AS total_cents
+FROM orders o
+LEFT JOIN order_items i ON i.order_id = o.id
+WHERE o.customer_id = :customer;

@@ -1,0 +1,8 @@
+CREATE INDEX ON jobs (run_at, id) WHERE state = 'waiting';
+
+SELECT id, run_at
+FROM jobs
+WHERE state = 'waiting'
+  AND run_at <= :now
+ORDER BY run_at, id
+LIMIT 1;

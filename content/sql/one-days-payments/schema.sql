@@ -1,0 +1,5 @@
+CREATE TABLE payments (
+  id         int PRIMARY KEY,
+  created_at timestamp NOT NULL,
+  cents      int NOT NULL
+);

@@ -1,0 +1,4 @@
+SELECT id, created_at, cents
+FROM payments
+WHERE created_at::date = :day
+ORDER BY created_at, id;

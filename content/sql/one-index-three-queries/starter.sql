@@ -1,0 +1,18 @@
+SELECT
+  (SELECT COUNT(*)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'pending'
+  ) AS pending,
+  (SELECT MAX(created_at)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'succeeded'
+  ) AS last_succeeded_at,
+  (SELECT COUNT(*)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'failed'
+     AND created_at >= :since
+     AND created_at < :until
+  ) AS failed;

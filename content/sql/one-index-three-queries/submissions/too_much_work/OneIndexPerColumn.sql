@@ -1,0 +1,23 @@
+-- Too much work: three indexes of one column each don't add up to one of three.
+CREATE INDEX ON payments (account_id);
+CREATE INDEX ON payments (status);
+CREATE INDEX ON payments (created_at);
+
+SELECT
+  (SELECT COUNT(*)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'pending'
+  ) AS pending,
+  (SELECT MAX(created_at)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'succeeded'
+  ) AS last_succeeded_at,
+  (SELECT COUNT(*)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'failed'
+     AND created_at >= :since
+     AND created_at < :until
+  ) AS failed;

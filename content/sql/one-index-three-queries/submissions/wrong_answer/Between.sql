@@ -1,0 +1,20 @@
+-- Wrong: BETWEEN includes the end of the period.
+CREATE INDEX ON payments (account_id, status, created_at);
+
+SELECT
+  (SELECT COUNT(*)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'pending'
+  ) AS pending,
+  (SELECT MAX(created_at)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'succeeded'
+  ) AS last_succeeded_at,
+  (SELECT COUNT(*)
+   FROM payments
+   WHERE account_id = :account
+     AND status = 'failed'
+     AND created_at BETWEEN :since AND :until
+  ) AS failed;
