@@ -1,0 +1,3 @@
+CREATE TABLE teams (
+  id int PRIMARY KEY
+);

@@ -1,0 +1,6 @@
+CREATE TABLE users (
+  id         int,
+  team_id    int,
+  name       text,
+  deleted_at timestamp
+);

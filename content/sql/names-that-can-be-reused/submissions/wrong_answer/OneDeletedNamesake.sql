@@ -1,0 +1,11 @@
+-- Wrong: only one deleted user can have each name.
+CREATE TABLE users (
+  id         int,
+  team_id    int  NOT NULL,
+  name       text NOT NULL,
+  deleted_at timestamp,
+  CONSTRAINT one_id PRIMARY KEY (id),
+  CONSTRAINT real_team FOREIGN KEY (team_id) REFERENCES teams
+);
+
+CREATE UNIQUE INDEX one_active_name ON users (team_id, name, (deleted_at IS NULL));

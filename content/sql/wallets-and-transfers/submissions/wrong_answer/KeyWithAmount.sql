@@ -1,0 +1,16 @@
+-- Wrong: the same key works again with another amount.
+ALTER TABLE accounts ADD CONSTRAINT no_debt CHECK (balance_cents >= 0);
+ALTER TABLE accounts ADD UNIQUE (id, currency);
+
+CREATE TABLE transfers (
+  request_key text NOT NULL,
+  sender_id   int  NOT NULL,
+  receiver_id int  NOT NULL,
+  currency    text NOT NULL,
+  cents       int  NOT NULL,
+  CONSTRAINT once_per_request UNIQUE (sender_id, request_key, cents),
+  CONSTRAINT real_sender FOREIGN KEY (sender_id, currency) REFERENCES accounts (id, currency),
+  CONSTRAINT real_receiver FOREIGN KEY (receiver_id, currency) REFERENCES accounts (id, currency),
+  CONSTRAINT two_accounts CHECK (sender_id <> receiver_id),
+  CONSTRAINT positive_amount CHECK (cents > 0)
+);
