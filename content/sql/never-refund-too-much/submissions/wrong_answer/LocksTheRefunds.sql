@@ -1,0 +1,12 @@
+-- Wrong: a payment without refunds has nothing to lock.
+BEGIN;
+
+SELECT id FROM refunds WHERE payment_id = :payment FOR UPDATE;
+
+INSERT INTO refunds (payment_id, cents)
+SELECT id, :cents
+FROM payments
+WHERE id = :payment
+  AND cents >= :cents + (SELECT COALESCE(SUM(r.cents), 0) FROM refunds r WHERE r.payment_id = :payment);
+
+COMMIT;

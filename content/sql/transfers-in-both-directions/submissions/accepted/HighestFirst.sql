@@ -1,0 +1,17 @@
+-- Right: any order works, as long as everyone uses it.
+BEGIN;
+
+SELECT id FROM accounts WHERE id = GREATEST(:sender, :receiver) FOR NO KEY UPDATE;
+SELECT id FROM accounts WHERE id = LEAST(:sender, :receiver) FOR NO KEY UPDATE;
+
+UPDATE accounts
+SET balance_cents = balance_cents + :cents
+WHERE id = :receiver
+  AND (SELECT balance_cents FROM accounts WHERE id = :sender) >= :cents;
+
+UPDATE accounts
+SET balance_cents = balance_cents - :cents
+WHERE id = :sender
+  AND balance_cents >= :cents;
+
+COMMIT;
