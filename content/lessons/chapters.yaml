@@ -6,7 +6,7 @@
 - name: Concurrency and distributed systems
   lessons: [races-and-deadlocks, replication, consensus, idempotency, sagas]
 - name: Databases
-  lessons: [durability, indexes, isolation]
+  lessons: [joins-and-null, query-plans, durability, indexes, isolation]
 - name: Production and object design
   lessons: [timeouts, reading-metrics, next-requirement]
 - name: Behavioral rounds and offers

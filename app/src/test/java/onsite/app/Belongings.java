@@ -133,6 +133,7 @@ final class Belongings {
                         "/systems", "url-shortener")
                 .forEach((start, slug) -> common(start + "/{slug}", slug));
         common("/integration/{slug}", "night-billing");
+        common("/sql/{slug}", "monthly-leaderboard");
         common("/levels/{slug}", "stockroom");
         common("/api/v1/drafts/{slug}", "two-sum");
         common("/handouts/{id}", "none");
@@ -160,6 +161,7 @@ final class Belongings {
                 "lab:unique-ids-stage-1",
                 "levels:stockroom-stage-1",
                 "object:parking-lot-stage-1",
+                "sql:monthly-leaderboard",
                 "squash:bank-import")) {
             SubmissionId next = nextId();
             var files = new TreeMap<>(Map.of("Solution.java", source));

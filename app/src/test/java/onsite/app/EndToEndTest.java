@@ -197,6 +197,14 @@ class EndToEndTest {
     }
 
     @Test
+    void aQueryIsJudged() throws Exception {
+        String submissions = "sql/not-referred-by-ann/submissions/";
+
+        assertVerdict("WA", "sql:not-referred-by-ann", Language.SQL, "SELECT id, name FROM customers");
+        assertVerdict("AC", "sql:not-referred-by-ann", Language.SQL, read(submissions + "accepted/Solution.sql"));
+    }
+
+    @Test
     void aSystemDesignIsSimulatedAndGraded() throws Exception {
         String sound = """
                 components:

@@ -145,11 +145,14 @@ class GroupJudgingTest {
                 assertThat(verdict(ada, "lab:unique-ids-stage-1", "python", ids))
                         .isEqualTo("AC");
                 assertThat(verdict(ada, "squash:bank-import", "python", buggy)).isEqualTo("WA");
+                var query = Map.of("solution.sql", "SELECT name, 0, 0, 1 FROM customers ORDER BY id");
+                assertThat(verdict(ada, "sql:monthly-leaderboard", "sql", query))
+                        .isEqualTo("WA");
                 assertThat(group.signedIn("Root", Role.ADMINISTRATOR)
                                 .get("/metrics")
                                 .body())
                         .contains("onsite_workers_alive 1.0", "onsite_jobs_stranded 0.0")
-                        .contains("onsite_judge_queue_wait_seconds_count 4");
+                        .contains("onsite_judge_queue_wait_seconds_count 5");
             } finally {
                 worker.destroy();
                 worker.waitFor();

@@ -38,7 +38,7 @@ record SqlCliAdapter(SqlExercise exercise) implements CliAdapter {
                         ? it.text()
                         : it.title() + ":\n\n" + it.plain().indent(4).stripTrailing())
                 .collect(Collectors.joining("\n\n"));
-        String task = "# %s\n\n%s\n\n## Tables\n\n%s\n## Example\n\n%s\n"
+        String task = "# %s\n\n%s\n\n## Tables\n\n%s\nAll IDs are positive.\n\n## Example\n\n%s\n"
                 .formatted(
                         name(),
                         exercise.statement().strip(),

@@ -15,6 +15,7 @@
     </figure>
     @endfor
   </div>
+  <p class="hint-line">All IDs are positive.</p>
 </section>
 @endif
 <section aria-labelledby="example-title">

@@ -107,6 +107,11 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
         return rows.stream().collect(Collectors.groupingBy(row -> row, Collectors.counting()));
     }
 
+    /// Its first column, such as the lines of a plan.
+    List<String> lines() {
+        return rows.stream().map(row -> row.getFirst().shown()).toList();
+    }
+
     public Exhibit exhibit(String title) {
         return Exhibit.table(title, columns, rows);
     }

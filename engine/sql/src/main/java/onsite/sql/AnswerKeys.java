@@ -3,6 +3,8 @@ package onsite.sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import onsite.catalog.file.Sha256Builder;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.sandbox.CacheFile;
@@ -19,7 +21,10 @@ record AnswerKeys(SqlExercise exercise, ProgramRunner runner) {
     /// @param type a record that survives JSON
     <K extends Record> K get(Class<K> type, Maker<K> maker) throws IOException {
         String version = new Sha256Builder()
-                .add(FORMAT + type.getName() + runner.postgres().toolchain().version() + Session.TEMPLATE)
+                .add(FORMAT
+                        + Arrays.toString(type.getRecordComponents())
+                        + runner.postgres().toolchain().version()
+                        + Session.TEMPLATE)
                 .add(exercise.settings().toString() + exercise.cases() + exercise.files() + exercise.reference())
                 .hex();
         Path file = runner.cache().resolve("sql").resolve(exercise.slug() + "-" + version.substring(0, 16) + ".json");
@@ -33,6 +38,6 @@ record AnswerKeys(SqlExercise exercise, ProgramRunner runner) {
 
     /// @param large as for [Session#recipe]
     Session trusted(boolean large) throws IOException {
-        return Session.forReference(runner.postgres(), Session.recipe(exercise, large));
+        return Session.open(runner.postgres(), Session.recipe(exercise, large), Duration.ofMinutes(2));
     }
 }

@@ -19,24 +19,20 @@ record DatabaseSteps(SqlExercise exercise) {
 
     /// Rows count most, then strange values and high IDs.
     long weight(Database database) {
-        long weight = 0;
+        long weight = exercise.strangeness(database.parameters());
         for (Table table : exercise.schema().tables()) {
             List<Row> rows = database.of(table.name());
-            weight += rows.stream()
-                    .mapToLong(row -> ROW_WEIGHT + Long.parseLong(row.id().sql()))
-                    .sum();
+            for (Row row : rows) {
+                weight += ROW_WEIGHT + Long.parseLong(row.id().sql());
+            }
             for (int column : plainColumns(table)) {
                 List<Value> values = values(table, column);
-                weight += rows.stream()
-                        .mapToLong(
-                                row -> Shrinker.strangeness(values, row.cells().get(column)))
-                        .sum();
+                for (Row row : rows) {
+                    weight += row.cells().get(column).strangeness(values);
+                }
             }
         }
-        return weight
-                + database.parameters().entrySet().stream()
-                        .mapToLong(it -> Shrinker.strangeness(exercise.values(it.getKey()), it.getValue()))
-                        .sum();
+        return weight;
     }
 
     private static List<Integer> plainColumns(Table table) {
@@ -61,7 +57,10 @@ record DatabaseSteps(SqlExercise exercise) {
         }
         database.rows().forEach(row -> steps.add(without(database, List.of(row))));
         for (Row row : database.rows()) { // another row inherits its children, or nobody does
-            Stream.concat(database.of(row.table()).stream().map(Row::id).limit(3), Stream.of(Value.NULL))
+            // Its own child would become its own parent.
+            Stream<Row> heirs =
+                    database.of(row.table()).stream().filter(it -> it.cells().lastIndexOf(row.id()) < 1);
+            Stream.concat(heirs.map(Row::id).limit(3), Stream.of(Value.NULL))
                     .map(heir -> redirected(database, row.table(), id -> id.equals(row.id()) ? heir : id))
                     .forEach(adopted -> steps.add(without(adopted, List.of(row))));
         }

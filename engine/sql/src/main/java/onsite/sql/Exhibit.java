@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement;
 import onsite.exercise.text.HumanFormat;
@@ -19,6 +18,7 @@ import onsite.exercise.text.HumanFormat;
 public record Exhibit(
         Kind kind, String title, String text, List<String> columns, List<List<String>> rows, List<String> marks) {
     static final JsonMapper JSON = new JsonMapper();
+    static final String SCRIPT = "Script";
 
     private static final int ROWS_MAX = 40;
     private static final int CELL_MAX = 120;
@@ -43,7 +43,7 @@ public record Exhibit(
     }
 
     static Exhibit script(String sql) {
-        return new Exhibit(Kind.SCRIPT, "", sql, List.of(), List.of(), List.of());
+        return new Exhibit(Kind.SCRIPT, SCRIPT, sql, List.of(), List.of(), List.of());
     }
 
     static Exhibit table(String title, List<String> columns, List<List<Value>> rows) {
@@ -85,10 +85,6 @@ public record Exhibit(
         }
     }
 
-    static String json(List<Exhibit> exhibits) {
-        return JSON.valueToTree(exhibits).toString();
-    }
-
     /// A table as aligned lines, or else the text.
     public String plain() {
         if (kind != Kind.TABLE) {
@@ -99,23 +95,20 @@ public record Exhibit(
         }
         var lines = new ArrayList<>(List.of(columns));
         lines.addAll(rows);
-        var out = new StringBuilder();
-        for (int line = 0; line < lines.size(); line++) {
-            List<String> cells = lines.get(line);
-            String padded = IntStream.range(0, cells.size())
-                    .mapToObj(at -> cells.get(at)
-                            + " ".repeat(width(lines, at) - cells.get(at).length()))
-                    .collect(Collectors.joining("  "));
-            String mark = line == 0 || marks.get(line - 1).isEmpty() ? "" : "  ← " + marks.get(line - 1);
-            out.append((padded + mark).stripTrailing()).append('\n');
+        var out = new ArrayList<>(Collections.nCopies(lines.size(), ""));
+        for (int column = 0; column < columns.size(); column++) {
+            int width = out.stream().mapToInt(String::length).max().orElse(0) + (column == 0 ? 0 : 2);
+            for (int line = 0; line < lines.size(); line++) {
+                out.set(
+                        line,
+                        out.get(line)
+                                + " ".repeat(width - out.get(line).length())
+                                + lines.get(line).get(column));
+            }
         }
-        return (out + text).stripTrailing();
-    }
-
-    private static int width(List<List<String>> lines, int column) {
-        return lines.stream()
-                .mapToInt(cells -> cells.get(column).length())
-                .max()
-                .orElse(0);
+        for (int row = 0; row < rows.size(); row++) {
+            out.set(row + 1, out.get(row + 1) + (marks.get(row).isEmpty() ? "" : "  ← " + marks.get(row)));
+        }
+        return (String.join("\n", out) + "\n" + text).stripTrailing();
     }
 }

@@ -6,7 +6,7 @@ import onsite.exercise.text.HumanFormat;
 
 /// What one statement did.
 sealed interface Outcome {
-    record Rows(Answer answer) implements Outcome {}
+    record Rows(@Override Answer answer) implements Outcome {}
 
     record Changed(long rows) implements Outcome {}
 
@@ -31,12 +31,16 @@ sealed interface Outcome {
         return this instanceof Rows(Answer answer) && answer.matches(expected, ordered);
     }
 
+    /// Its rows, if it has any.
+    default Answer answer() {
+        return Answer.EMPTY;
+    }
+
     /// The rows of one of the exercise's own statements.
     default Answer required() throws IOException {
-        return switch (this) {
-            case Rows(Answer answer) -> answer;
-            case Changed _ -> Answer.EMPTY;
-            case Failed failed -> throw new IOException("the exercise's own SQL fails: " + failed.message());
-        };
+        if (this instanceof Failed failed) {
+            throw new IOException("the exercise's own SQL fails: " + failed.message());
+        }
+        return answer();
     }
 }

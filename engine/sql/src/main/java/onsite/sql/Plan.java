@@ -24,8 +24,7 @@ record Plan(List<String> lines, long pages, long rows) {
     }
 
     static Plan parse(Answer explained) {
-        List<String> lines = explained.rows().stream()
-                .map(row -> row.getFirst().shown())
+        List<String> lines = explained.lines().stream()
                 .takeWhile(line -> !line.startsWith("Planning:"))
                 .toList();
         // The first step's buffers include those of all others.
@@ -45,14 +44,10 @@ record Plan(List<String> lines, long pages, long rows) {
     }
 
     /// Without the lines that only distract.
-    String shown(int linesMax) {
-        List<String> steps =
-                lines.stream().filter(line -> !DETAIL.matcher(line).lookingAt()).toList();
-        return steps.stream()
-                        .limit(linesMax)
-                        .collect(Collectors.joining("\n"))
-                        .replace(".00 loops=1)", ")")
-                        .replace("::timestamp without time zone", "")
-                + (steps.size() > linesMax ? "\n…" : "");
+    String shown() {
+        return lines.stream()
+                .filter(line -> !DETAIL.matcher(line).lookingAt())
+                .map(line -> line.replace(".00 loops=1)", ")").replace("::timestamp without time zone", ""))
+                .collect(Collectors.joining("\n"));
     }
 }

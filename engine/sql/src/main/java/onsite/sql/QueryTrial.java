@@ -7,19 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.sql.Database.Row;
 import onsite.sql.Session.Call;
-import onsite.workshop.postgres.PostgresLimitException;
 
 /// Compares a query's answers with the reference's, on the written cases and on generated ones.
 final class QueryTrial implements Trial {
     private static final int BATCH = 40;
-
-    /// Shrinking a few failures finds smaller cases than shrinking the first.
-    private static final int STARTS = 3;
 
     private static final Duration SHRINKING_LIMIT = Duration.ofSeconds(5);
 
@@ -32,6 +27,7 @@ final class QueryTrial implements Trial {
 
     private final AnswerKeys keys;
     private final SqlExercise exercise;
+    private final boolean ordered;
     private final Statement reference;
     private final DatabaseSteps steps;
     private final List<Case> cases;
@@ -41,6 +37,7 @@ final class QueryTrial implements Trial {
     QueryTrial(AnswerKeys keys) throws IOException {
         this.keys = keys;
         exercise = keys.exercise();
+        ordered = exercise.settings().ordered();
         reference = keys.reference().query();
         steps = new DatabaseSteps(exercise);
         cases = keys.get(Key.class, this::generate).cases();
@@ -68,10 +65,8 @@ final class QueryTrial implements Trial {
         List<Outcome> outcomes = trusted.run(job);
         var illegal = new ArrayList<Row>();
         for (int at = 0; at < job.size() - 1; at++) {
-            if (outcomes.get(at)
-                    .failure()
-                    .filter(it -> it.state().startsWith("23"))
-                    .isPresent()) {
+            if (outcomes.get(at) instanceof Outcome.Failed failed
+                    && failed.state().startsWith("23")) {
                 illegal.add(database.rows().get(at));
                 continue;
             }
@@ -94,8 +89,12 @@ final class QueryTrial implements Trial {
         return List.of(Call.command(database.inserts()), query(query, database));
     }
 
+    private Outcome run(Session session, Statement query, Database database) throws IOException {
+        return session.run(job(query, database)).getLast();
+    }
+
     private boolean matches(Outcome actual, Case input) {
-        return actual.matches(input.expected(), exercise.settings().ordered());
+        return actual.matches(input.expected(), ordered);
     }
 
     @Override
@@ -106,16 +105,22 @@ final class QueryTrial implements Trial {
     @Override
     public Finding judge(Session own, Script script, int count) throws IOException {
         Case example = cases.getFirst();
-        Outcome first = own.run(job(script.query(), example.database())).getLast();
-        Optional<CompilerMessage> error = malformed(own, script, first);
-        if (error.isPresent()) {
-            return Finding.malformed(error.get());
+        Outcome first = run(own, script.query(), example.database());
+        if (first instanceof Outcome.Failed error && error.isMalformed()) {
+            throw own.locate(
+                    script, script.query(), exercise.typed(example.database().parameters()), error);
+        }
+        int width = first.answer().columns().size();
+        List<String> columns = example.expected().columns();
+        if (width > 0 && width != columns.size()) {
+            throw new RejectedException("Your query returns " + HumanFormat.count(width, "column") + ". Return "
+                    + HumanFormat.list(columns) + ".");
         }
         int failed = note(example, first) ? 0 : search(own, script, 1, count, 1);
         if (failed < count) {
             return describe(failed, failures.getOrDefault(starts.getFirst(), new Failure(example, first)), List.of());
         }
-        if (exercise.settings().ordered() && !script.query().outline().contains(" order by ")) {
+        if (ordered && !script.query().outline().contains(" order by ")) {
             String sentence = "The rows are in the right order by luck: without ORDER BY, nothing promises it.";
             return Finding.wrong(0, sentence, List.of(), 0);
         }
@@ -126,22 +131,6 @@ final class QueryTrial implements Trial {
         exhibits.add(Exhibit.note(MySqlHabits.spellings(script.query())));
         String where = count == 1 ? "." : " and on " + (count - 1) + " other databases.";
         return Finding.of(Verdict.ACCEPTED, count, "Right on the example" + where, exhibits);
-    }
-
-    private Optional<CompilerMessage> malformed(Session own, Script script, Outcome outcome) throws IOException {
-        Case example = cases.getFirst();
-        if (outcome instanceof Outcome.Failed failed && failed.isMalformed()) {
-            return Optional.of(own.locate(
-                    script, script.query(), exercise.typed(example.database().parameters()), failed));
-        }
-        List<String> columns = example.expected().columns();
-        if (outcome instanceof Outcome.Rows(Answer answer)
-                && !answer.rows().isEmpty()
-                && answer.columns().size() != columns.size()) {
-            return Optional.of(CompilerMessage.general("Your query returns %s. Return %s."
-                    .formatted(HumanFormat.count(answer.columns().size(), "column"), HumanFormat.list(columns))));
-        }
-        return Optional.empty();
     }
 
     /// Remembers a failure, and returns whether it is one.
@@ -175,27 +164,14 @@ final class QueryTrial implements Trial {
             return found;
         }
         own.postgres().limit(SHRINKING_LIMIT);
-        search(own, script, found.passed() + 1, cases.size() - 1, STARTS);
+        search(own, script, found.passed() + 1, cases.size() - 1, Shrinker.STARTS);
         try (Session trusted = keys.trusted(false)) {
-            Database smallest = new Shrinker<Database>() {
-                @Override
-                public List<Database> smaller(Database input) {
-                    return steps.smaller(input);
-                }
-
-                @Override
-                public long weight(Database input) {
-                    return steps.weight(input);
-                }
-
-                @Override
-                public Optional<Database> failing(Database input) throws IOException {
-                    Case legal = legal(trusted, input);
-                    Outcome actual =
-                            own.run(job(script.query(), legal.database())).getLast();
-                    return Optional.of(legal.database()).filter(_ -> note(legal, actual));
-                }
-            }.smallest(starts.stream().limit(STARTS).toList());
+            var shrinker = new Shrinker<>(steps::smaller, steps::weight, (Database input) -> {
+                Case legal = legal(trusted, input);
+                boolean fails = note(legal, run(own, script.query(), legal.database()));
+                return Optional.of(legal.database()).filter(_ -> fails);
+            });
+            Database smallest = shrinker.smallest(starts);
             Failure failure = Optional.ofNullable(failures.get(smallest)).orElseThrow();
             boolean divides = dropsFractions(own, script.query(), failure.input());
             return describe(found.passed(), failure, divides ? List.of(Exhibit.note(MySqlHabits.DIVISION)) : List.of());
@@ -204,15 +180,11 @@ final class QueryTrial implements Trial {
 
     /// Whether MySQL's division would make it right.
     private boolean dropsFractions(Session own, Statement query, Case input) throws IOException {
-        var job = new ArrayList<>(job(query, input.database()));
-        job.add(1, Call.command("SET LOCAL search_path = fractions, pg_catalog, " + Session.SEARCH_PATH));
-        try {
-            return query.text().contains("/")
-                    && own.postgres().isAlive()
-                    && matches(own.run(job).getLast(), input);
-        } catch (PostgresLimitException _) {
+        if (!query.text().contains("/") || !own.postgres().isAlive()) {
             return false;
         }
+        own.apply("SET search_path = fractions, pg_catalog, " + Session.SEARCH_PATH);
+        return matches(run(own, query, input.database()), input);
     }
 
     private Finding describe(int passed, Failure failure, List<Exhibit> advice) {
@@ -244,12 +216,11 @@ final class QueryTrial implements Trial {
             if (!written.database().equals(cases.get(at).database())) {
                 flaws.add(written.title() + " has a row that breaks a constraint or a promise");
             }
-            written.result()
-                    .filter(it -> !it.columns().equals(actual.columns())
-                            || !actual.matches(
-                                    it.canonical(), exercise.settings().ordered()))
-                    .ifPresent(_ -> flaws.add(written.title() + " has another result:\n"
-                            + actual.exhibit("").plain()));
+            Answer stated = written.result().map(Answer::canonical).orElse(actual);
+            if (!stated.columns().equals(actual.columns()) || !actual.matches(stated, ordered)) {
+                flaws.add(written.title() + " has another result:\n"
+                        + actual.exhibit("").plain());
+            }
         }
         long empty = cases.stream().filter(it -> it.expected().rows().isEmpty()).count();
         if (2 * empty > cases.size()) {
@@ -257,19 +228,13 @@ final class QueryTrial implements Trial {
         }
         try (Session trusted = keys.trusted(false)) {
             for (Case input : cases) {
+                Database database = input.database();
                 var reversed = new ArrayList<Row>();
-                exercise.schema()
-                        .tables()
-                        .forEach(it ->
-                                reversed.addAll(input.database().of(it.name()).reversed()));
-                if (!matches(
-                        trusted.run(job(
-                                        reference,
-                                        new Database(reversed, input.database().parameters())))
-                                .getLast(),
-                        input)) {
-                    flaws.add("the reference depends on the order in which these rows are stored:\n"
-                            + input.database().inserts());
+                for (Schema.Table table : exercise.schema().tables()) {
+                    reversed.addAll(database.of(table.name()).reversed());
+                }
+                if (!matches(run(trusted, reference, new Database(reversed, database.parameters())), input)) {
+                    flaws.add("the reference depends on the order of these rows:\n" + database.inserts());
                     break;
                 }
             }

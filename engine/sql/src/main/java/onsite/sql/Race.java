@@ -16,21 +16,20 @@ final class Race {
     private static final String WAITING = "waiting";
     private static final String DONE = "done";
     private static final String SERIALIZATION_FAILURE = "40001";
+    private static final String DEADLOCK = "40P01";
     private static final String THIRD = "C";
     private static final int STATEMENT_MAX = 300;
 
     /// Runs a script with its own parameters.
-    static final class Client {
+    private final class Client {
         private final String name;
-        private final List<Statement> statements;
         private final Map<String, String> parameters;
         private int next;
         private boolean waiting;
         private boolean retries;
 
-        Client(String name, List<Statement> statements, Map<String, String> parameters) {
+        Client(String name, Map<String, String> parameters) {
             this.name = name;
-            this.statements = statements;
             this.parameters = parameters;
         }
 
@@ -39,18 +38,18 @@ final class Race {
         }
     }
 
-    /// An error that the application can't recover from.
-    record Fault(String client, Outcome.Failed failed) {}
-
     private final PostgresProcess postgres;
+    private final List<Statement> statements;
     private final List<Client> clients;
     private final List<String> log = new ArrayList<>();
-    private Optional<Fault> fault = Optional.empty();
+    private Optional<String> fault = Optional.empty();
     private boolean waited;
 
-    Race(Session session, List<Client> clients) {
-        postgres = session.postgres();
-        this.clients = clients;
+    /// @param parameters of A and of B
+    Race(PostgresProcess postgres, List<Statement> statements, List<Map<String, String>> parameters) {
+        this.postgres = postgres;
+        this.statements = statements;
+        clients = List.of(new Client("A", parameters.getFirst()), new Client("B", parameters.getLast()));
     }
 
     static PostgresRecipe recipe(SqlExercise exercise) {
@@ -132,7 +131,7 @@ final class Race {
     private void advance(Client client) throws IOException {
         boolean opens = true;
         while (opens && fault.isEmpty() && !client.waiting && !client.isFinished()) {
-            Statement statement = client.statements.get(client.next++);
+            Statement statement = statements.get(client.next++);
             opens = opens(statement);
             log.add(client.name + ": " + HumanFormat.truncate(HumanFormat.oneLine(statement.text()), STATEMENT_MAX));
             settle(client, postgres.call("judge.step", client.name + statement.bound(client.parameters)));
@@ -164,13 +163,17 @@ final class Race {
         if (failed.state().equals(SERIALIZATION_FAILURE)) {
             postgres.call("judge.step", client.name + "ROLLBACK");
             client.retries = true;
-            client.next = client.statements.size();
+            client.next = statements.size();
         } else {
-            fault = Optional.of(new Fault(client.name, failed));
+            fault = Optional.of(
+                    failed.state().equals(DEADLOCK)
+                            ? "A and B deadlock: each waits for a lock that the other holds."
+                            : log.getLast());
         }
     }
 
-    Optional<Fault> fault() {
+    /// A sentence about an error that the application can't recover from.
+    Optional<String> fault() {
         return fault;
     }
 

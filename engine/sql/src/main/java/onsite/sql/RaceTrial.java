@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.sql.Session.Call;
@@ -16,8 +15,6 @@ import onsite.sql.Session.Call;
 final class RaceTrial implements Trial {
     /// Six turns each have 924 orders.
     private static final int TURNS_MAX = 6;
-
-    private static final String DEADLOCK = "40P01";
 
     /// @param states for each case, after A then B, and after B then A
     record Key(List<List<Answer>> states) {}
@@ -72,15 +69,11 @@ final class RaceTrial implements Trial {
 
     @Override
     public Finding judge(Session own, Script submitted, int count) throws IOException {
-        Optional<CompilerMessage> error = malformed(own, submitted, turns(submitted));
-        if (error.isPresent()) {
-            return Finding.malformed(error.get());
-        }
+        requireRunnable(own, submitted);
         Script explicit = withCommits(submitted);
         Script script = turns(explicit) <= TURNS_MAX ? explicit : submitted;
-        int turns = turns(script);
         for (int at = 0; at < count; at++) {
-            Optional<Finding> failure = play(own, script, turns, at);
+            Optional<Finding> failure = play(own, script, at);
             if (failure.isPresent()) {
                 return failure.get();
             }
@@ -110,28 +103,28 @@ final class RaceTrial implements Trial {
         return new Statement(List.of(new Statement.Token(word + " -- implicit", 0)));
     }
 
-    private Optional<CompilerMessage> malformed(Session own, Script script, int turns) throws IOException {
+    private void requireRunnable(Session own, Script script) throws IOException {
         Map<String, String> parameters = parameters(exercise.example()).getFirst();
         for (Statement statement : body(script)) {
             if (own.run(List.of(Call.command(statement.bound(parameters)))).getFirst() instanceof Outcome.Failed failed
                     && failed.isMalformed()) {
-                return Optional.of(own.locate(script, statement, parameters, failed));
+                throw own.locate(script, statement, parameters, failed);
             }
         }
         List<Statement> edges = script.statements().stream()
                 .filter(it -> it.startsWith("begin|start|commit|end"))
                 .toList();
         if (!edges.isEmpty() && Race.opens(edges.getLast())) {
-            return Optional.of(script.at(edges.getLast(), Map.of(), 1, "This transaction never ends. Add COMMIT."));
+            throw script.rejected(edges.getLast().offset(1, Map.of()), "This transaction never ends. Add COMMIT.");
         }
-        return Optional.of(CompilerMessage.general(
-                        "Use at most " + (TURNS_MAX - 1) + " statements between BEGIN and COMMIT."))
-                .filter(_ -> turns > TURNS_MAX);
+        if (turns(script) > TURNS_MAX) {
+            throw new RejectedException("Use at most " + (TURNS_MAX - 1) + " statements between BEGIN and COMMIT.");
+        }
     }
 
-    private Optional<Finding> play(Session own, Script script, int turns, int index) throws IOException {
+    private Optional<Finding> play(Session own, Script script, int index) throws IOException {
         var impossible = new ArrayList<List<Integer>>();
-        for (List<Integer> order : orders(turns)) {
+        for (List<Integer> order : orders(turns(script))) {
             if (impossible.stream().noneMatch(start -> start.equals(order.subList(0, start.size())))) {
                 Race race = start(own, script, index);
                 int played = race.play(order);
@@ -178,12 +171,7 @@ final class RaceTrial implements Trial {
 
     private Race start(Session own, Script script, int index) throws IOException {
         WrittenCase written = exercise.cases().get(index);
-        List<Map<String, String>> both = parameters(written);
-        var race = new Race(
-                own,
-                List.of(
-                        new Race.Client("A", script.statements(), both.getFirst()),
-                        new Race.Client("B", script.statements(), both.getLast())));
+        var race = new Race(own.postgres(), script.statements(), parameters(written));
         race.reset(exercise.schema(), written.database());
         orders++;
         return race;
@@ -196,10 +184,7 @@ final class RaceTrial implements Trial {
         var results = new ArrayList<Exhibit>();
         String sentence;
         if (race.fault().isPresent()) {
-            Race.Fault fault = race.fault().get();
-            sentence = fault.failed().state().equals(DEADLOCK)
-                    ? "A and B deadlock: each waits for a lock that the other holds."
-                    : fault.client() + " fails: " + fault.failed().message() + ".";
+            sentence = race.fault().get();
         } else if (alone && written.independent() && race.waited()) {
             sentence = "One client waits for the other, although they have nothing in common.";
         } else {
@@ -212,8 +197,8 @@ final class RaceTrial implements Trial {
             sentence = firsts.size() == 1
                     ? "The result is wrong even if one client runs after the other."
                     : "In this order, the result isn't what you'd get if one client ran after the other.";
-            results.addAll(state.beside(allowed.isEmpty() ? Answer.EMPTY : allowed.getFirst()));
-            if (!allowed.isEmpty() && !allowed.getLast().matches(allowed.getFirst(), false)) {
+            results.addAll(state.beside(allowed.getFirst()));
+            if (!allowed.getLast().matches(allowed.getFirst(), false)) {
                 results.add(1, allowed.getLast().exhibit("Also right, with B first"));
             }
         }

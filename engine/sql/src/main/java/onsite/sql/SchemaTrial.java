@@ -5,6 +5,7 @@ import static onsite.sql.DatabaseGenerator.pick;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.sql.Session.Call;
 
 /// Plays stories of inserts, updates and deletes. After each statement, a schema must have accepted or refused it as
-/// the
-/// reference did, and hold the same rows. So one that's too strict fails, too.
+/// the reference did, and hold the same rows. So one that's too strict fails, too.
 final class SchemaTrial implements Trial {
     private static final int STORIES = 150;
     private static final int STEPS = 12;
@@ -63,33 +62,20 @@ final class SchemaTrial implements Trial {
     private Key generate() throws IOException {
         List<List<Step>> all =
                 IntStream.rangeClosed(0, STORIES).mapToObj(this::draw).toList();
-        try (Session trusted = trusted()) {
-            List<List<Effect>> effects = play(trusted, all);
-            return new Key(IntStream.range(0, all.size())
-                    .mapToObj(at -> new Story(all.get(at), effects.get(at)))
-                    .toList());
+        try (Session trusted = keys.trusted(false)) {
+            define(trusted, keys.reference());
+            Iterator<List<Effect>> effects = play(trusted, all).iterator();
+            return new Key(
+                    all.stream().map(steps -> new Story(steps, effects.next())).toList());
         }
     }
 
-    private Session trusted() throws IOException {
-        Session trusted = keys.trusted(false);
-        Optional<CompilerMessage> error = define(trusted, keys.reference());
-        if (error.isPresent()) {
-            trusted.close();
-            throw new IOException("the exercise's own SQL fails: " + error.get().message());
-        }
-        return trusted;
-    }
-
-    private Optional<CompilerMessage> define(Session session, Script script) throws IOException {
+    private void define(Session session, Script script) throws IOException {
         session.apply(exercise.example().database().inserts()).required();
-        Optional<CompilerMessage> error = session.define(script, script.statements());
-        return error.isPresent()
-                ? error
-                : session.run(List.of(Call.query(exercise.settings().observe())))
-                        .getFirst()
-                        .failure()
-                        .map(it -> CompilerMessage.general("Onsite can't read your tables: " + it.message() + "."));
+        session.define(script, script.statements());
+        if (session.ask(exercise.settings().observe()) instanceof Outcome.Failed failed) {
+            throw new RejectedException("Onsite can't read your tables: " + failed.message() + ".");
+        }
     }
 
     /// A step has at most one bad value, because a second would hide a missing constraint.
@@ -127,14 +113,13 @@ final class SchemaTrial implements Trial {
                 .toList())) {
             var effects = new ArrayList<Effect>();
             for (int at = 0; at < outcomes.size(); at += 2) {
-                Answer state = outcomes.get(at + 1) instanceof Outcome.Rows(Answer rows) ? rows : Answer.EMPTY;
+                Outcome step = outcomes.get(at);
+                Answer state = outcomes.get(at + 1).answer();
                 effects.add(
-                        switch (outcomes.get(at)) {
-                            case Outcome.Failed failed -> new Effect(failed.message(), failed.constraint(), state);
-                            case Outcome.Changed(long rows)
-                            when rows == 0 -> new Effect("it changes nothing", "", state);
-                            case Outcome.Changed _, Outcome.Rows _ -> new Effect("", "", state);
-                        });
+                        step instanceof Outcome.Failed failed
+                                ? new Effect(failed.message(), failed.constraint(), state)
+                                : new Effect(
+                                        step.equals(new Outcome.Changed(0)) ? "it changes nothing" : "", "", state));
             }
             all.add(effects);
         }
@@ -148,10 +133,7 @@ final class SchemaTrial implements Trial {
 
     @Override
     public Finding judge(Session own, Script script, int count) throws IOException {
-        Optional<CompilerMessage> error = define(own, script);
-        if (error.isPresent()) {
-            return Finding.malformed(error.get());
-        }
+        define(own, script);
         for (int start = 0; start < count && starts.isEmpty(); start += BATCH) {
             List<Story> batch = stories.subList(start, Math.min(count, start + BATCH));
             List<List<Effect>> effects =
@@ -194,41 +176,30 @@ final class SchemaTrial implements Trial {
         } else if (expected.refusal().isEmpty()) {
             sentence = "Your schema refuses " + which + ", although it breaks no rule: " + actual.refusal() + ".";
         } else {
-            sentence = "Your schema allows " + which + ". "
-                    + exercise.settings()
-                            .rules()
-                            .getOrDefault(expected.constraint(), "It should refuse it: " + expected.refusal() + ".");
+            String usual = "It should refuse it: " + expected.refusal() + ".";
+            Map<String, String> rules = exercise.settings().rules();
+            sentence = "Your schema allows " + which + ". " + rules.getOrDefault(expected.constraint(), usual);
         }
         return Finding.wrong(passed, sentence, exhibits, last + 1);
     }
 
     @Override
     public Finding explain(Session own, Script script, Finding found) throws IOException {
-        try (Session trusted = trusted()) {
-            List<Step> smallest = new Shrinker<List<Step>>() {
-                @Override
-                public List<List<Step>> smaller(List<Step> story) {
-                    return SchemaTrial.this.smaller(story);
-                }
-
-                @Override
-                public long weight(List<Step> story) {
-                    return STEP_WEIGHT * story.size()
-                            + story.stream()
-                                    .flatMap(step -> step.values().entrySet().stream())
-                                    .mapToLong(it -> Shrinker.strangeness(exercise.values(it.getKey()), it.getValue()))
-                                    .sum();
-                }
-
-                @Override
-                public Optional<List<Step>> failing(List<Step> steps) throws IOException {
-                    var story = new Story(steps, play(trusted, List.of(steps)).getFirst());
-                    return compare(story, play(own, List.of(steps)).getFirst(), found.passed());
-                }
-            }.smallest(starts.stream().limit(3).toList());
-            Finding shrunk = failures.getOrDefault(smallest, found);
+        try (Session trusted = keys.trusted(false)) {
+            define(trusted, keys.reference());
+            var shrinker = new Shrinker<List<Step>>(this::smaller, this::weight, steps -> {
+                var story = new Story(steps, play(trusted, List.of(steps)).getFirst());
+                return compare(story, play(own, List.of(steps)).getFirst(), found.passed());
+            });
+            Finding shrunk = failures.getOrDefault(shrinker.smallest(starts), found);
             return Finding.wrong(found.passed(), shrunk.sentence(), shrunk.exhibits(), shrunk.size());
         }
+    }
+
+    private long weight(List<Step> story) {
+        return story.stream()
+                .mapToLong(step -> STEP_WEIGHT + exercise.strangeness(step.values()))
+                .sum();
     }
 
     private List<List<Step>> smaller(List<Step> story) {
@@ -236,9 +207,7 @@ final class SchemaTrial implements Trial {
         for (int at = 0; at < story.size(); at++) {
             var shorter = new ArrayList<>(story);
             shorter.remove(at);
-            all.add(shorter);
-        }
-        for (int at = 0; at < story.size(); at++) {
+            all.add(at, shorter);
             Step step = story.get(at);
             for (String name : step.values().keySet()) {
                 for (Value value : exercise.values(name)) {

@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.sql.Session.Call;
@@ -29,67 +26,44 @@ record Scratchpad(SqlExercise exercise, Session session) {
         Map<String, String> parameters = exercise.typed(values);
         var statements = new ArrayList<>(Statement.split(SET.matcher(input).replaceAll("")));
         if (statements.size() > STATEMENTS_MAX) {
-            return Finding.malformed(CompilerMessage.general("Run at most " + STATEMENTS_MAX + " statements at once."));
+            throw new RejectedException("Run at most " + STATEMENTS_MAX + " statements at once.");
         }
+        script.requireForm(kind);
         if (kind == Kind.SPEED) {
             session.useLargeTables();
         } else {
             session.apply(exercise.example().database().inserts()).required();
         }
-        if (script.misfit(kind).isEmpty()) {
-            Optional<CompilerMessage> error = session.define(
-                    script,
-                    kind == Kind.SCHEMA ? script.statements() : kind == Kind.SPEED ? script.indexes() : List.of());
-            if (error.isPresent()) {
-                return Finding.malformed(error.get());
-            }
-            statements.addAll(
-                    kind == Kind.SCHEMA
-                            ? List.of()
-                            : kind == Kind.RACE ? RaceTrial.body(script) : List.of(script.query()));
+        if (kind == Kind.SCHEMA || kind == Kind.RACE) {
+            session.define(script, kind == Kind.SCHEMA ? script.statements() : List.of());
+            statements.addAll(kind == Kind.RACE ? RaceTrial.body(script) : List.of());
+            statements.addAll(Statement.split(exercise.settings().observe()));
+        } else {
+            session.define(script, script.indexes());
+            statements.add(script.query());
         }
-        var job = new ArrayList<>(statements.stream()
+        List<Outcome> outcomes = session.run(statements.stream()
                 .map(it -> new Call(it.bound(parameters), it.returnsRows()))
                 .toList());
-        if (!exercise.settings().observe().isEmpty()) {
-            job.add(Call.query(exercise.settings().observe()));
-        }
-        List<Outcome> outcomes = session.run(job);
         var exhibits = new ArrayList<Exhibit>();
         for (int at = 0; at < outcomes.size(); at++) {
-            if (at == statements.size()) {
-                exhibits.add((outcomes.get(at) instanceof Outcome.Rows(Answer rows) ? rows : Answer.EMPTY)
-                        .exhibit("In the end"));
-            } else {
-                Statement statement = statements.get(at);
-                boolean own = kind != Kind.RACE
-                        && kind != Kind.SCHEMA
-                        && at == statements.size() - 1
-                        && script.misfit(kind).isEmpty();
-                String title =
-                        own ? "Your query" : HumanFormat.truncate(HumanFormat.oneLine(statement.text()), TITLE_MAX);
-                exhibit(title, statement, outcomes.get(at)).ifPresent(exhibits::add);
+            Statement statement = statements.get(at);
+            String last = exercise.settings().observe().isEmpty() ? "Your query" : "In the end";
+            String title = at == outcomes.size() - 1
+                    ? last
+                    : HumanFormat.truncate(HumanFormat.oneLine(statement.text()), TITLE_MAX);
+            Outcome outcome = outcomes.get(at);
+            if (outcome instanceof Outcome.Failed failed) {
+                exhibits.add(Exhibit.listing(title, failed.sentence() + MySqlHabits.advice(statement, failed)));
+            } else if (statement.startsWith("explain")) {
+                exhibits.add(Exhibit.listing(
+                        title, String.join("\n", outcome.answer().lines())));
+            } else if (statement.returnsRows()) {
+                exhibits.add(outcome.answer().exhibit(title));
             }
         }
         long failed = outcomes.stream().filter(it -> it.failure().isPresent()).count();
         String sentence = failed == 0 ? "Nothing was saved." : HumanFormat.count(failed, "statement") + " failed.";
         return Finding.of(Verdict.ACCEPTED, 1, sentence, exhibits);
-    }
-
-    private static Optional<Exhibit> exhibit(String title, Statement statement, Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Changed _ -> Optional.empty();
-            case Outcome.Failed failed ->
-                Optional.of(Exhibit.listing(title, failed.sentence() + MySqlHabits.advice(statement, failed)));
-            case Outcome.Rows(Answer answer) ->
-                Optional.of(
-                        statement.startsWith("explain")
-                                ? Exhibit.listing(
-                                        title,
-                                        answer.rows().stream()
-                                                .map(row -> row.getFirst().shown())
-                                                .collect(Collectors.joining("\n")))
-                                : answer.exhibit(title));
-        };
     }
 }

@@ -2,7 +2,6 @@ package onsite.sql;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 
@@ -28,8 +27,8 @@ record Script(String source, List<Statement> statements) {
                         .toList());
     }
 
-    /// Says where it departs from the form, if it does.
-    Optional<CompilerMessage> misfit(SqlExercise.Kind kind) {
+    /// @throws RejectedException at the first statement that departs from the form
+    void requireForm(SqlExercise.Kind kind) throws RejectedException {
         String form = switch (kind) {
             case QUERY -> "Write one SELECT.";
             case SPEED -> "Write any number of CREATE INDEX statements, then one SELECT.";
@@ -48,10 +47,12 @@ record Script(String source, List<Statement> statements) {
                 case RACE -> statement.startsWith(STEP);
             };
             if (!fits) {
-                return Optional.of(at(statement.tokens().getFirst().offset(), form));
+                throw rejected(statement.offset(1, Map.of()), form);
             }
         }
-        return Optional.of(CompilerMessage.general(form)).filter(_ -> statements.isEmpty());
+        if (statements.isEmpty()) {
+            throw new RejectedException(form);
+        }
     }
 
     Statement query() {
@@ -63,14 +64,10 @@ record Script(String source, List<Statement> statements) {
         return statements.subList(0, statements.size() - 1);
     }
 
-    /// @param position as for [Statement#offset]
-    CompilerMessage at(Statement statement, Map<String, String> parameters, int position, String message) {
-        return at(statement.offset(position, parameters), message);
-    }
-
-    private CompilerMessage at(int offset, String message) {
+    RejectedException rejected(int offset, String message) {
         String before = source.substring(0, offset);
         int line = 1 + (int) before.chars().filter(it -> it == '\n').count();
-        return new CompilerMessage(Language.SQL.fileName(), line, offset - before.lastIndexOf('\n'), true, message);
+        int column = offset - before.lastIndexOf('\n');
+        return new RejectedException(new CompilerMessage(Language.SQL.fileName(), line, column, true, message));
     }
 }

@@ -1,14 +1,13 @@
 package onsite.sql;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.workshop.language.Jars;
 import onsite.workshop.postgres.PostgresLimitException;
@@ -21,12 +20,15 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
     static final String TEMPLATE = MySqlHabits.FUNCTIONS + Jars.resource("/onsite/sql/judge.sql");
     static final String SEARCH_PATH = "public, mysql, extensions";
 
-    private static final Duration SUBMISSION_LIMIT = Duration.ofSeconds(10);
-    private static final Duration REFERENCE_LIMIT = Duration.ofSeconds(120);
     private static final Pattern POSITION = Pattern.compile("(?m) at character (\\d{1,9})$");
 
     /// A statement for [#run].
     record Call(String sql, boolean returnsRows) {
+        @JsonValue
+        String json() {
+            return (returnsRows ? "?" : "!") + sql;
+        }
+
         static Call query(String sql) {
             return new Call(sql, true);
         }
@@ -50,15 +52,9 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
         return new PostgresRecipe(TEMPLATE, setup, false);
     }
 
-    static Session forSubmission(PostgresPool pool, PostgresRecipe recipe) throws IOException {
+    static Session open(PostgresPool pool, PostgresRecipe recipe, Duration cpu) throws IOException {
         var session = new Session(pool.take(recipe));
-        session.postgres.limit(SUBMISSION_LIMIT);
-        return session;
-    }
-
-    static Session forReference(PostgresPool pool, PostgresRecipe recipe) throws IOException {
-        var session = new Session(pool.take(recipe));
-        session.postgres.limit(REFERENCE_LIMIT);
+        session.postgres.limit(cpu);
         return session;
     }
 
@@ -71,18 +67,17 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
         return run(List.of(job), false).getFirst();
     }
 
+    Outcome ask(String query) throws IOException {
+        return run(List.of(Call.query(query))).getFirst();
+    }
+
     /// Runs a statement, and keeps its changes.
     Outcome apply(String sql) throws IOException {
         return run(List.of(List.of(Call.command(sql))), true).getFirst().getFirst();
     }
 
     private List<List<Outcome>> run(List<List<Call>> jobs, boolean keep) throws IOException {
-        List<List<String>> texts = jobs.stream()
-                .map(job -> job.stream()
-                        .map(call -> (call.returnsRows() ? "?" : "!") + call.sql())
-                        .toList())
-                .toList();
-        String request = Exhibit.JSON.writeValueAsString(Map.of("keep", keep, "jobs", texts));
+        String request = Exhibit.JSON.writeValueAsString(Map.of("keep", keep, "jobs", jobs));
         var all = new ArrayList<List<Outcome>>();
         for (JsonNode job : Exhibit.JSON.readTree(postgres.call("judge.run", request))) {
             var outcomes = new ArrayList<Outcome>();
@@ -110,11 +105,9 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
 
     /// @throws PostgresLimitException if it failed for lack of memory, space or time
     static Outcome.Failed requireWithinLimits(Outcome.Failed failed) throws PostgresLimitException {
-        return switch (failed.state()) {
-            case "53200" ->
-                throw new PostgresLimitException(Verdict.MEMORY_LIMIT_EXCEEDED, "Your SQL needed too much memory.");
-            case "53100", "53400" ->
-                throw new PostgresLimitException(Verdict.OUTPUT_LIMIT_EXCEEDED, "Your SQL filled the database's disk.");
+        return switch (failed.message().endsWith("File too large") ? "53100" : failed.state()) {
+            case "53200" -> throw PostgresLimitException.memory();
+            case "53100", "53400" -> throw PostgresLimitException.disk();
             case "57014" ->
                 throw new PostgresLimitException(Verdict.TIME_LIMIT_EXCEEDED, "A statement ran for too long.");
             default -> failed;
@@ -122,24 +115,24 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
     }
 
     /// Finds where a statement fails, by running it again. The session is useless afterward.
-    CompilerMessage locate(Script script, Statement statement, Map<String, String> parameters, Outcome.Failed failed)
+    RejectedException locate(Script script, Statement statement, Map<String, String> parameters, Outcome.Failed failed)
             throws IOException {
         int position = POSITION.matcher(postgres.log("judge.locate", statement.bound(parameters)))
                 .results()
                 .map(it -> Integer.parseInt(it.group(1)))
                 .findFirst()
                 .orElse(1);
-        return script.at(statement, parameters, position, failed.sentence() + MySqlHabits.advice(statement, failed));
+        String sentence = failed.sentence() + MySqlHabits.advice(statement, failed);
+        return script.rejected(statement.offset(position, parameters), sentence);
     }
 
     /// Applies a submission's definitions, up to the first that fails.
-    Optional<CompilerMessage> define(Script script, List<Statement> statements) throws IOException {
+    void define(Script script, List<Statement> statements) throws IOException {
         for (Statement statement : statements) {
             if (apply(statement.text()) instanceof Outcome.Failed failed) {
-                return Optional.of(locate(script, statement, Map.of(), failed));
+                throw locate(script, statement, Map.of(), failed);
             }
         }
-        return Optional.empty();
     }
 
     /// Gives a speed exercise's large tables the place of the small ones.

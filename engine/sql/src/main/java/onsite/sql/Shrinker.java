@@ -5,32 +5,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import onsite.workshop.postgres.PostgresLimitException;
 
 /// Takes any step that makes a failing case lighter and still fails, until there is none: a local minimum.
 ///
-/// @param <C> a case
-interface Shrinker<C> {
-    int STEPS_MAX = 1_200;
+/// @param smaller the steps from a case, boldest first
+record Shrinker<C>(Function<C, List<C>> smaller, ToLongFunction<C> weight, Attempt<C> attempt) {
+    /// Shrinking a few failures finds smaller cases than shrinking the first.
+    static final int STARTS = 3;
 
-    /// Boldest first.
-    List<C> smaller(C input);
+    private static final int STEPS_MAX = 1_200;
 
-    long weight(C input);
+    interface Attempt<C> {
+        /// Runs a case, without whatever its exercise forbids. Returns what was run, if it failed.
+        Optional<C> failing(C input) throws IOException;
+    }
 
-    /// Runs a case, without whatever its exercise forbids.
-    ///
-    /// @return what was run, if it failed
-    Optional<C> failing(C input) throws IOException;
-
-    /// Returns the lightest result of shrinking each of these failing cases.
-    default C smallest(List<C> starts) throws IOException {
-        C best = starts.getFirst();
+    C smallest(List<C> failures) throws IOException {
+        C best = failures.getFirst();
         Set<C> tried = new HashSet<>();
         try {
-            for (C start : starts) {
+            for (C start : failures.stream().limit(STARTS).toList()) {
                 for (Optional<C> next = Optional.of(start); next.isPresent(); next = step(next.get(), tried)) {
-                    best = weight(next.get()) < weight(best) ? next.get() : best;
+                    best = weight.applyAsLong(next.get()) < weight.applyAsLong(best) ? next.get() : best;
                 }
             }
             return best;
@@ -40,20 +39,14 @@ interface Shrinker<C> {
     }
 
     private Optional<C> step(C input, Set<C> tried) throws IOException {
-        long weight = weight(input);
-        for (C step : smaller(input)) {
-            if (tried.size() < STEPS_MAX && weight(step) < weight && tried.add(step)) {
-                Optional<C> failing = failing(step);
-                if (failing.isPresent()) {
-                    return failing;
-                }
+        long before = weight.applyAsLong(input);
+        for (C step : smaller.apply(input)) {
+            boolean promising = tried.size() < STEPS_MAX && weight.applyAsLong(step) < before && tried.add(step);
+            Optional<C> failing = promising ? attempt.failing(step) : Optional.empty();
+            if (failing.isPresent()) {
+                return failing;
             }
         }
         return Optional.empty();
-    }
-
-    /// How far a value is from the most ordinary one.
-    static int strangeness(List<Value> values, Value value) {
-        return values.contains(value) ? values.indexOf(value) : values.size();
     }
 }

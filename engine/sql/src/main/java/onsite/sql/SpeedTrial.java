@@ -8,9 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import onsite.exercise.Judgement.CompilerMessage;
+import java.util.stream.Stream;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.sql.Session.Call;
@@ -18,14 +16,10 @@ import onsite.sql.Session.Call;
 /// Requires a query to be right on the small databases without its indexes, then counts its work on the large one.
 final class SpeedTrial implements Trial {
     private static final int TABLE_ROWS_MAX = 120_000;
-    private static final int PLAN_LINES_MAX = 40;
-    private static final String WRITES = "the writes";
 
-    /// @param calls in the order of the settings
-    record Work(List<Plan> calls, List<Answer> answers, Plan writes) {}
-
-    /// @param before the starter's
-    record Key(Work reference, List<Plan> before) {}
+    /// @param best the reference's plan for each call, and last for the writes
+    /// @param before the same for the starter
+    record Key(List<Answer> answers, List<Plan> best, List<Plan> before) {}
 
     /// A line of the table of work.
     ///
@@ -37,12 +31,11 @@ final class SpeedTrial implements Trial {
         }
 
         List<String> cells() {
-            List<Long> numbers = List.of(plan.pages(), pagesAllowed, plan.rows(), rowsAllowed);
-            var cells = new ArrayList<>(List.of(HumanFormat.capitalize(name)));
-            IntStream.range(0, numbers.size())
-                    .forEach(at -> cells.add(
-                            at > 1 && rowsAllowed == 0 ? "" : String.format(Locale.ROOT, "%,d", numbers.get(at))));
-            return cells;
+            Stream<String> numbers = Stream.of(plan.pages(), pagesAllowed, plan.rows(), rowsAllowed)
+                    .map(number -> String.format(Locale.ROOT, "%,d", number));
+            numbers = rowsAllowed > 0 ? numbers : Stream.concat(numbers.limit(2), Stream.of("", ""));
+            return Stream.concat(Stream.of(HumanFormat.capitalize(name)), numbers)
+                    .toList();
         }
     }
 
@@ -57,40 +50,31 @@ final class SpeedTrial implements Trial {
         exercise = keys.exercise();
         small = new QueryTrial(keys);
         names = List.copyOf(exercise.settings().calls().keySet());
-        key = keys.get(
-                Key.class,
-                () -> new Key(
-                        measure(keys.reference()),
-                        measure(Script.of(exercise.starter())).calls()));
+        key = keys.get(Key.class, this::measure);
     }
 
-    private Work measure(Script script) throws IOException {
-        try (Session trusted = keys.trusted(true)) {
-            Optional<CompilerMessage> error = index(trusted, script);
-            if (error.isPresent()) {
-                throw new IOException(
-                        "the exercise's own SQL fails: " + error.get().message());
-            }
-            var answers = new ArrayList<Answer>();
-            for (Outcome outcome : trusted.run(calls(script))) {
-                answers.add(outcome.required());
-            }
-            return work(trusted, script, answers);
+    private Key measure() throws IOException {
+        Script starter = Script.of(exercise.starter());
+        try (Session best = keys.trusted(true);
+                Session before = keys.trusted(true)) {
+            List<Answer> answers = answers(best, keys.reference()).stream()
+                    .map(Outcome::answer)
+                    .toList();
+            answers(before, starter);
+            return new Key(answers, plans(best, keys.reference()), plans(before, starter));
         }
     }
 
-    private Optional<CompilerMessage> index(Session session, Script script) throws IOException {
+    /// Creates a script's indexes on the large tables, and runs each call.
+    private List<Outcome> answers(Session session, Script script) throws IOException {
         session.useLargeTables();
-        Optional<CompilerMessage> error = session.define(script, script.indexes());
-        if (error.isEmpty()) {
-            // The planner knows nothing about an indexed expression until its table is analyzed again.
-            Call unknown = Call.query("SELECT DISTINCT indrelid::regclass FROM pg_index WHERE indexprs IS NOT NULL");
-            for (List<Value> table :
-                    session.run(List.of(unknown)).getFirst().required().rows()) {
-                session.apply("ANALYZE " + table.getFirst().shown());
-            }
+        session.define(script, script.indexes());
+        // The planner knows nothing about an indexed expression until its table is analyzed again.
+        Outcome unknown = session.ask("SELECT DISTINCT indrelid::regclass FROM pg_index WHERE indexprs IS NOT NULL");
+        for (List<Value> table : unknown.required().rows()) {
+            session.apply("ANALYZE " + table.getFirst().shown());
         }
-        return error;
+        return session.run(calls(script));
     }
 
     private List<Call> calls(Script script) {
@@ -107,27 +91,18 @@ final class SpeedTrial implements Trial {
 
     /// The calls have run before, which filled the catalog's caches, whose pages would count. The writes come last,
     /// because even an insert that's undone leaves traces.
-    private Work work(Session session, Script script, List<Answer> answers) throws IOException {
+    private List<Plan> plans(Session session, Script script) throws IOException {
         var job = new ArrayList<>(
                 calls(script).stream().map(call -> Plan.of(call.sql())).toList());
         job.add(Plan.of(Statement.split(exercise.file("writes.sql")).getFirst().text()));
         var plans = new ArrayList<Plan>();
         for (Outcome outcome : session.run(job)) {
             if (outcome instanceof Outcome.Failed failed) {
-                throw new RefusedWriteException(failed.message());
+                throw new RejectedException("With these indexes, a statement fails: " + failed.message() + ".");
             }
             plans.add(Plan.parse(outcome.required()));
         }
-        return new Work(plans.subList(0, names.size()), answers, plans.getLast());
-    }
-
-    /// A unique index can refuse rows that the exercise allows.
-    private static final class RefusedWriteException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        RefusedWriteException(String message) {
-            super(message);
-        }
+        return plans;
     }
 
     @Override
@@ -141,41 +116,31 @@ final class SpeedTrial implements Trial {
         if (!right.isAccepted()) {
             return right;
         }
-        Optional<CompilerMessage> error = index(own, script);
-        if (error.isPresent()) {
-            return Finding.malformed(error.get());
-        }
-        List<Outcome> outcomes = own.run(calls(script));
+        List<Outcome> outcomes = answers(own, script);
         for (int at = 0; at < names.size(); at++) {
-            Answer expected = key.reference().answers().get(at);
             Outcome actual = outcomes.get(at);
-            if (!actual.matches(expected, exercise.settings().ordered())) {
+            if (!actual.matches(key.answers().get(at), exercise.settings().ordered())) {
                 String why = actual.failure().map(it -> ": " + it.message()).orElse("");
-                List<Exhibit> both =
-                        actual instanceof Outcome.Rows(Answer answer) ? answer.beside(expected) : List.of();
+                String sentence = "On the large database, your query goes wrong for " + names.get(at) + why + ".";
                 return Finding.wrong(
                         count - 1,
-                        "On the large database, your query goes wrong for " + names.get(at) + why + ".",
-                        both,
+                        sentence,
+                        actual.answer().beside(key.answers().get(at)),
                         0);
             }
         }
-        try {
-            return weigh(work(own, script, List.of()), count, right.exhibits());
-        } catch (RefusedWriteException e) {
-            return Finding.wrong(
-                    count - 1, "With your indexes, new rows are refused: " + e.getMessage() + ".", List.of(), 0);
-        }
+        return weigh(plans(own, script), count, right.exhibits());
     }
 
-    private Finding weigh(Work work, int count, List<Exhibit> remarks) {
+    private Finding weigh(List<Plan> plans, int count, List<Exhibit> remarks) {
         var costs = new ArrayList<Cost>();
         for (int at = 0; at < names.size(); at++) {
-            Plan best = key.reference().calls().get(at);
-            costs.add(new Cost(names.get(at), work.calls().get(at), 3 * best.pages() + 50, 5 * best.rows() + 200));
+            Plan best = key.best().get(at);
+            costs.add(new Cost(names.get(at), plans.get(at), 3 * best.pages() + 50, 5 * best.rows() + 200));
         }
         Cost slowest = Collections.max(costs, Comparator.comparing(Cost::excess));
-        var writes = new Cost(WRITES, work.writes(), key.reference().writes().pages() * 5 / 4, 0);
+        var writes =
+                new Cost("the writes", plans.getLast(), key.best().getLast().pages() * 5 / 4, 0);
         costs.add(writes);
         var exhibits = new ArrayList<Exhibit>();
         exhibits.add(new Exhibit(
@@ -185,10 +150,9 @@ final class SpeedTrial implements Trial {
                 List.of("Call", "Pages", "Allowed", "Rows", "Allowed"),
                 costs.stream().map(Cost::cells).toList(),
                 costs.stream().map(it -> it.excess() > 1 ? "too much" : "").toList()));
-        exhibits.add(Exhibit.listing(
-                "Before: the plan for " + slowest.name(),
-                key.before().get(names.indexOf(slowest.name())).shown(PLAN_LINES_MAX)));
-        exhibits.add(Exhibit.listing("After: your plan", slowest.plan().shown(PLAN_LINES_MAX)));
+        Plan before = key.before().get(names.indexOf(slowest.name()));
+        exhibits.add(Exhibit.listing("Before: the plan for " + slowest.name(), before.shown()));
+        exhibits.add(Exhibit.listing("After: your plan", slowest.plan().shown()));
         exhibits.addAll(remarks);
         String where = count == 1 ? " on the example" : "";
         if (slowest.excess() <= 1 && writes.excess() <= 1) {
@@ -209,12 +173,9 @@ final class SpeedTrial implements Trial {
     public List<String> flaws() throws IOException {
         var flaws = new ArrayList<>(small.flaws());
         try (Session trusted = keys.trusted(true)) {
-            Call tables =
-                    Call.query("SELECT relname FROM pg_class WHERE relkind = 'r' AND reltuples > " + TABLE_ROWS_MAX);
-            for (List<Value> table :
-                    trusted.run(List.of(tables)).getFirst().required().rows()) {
-                flaws.add(table.getFirst().shown() + " has over " + TABLE_ROWS_MAX
-                        + " rows, so ANALYZE samples it at random");
+            String sampled = "SELECT FROM pg_class WHERE relkind = 'r' AND reltuples > " + TABLE_ROWS_MAX;
+            if (!trusted.ask(sampled).required().rows().isEmpty()) {
+                flaws.add("a table has over " + TABLE_ROWS_MAX + " rows, so ANALYZE samples it at random");
             }
         }
         return flaws;

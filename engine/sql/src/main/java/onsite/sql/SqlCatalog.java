@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.catalog.Diagnostics;
@@ -20,9 +21,6 @@ import onsite.sql.SqlExercise.Settings;
 /// Loads SQL exercises from a content folder.
 public final class SqlCatalog {
     public static final String FOLDER = "sql";
-
-    private static final String SETTINGS = "exercise.yaml";
-    private static final String CASES = "cases.md";
 
     private record Equivalent(String mutant, String reason) {}
 
@@ -43,7 +41,7 @@ public final class SqlCatalog {
             try {
                 return parse(slug, reader, UntrustedFolder.open(content.resolve(shown)));
             } catch (IllegalArgumentException e) {
-                reader.mistake(0, String.valueOf(e.getMessage()));
+                reader.mistake("", 0, String.valueOf(e.getMessage()));
                 return Optional.empty();
             }
         });
@@ -56,7 +54,7 @@ public final class SqlCatalog {
                 .forEach(key -> binder.defaultValue(key, Map.of()));
         List.of("aliases", "held").forEach(key -> binder.defaultValue(key, List.of()));
         binder.defaultValue("starred", false).defaultValue("ordered", false).defaultValue("observe", "");
-        Optional<Settings> settings = binder.read(reader.text(SETTINGS), Settings.class);
+        Optional<Settings> settings = binder.read(reader.text("exercise.yaml"), Settings.class);
         if (settings.isEmpty()) {
             return Optional.empty();
         }
@@ -67,7 +65,7 @@ public final class SqlCatalog {
             }
         }
         Schema schema = Schema.parse(reader.text("schema.sql"));
-        List<WrittenCase> cases = WrittenCase.parseAll(reader.text(CASES), schema);
+        List<WrittenCase> cases = WrittenCase.parseAll(reader.text("cases.md"), schema);
         List<Equivalent> equivalent = folder.has("mutants.yaml")
                 ? new YamlBinder(reader::mistake).readList(reader.text("mutants.yaml"), Equivalent.class)
                 : List.of();
@@ -81,73 +79,62 @@ public final class SqlCatalog {
                 files,
                 submissions(folder.folder("submissions")),
                 equivalent.stream().map(Equivalent::mutant).toList());
-        requireComplete(exercise, reader);
-        var _ = exercise.shownEditorial(); // refuses one that names a missing file
+        requireComplete(exercise);
         return Optional.of(exercise);
     }
 
     private static SortedMap<String, String> submissions(UntrustedFolder folder) throws UnreadableFileException {
         var submissions = new TreeMap<String, String>();
         for (String verdict : folder.names()) {
-            if (!SqlExercise.FOLDERS.containsKey(verdict)) {
-                throw new IllegalArgumentException(
-                        "submissions/" + verdict + " must be accepted, wrong_answer or too_much_work");
-            }
+            require(
+                    SqlExercise.FOLDERS.containsKey(verdict),
+                    verdict + " isn't a verdict: use accepted, wrong_answer or too_much_work");
             folder.readAll(verdict).forEach((name, text) -> submissions.put(verdict + "/" + name, text));
         }
         return submissions;
     }
 
-    private static void requireComplete(SqlExercise exercise, ExerciseFolderReader reader) {
+    private static void requireComplete(SqlExercise exercise) {
         Settings settings = exercise.settings();
-        boolean reads = settings.kind() == Kind.QUERY || settings.kind() == Kind.SPEED;
-        List<String> needed = switch (settings.kind()) {
+        Kind kind = settings.kind();
+        Set<String> parameters = settings.parameters().keySet();
+        boolean reads = kind == Kind.QUERY || kind == Kind.SPEED;
+        List<String> needed = switch (kind) {
             case QUERY -> List.of();
             case SPEED -> List.of("starter.sql", "large.sql", "writes.sql");
             case SCHEMA -> List.of("starter.sql", "example.sql");
             case RACE -> List.of("starter.sql");
         };
-        needed.stream()
-                .filter(name -> exercise.file(name).isBlank())
-                .forEach(name -> reader.mistake(name, 0, "this kind of exercise needs this file: write it"));
-        if (Script.of(exercise.reference()).misfit(settings.kind()).isPresent()) {
-            reader.mistake(
-                    "submissions/" + SqlExercise.REFERENCE, 0, "the reference is missing, or has the wrong form");
+        needed.forEach(name -> require(!exercise.file(name).isBlank(), name + " is missing: write it"));
+        require(!Script.of(exercise.reference()).statements().isEmpty(), SqlExercise.REFERENCE + " is missing");
+        require(!exercise.cases().isEmpty(), "cases.md is empty: start with # Example");
+        require(!reads || exercise.example().result().isPresent(), "the example needs a ## result");
+        for (WrittenCase each : exercise.cases()) {
+            require(each.second().keySet().equals(parameters), each.title() + " must set " + parameters);
         }
-        if (exercise.cases().isEmpty() || (reads && exercise.example().result().isEmpty())) {
-            reader.mistake(CASES, 0, "the first case is the example: write it, with ## result for a query");
+        require(reads || !settings.observe().isEmpty(), "observe is missing: write a query for the state");
+        require(kind != Kind.SCHEMA || !settings.steps().isEmpty(), "steps is missing: write some statements");
+        require(kind != Kind.SPEED || !settings.calls().isEmpty(), "calls is missing: write one");
+        settings.calls()
+                .forEach((name, values) ->
+                        require(values.size() == parameters.size(), name + " must set " + parameters));
+        var drawn = new ArrayList<>(reads ? parameters : List.<String>of());
+        for (String step : settings.steps().values()) {
+            drawn.addAll(Statement.split(step).getFirst().parameters());
         }
-        exercise.cases().stream()
-                .filter(it -> !it.database()
-                        .parameters()
-                        .keySet()
-                        .equals(settings.parameters().keySet()))
-                .forEach(it -> reader.mistake(
-                        CASES,
-                        0,
-                        it.title() + " must set " + settings.parameters().keySet()));
-        var drawn = new ArrayList<>(reads ? settings.parameters().keySet() : List.<String>of());
-        settings.steps()
-                .values()
-                .forEach(step -> drawn.addAll(Statement.split(step).getFirst().parameters()));
-        drawn.stream()
-                .distinct()
-                .filter(name -> exercise.values(name).isEmpty())
-                .forEach(name -> reader.mistake(SETTINGS, 0, "values has nothing for " + name + ": add a list"));
-        exercise.schema()
-                .tables()
-                .forEach(table -> table.names().forEach(name -> drawn.add(table.name() + "." + name)));
-        settings.values().keySet().stream()
-                .filter(name -> !drawn.contains(name))
-                .forEach(name -> reader.mistake(SETTINGS, 0, name + " is neither a parameter nor a table.column"));
-        if ((settings.kind() == Kind.SPEED && settings.calls().isEmpty())
-                || settings.calls().values().stream()
-                        .anyMatch(it -> it.size() != settings.parameters().size())) {
-            reader.mistake(SETTINGS, 0, "calls must give a value for each parameter, in their order");
+        drawn.forEach(name -> require(!exercise.values(name).isEmpty(), "values has no list for " + name));
+        for (Schema.Table table : exercise.schema().tables()) {
+            table.names().forEach(name -> drawn.add(table.name() + "." + name));
         }
-        if ((!reads && settings.observe().isEmpty())
-                || (settings.kind() == Kind.SCHEMA && settings.steps().isEmpty())) {
-            reader.mistake(SETTINGS, 0, "a race needs observe, and a schema needs observe and steps");
+        for (String name : settings.values().keySet()) {
+            require(drawn.contains(name), name + " in values is neither a parameter nor a table.column");
+        }
+        var _ = exercise.shownEditorial(); // refuses one that names a missing file
+    }
+
+    private static void require(boolean holds, String sentence) {
+        if (!holds) {
+            throw new IllegalArgumentException(sentence);
         }
     }
 }

@@ -58,8 +58,10 @@ public record SqlCheck(SqlExercise exercise, ProgramRunner runner) {
     private Finding judge(String source) throws IOException {
         var grader = new SqlGrader(exercise, () -> runner);
         Trial trial = Trial.of(exercise, runner);
-        try (Session own = Session.forSubmission(runner.postgres(), grader.recipe())) {
+        try (Session own = grader.open()) {
             return grader.find(trial, own, Script.of(source), new TestScope.All());
+        } catch (RejectedException e) {
+            return Finding.of(Verdict.COMPILE_ERROR, 0, e.error.message(), List.of());
         }
     }
 }

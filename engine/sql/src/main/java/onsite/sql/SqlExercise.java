@@ -140,4 +140,10 @@ public record SqlExercise(
                 name, "CAST(" + value.sql() + " AS " + settings.parameters().get(name) + ")"));
         return typed;
     }
+
+    long strangeness(Map<String, Value> parameters) {
+        return parameters.entrySet().stream()
+                .mapToLong(it -> it.getValue().strangeness(values(it.getKey())))
+                .sum();
+    }
 }

@@ -1,13 +1,13 @@
 package onsite.sql;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.Timings;
@@ -25,11 +25,15 @@ import onsite.workshop.sandbox.HostFailure;
 /// Grades SQL, each submission in a database of its own.
 ///
 /// [TestScope.Samples] runs the example, and a custom input goes to the [Scratchpad]. A judgement has one case, with
-/// the
-/// verdict's sentence; [Exhibit#of] finds its evidence.
+/// the verdict's sentence; [Exhibit#of] finds its evidence.
 public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {
+    private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    PostgresRecipe recipe() {
+    Session open() throws IOException {
+        return Session.open(workshop.get().postgres(), recipe(), LIMIT);
+    }
+
+    private PostgresRecipe recipe() {
         SqlExercise.Kind kind = exercise.settings().kind();
         return kind == SqlExercise.Kind.RACE
                 ? Race.recipe(exercise)
@@ -67,7 +71,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
             Trial trial = Trial.of(exercise, runner);
             int count = scope instanceof TestScope.All ? trial.cases() : 1;
             progress.running(count);
-            try (Session own = Session.forSubmission(runner.postgres(), recipe())) {
+            try (Session own = open()) {
                 Finding found = find(trial, own, script, scope);
                 Timings timings = Timings.since(began);
                 if (found.verdict() == Verdict.WRONG_ANSWER && scope instanceof TestScope.All) {
@@ -75,6 +79,9 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
                     found = explained(trial, own, script, found);
                 }
                 return judgement(submission, found, count, timings);
+            } catch (RejectedException e) {
+                return Judgement.compileError(
+                        submission, List.of(e.error), count, Timings.since(began), runner.sandbox());
             } finally {
                 runner.postgres().prepare(recipe());
             }
@@ -91,10 +98,8 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
             if (scope instanceof TestScope.Custom(List<String> inputs)) {
                 return new Scratchpad(exercise, own).run(script, String.join("\n", inputs));
             }
-            Optional<CompilerMessage> misfit = script.misfit(exercise.settings().kind());
-            return misfit.isPresent()
-                    ? Finding.malformed(misfit.get())
-                    : trial.judge(own, script, scope instanceof TestScope.All ? trial.cases() : 1);
+            script.requireForm(exercise.settings().kind());
+            return trial.judge(own, script, scope instanceof TestScope.All ? trial.cases() : 1);
         } catch (PostgresLimitException e) {
             return Finding.of(e.verdict(), 0, String.valueOf(e.getMessage()), List.of());
         }
@@ -109,51 +114,26 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
     }
 
     private Judgement judgement(Submission submission, Finding found, int count, Timings timings) {
-        String sandbox = workshop.get().sandbox();
-        if (found.error().isPresent()) {
-            return Judgement.compileError(submission, List.of(found.error().get()), count, timings, sandbox);
-        }
         Optional<String> none = Optional.empty();
         String name = found.isAccepted() ? "" : "Case " + (found.passed() + 1);
-        var result = new CaseResult(
-                name,
-                found.verdict(),
-                0,
-                none,
-                none,
-                Optional.of(Exhibit.json(found.exhibits())),
-                "",
-                found.sentence());
-        Optional<Counterexample> smallest = found.exhibits().stream()
-                .filter(it -> it.kind() == Exhibit.Kind.SCRIPT)
-                .findFirst()
-                .map(it -> new Counterexample(
-                        it.text(),
-                        table(found, "Expected"),
-                        table(found, "Yours"),
+        String sentence = found.sentence();
+        Optional<String> evidence =
+                Optional.of(Exhibit.JSON.valueToTree(found.exhibits()).toString());
+        var cases = List.of(new CaseResult(name, found.verdict(), 0, none, none, evidence, "", sentence));
+        Optional<Counterexample> smallest = Optional.of(found.plain(Exhibit.SCRIPT))
+                .filter(script -> !script.isEmpty())
+                .map(script -> new Counterexample(
+                        script,
+                        found.plain("Expected"),
+                        found.plain("Yours"),
                         found.size(),
-                        found.sentence(),
+                        sentence,
                         Optional.empty()));
         Optional<Failure> failure = Optional.of(
-                        new Failure(name, none, none, none, smallest, found.sentence(), Optional.empty()))
+                        new Failure(name, none, none, none, smallest, sentence, Optional.empty()))
                 .filter(_ -> !found.isAccepted());
+        String sandbox = workshop.get().sandbox();
         return Judgement.of(
-                submission,
-                found.verdict(),
-                found.passed(),
-                count,
-                failure,
-                List.of(result),
-                List.of(),
-                timings,
-                sandbox);
-    }
-
-    private static String table(Finding found, String title) {
-        return found.exhibits().stream()
-                .filter(it -> it.title().equals(title))
-                .map(Exhibit::plain)
-                .findFirst()
-                .orElse("");
+                submission, found.verdict(), found.passed(), count, failure, cases, List.of(), timings, sandbox);
     }
 }

@@ -2,6 +2,7 @@ package onsite.sql;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// One cell of a table or an answer.
@@ -35,5 +36,10 @@ public record Value(@JsonValue String sql) {
     public String shown() {
         String text = sql.startsWith("'") ? sql.substring(1, sql.length() - 1).replace("''", "'") : sql;
         return text.isBlank() || BARE.matcher(text).matches() ? sql : text;
+    }
+
+    /// How far it is from the first of these values, which is the most ordinary.
+    int strangeness(List<Value> values) {
+        return values.contains(this) ? values.indexOf(this) : values.size();
     }
 }

@@ -171,7 +171,7 @@ final class SqlGraderTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            SELECT count(*) FROM generate_series(1, 9999) a, generate_series(1, 9999) b, generate_series(1, 9999) c WHERE a + b + c > 0 | TLE Your SQL was still running
+            SELECT count(*) FROM generate_series(1, 99999) a WHERE 0 < (SELECT sum(a + b) FROM generate_series(1, 99999) b) | TLE Your SQL was still running
             WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r) SELECT n FROM r         | WA Your query fails on the example: it returns far too much
             SELECT count(*) FROM (SELECT repeat('x', 1000) FROM generate_series(1, 1e9)) t         | OLE Your SQL filled
             SELECT length(string_agg(repeat('x', 1000000), '')) FROM generate_series(1, 1000)      | MLE Your SQL needed

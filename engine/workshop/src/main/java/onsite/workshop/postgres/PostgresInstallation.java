@@ -37,17 +37,8 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
     private static final int PROCESSES = 32;
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
     private static final String SETTINGS = Jars.resource("/onsite/workshop/postgres/postgresql.conf");
-
-    /// PostgreSQL must own its data folder, and the sandbox chooses the user. So the copy is made inside.
-    private static final String START = """
-            exec 2>&1; umask 077; "$1" -R "$2" "$3/data" || exit; port=${ONSITE_PORTS:-5432}; data=$3/data; program=$4
-            shift 4; exec "$program" "$@" -D "$data" -c port="${port%-*}" $DATABASE""";
-
-    private static final String CREATE = """
-            exec 2>&1; set -e; "$1/initdb" -D "$2/data" -U judge -E UTF8 --no-locale --no-sync --wal-segsize=1
-            printf %s "$SETTINGS" >"$2/data/postgresql.conf"
-            echo 'host all candidate 127.0.0.1/32 trust' >"$2/data/pg_hba.conf"
-            exec "$1/postgres" --single -c exit_on_error=on -D "$2/data" template1 <"$2/setup.sql\"""";
+    private static final String START = Jars.resource("/onsite/workshop/postgres/start.sh");
+    private static final String CREATE = Jars.resource("/onsite/workshop/postgres/create.sh");
 
     private static Optional<URL> archive() {
         String system = System.getProperty("os.name").startsWith("Mac") ? "darwin" : "linux";
@@ -75,10 +66,9 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
     SandboxSpec start(String templateSql, boolean server) throws IOException {
         Path template = template(templateSql);
         Path copy = program("cp");
-        var command = new ArrayList<>(List.of(
-                SHELL, "-c", START, "sh", copy.toString(), template.toString(), "/tmp", home() + "/bin/postgres"));
-        command.addAll(server ? List.of("-c", "log_min_messages=panic") : List.of("--single"));
-        Map<String, String> environment = Map.of("DATABASE", server ? "" : "template1");
+        Map<String, String> environment =
+                Map.of("COPY", copy.toString(), "TEMPLATE", template.toString(), "SCRATCH", "/tmp");
+        List<String> command = List.of(SHELL, "-c", START, "sh", home() + "/bin", server ? "server" : "single");
         return spec(command, List.of(copy), List.of(template), Optional.empty(), environment);
     }
 
@@ -97,7 +87,8 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
                 .filter(mount -> !mount.source().normalize().startsWith(home()))
                 .forEach(mounts::add);
         mounts.add(Mount.same(home()));
-        return new SandboxSpec(command, mounts, writable, environment, MEMORY_BYTES, PROCESSES, DISK_BYTES, DISK_BYTES)
+        return new SandboxSpec(
+                        command, mounts, writable, environment, MEMORY_BYTES, PROCESSES, DISK_BYTES / 2, DISK_BYTES)
                 .forDatabase();
     }
 

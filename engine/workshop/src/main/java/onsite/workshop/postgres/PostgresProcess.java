@@ -160,13 +160,13 @@ public final class PostgresProcess implements AutoCloseable {
         }
         try {
             if (processes.getFirst().await().outOfMemory()) {
-                return new PostgresLimitException(Verdict.MEMORY_LIMIT_EXCEEDED, "Your SQL needed too much memory.");
+                return PostgresLimitException.memory();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return lastWords.contains("No space left")
-                ? new PostgresLimitException(Verdict.OUTPUT_LIMIT_EXCEEDED, "Your SQL filled the database's disk.")
+                ? PostgresLimitException.disk()
                 : new IOException("PostgreSQL ended unexpectedly. " + lastWords.strip());
     }
 
