@@ -78,7 +78,14 @@ class ProbeTest {
         "raft, 5, PYTHON, stale-tmp.py, is still on its disk",
         "lsm-tree, 3, PYTHON, inputs-survive.py, remove",
         "lsm-tree, 3, PYTHON, orphans.py, files take",
-        "transactions, 4, PYTHON, eight-versions.py, reads"
+        "transactions, 4, PYTHON, eight-versions.py, reads",
+        "group-chat, 3, PYTHON, only-hubs-relay.py, show",
+        "like-counter, 1, PYTHON, dedupe-window.py, counts",
+        "like-counter, 2, PYTHON, compact-rename-before-sync.py, counts",
+        "lsm-tree, 1, PYTHON, wal-counter-reset.py, 16",
+        "ship-once, 3, PYTHON, recover-last-500.py, ships order 1 twice",
+        "transactions, 3, PYTHON, last-256-commits.py, commit",
+        "transactions, 4, PYTHON, sweep-100-keys.py, still keeps"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

@@ -18,6 +18,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.Probe;
+import onsite.labs.world.Probe.FileSwap.Moment;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
@@ -44,6 +45,7 @@ record ProbeGenerator(LabRules rules, StoryRandom random) {
     private static final int MERGED_MIN = 3;
 
     private static final int MERGE_MARGIN = 2_000;
+    private static final int COMPACTED_MAX = 128;
     private static final int RETRIES = 16;
 
     private static final Set<Kind> OUTAGES = Set.of(Kind.CRASH, Kind.CUT, Kind.LOST);
@@ -115,9 +117,10 @@ record ProbeGenerator(LabRules rules, StoryRandom random) {
                             merge.story().faults().stream()
                                     .filter(it -> it.at() < merge.at())
                                     .toList());
-            probes.add(Probe.of(story, new Probe.FileSwap(merge.at(), 0, RETRIES, false)));
+            probes.add(Probe.of(story, new Probe.FileSwap(merge.at(), 0, RETRIES, Moment.BEFORE_RENAMING)));
             IntStream.range(1, merge.files())
-                    .forEach(skipped -> probes.add(Probe.of(story, new Probe.FileSwap(merge.at(), skipped, 1, true))));
+                    .forEach(skipped -> probes.add(Probe.of(
+                            story, new Probe.FileSwap(merge.at(), skipped, 1, Moment.BEFORE_RENAMING_OR_DELETING))));
         }
         return probes.stream().limit(PROBES_MAX).toList();
     }
@@ -130,13 +133,22 @@ record ProbeGenerator(LabRules rules, StoryRandom random) {
         return constants.stream()
                 .filter(it -> it >= COUNT_MIN)
                 .flatMap(limit -> Stream.concat(
-                        rules.beyond(limit).stream(),
+                        rules.beyond(limit).stream().flatMap(it -> compacting(it, limit)),
                         patient.stream()
                                 .filter(it -> limit >= WAIT_MIN && limit <= rules.waitMillisMax(it))
                                 .map(it -> Probe.of(stretched(it, limit + limit / 8)))))
                 .filter(it -> rules.isFair(it.story()))
                 .limit(PROBES_MAX)
                 .toList();
+    }
+
+    /// A small count may be how often a log is compacted, so its stories also crash around the first rename.
+    private Stream<Probe> compacting(Probe probe, int limit) {
+        return Stream.concat(
+                Stream.of(probe),
+                Stream.of(Moment.BEFORE_RENAMING, Moment.AFTER_RENAMING)
+                        .filter(_ -> limit <= COMPACTED_MAX && rules.mayCrash("n1"))
+                        .map(moment -> Probe.of(probe.story(), new Probe.FileSwap(0, 0, 1, moment))));
     }
 
     /// A time in which nothing begins or ends.

@@ -44,7 +44,7 @@ final class FaultInjector {
             int step = swapSteps++ - swap.skipped();
             if (step >= 0 && step < swap.crashes()) {
                 add(Fault.crash(now, now + StorageCrashInjector.DOWN_MILLISECONDS, server.name)
-                        .with(server.done(now), 0));
+                        .with(server.done(now) + (swap.moment() == Probe.FileSwap.Moment.AFTER_RENAMING ? 1 : 0), 0));
             }
         } else if (chaos.isEmpty()) {
             habits.merge(action.family(), 1, Integer::sum);

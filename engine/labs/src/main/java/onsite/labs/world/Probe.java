@@ -16,18 +16,24 @@ import java.util.Set;
 public record Probe(Story story, Set<String> triggers, boolean crashesAll, Optional<FileSwap> swap) {
     private static final int CUT_MILLISECONDS = 1_000;
 
-    /// Crashes a server just before it renames or deletes a file, unless it's recovering.
+    /// Crashes a server when it renames or deletes a file, unless it's recovering. It loses what it hasn't synced.
     ///
     /// @param from the earliest time
     /// @param skipped how many of those steps pass first
     /// @param crashes how many of the following ones are hit
-    /// @param deletes whether deleting counts as a step
-    public record FileSwap(int from, int skipped, int crashes, boolean deletes) {
+    public record FileSwap(int from, int skipped, int crashes, Moment moment) {
+        public enum Moment {
+            BEFORE_RENAMING,
+            AFTER_RENAMING,
+            BEFORE_RENAMING_OR_DELETING
+        }
+
         boolean isStep(int now, SimulatedServer server, ServerAction action) {
             return now >= from
                     && !server.cause.equals(HandlerCall.START)
                     && (action.kind() == ServerAction.Kind.RENAME
-                            || (deletes && action.kind() == ServerAction.Kind.DELETE));
+                            || (moment == Moment.BEFORE_RENAMING_OR_DELETING
+                                    && action.kind() == ServerAction.Kind.DELETE));
         }
     }
 

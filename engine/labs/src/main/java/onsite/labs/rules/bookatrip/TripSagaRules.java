@@ -40,6 +40,7 @@ public record TripSagaRules(int stage) implements LabRules {
     }
 
     /// A customer asks again after more than `limit` other trips, or if that's too many, after as many milliseconds.
+    /// The agency may have restarted by then.
     @Override
     public List<Probe> beyond(int limit) {
         if (stage < 3 || limit > DAY_MILLIS) {
@@ -51,7 +52,9 @@ public record TripSagaRules(int stage) implements LabRules {
         for (int i = 0; limit <= TRIPS_MAX && i <= limit; i++) {
             story.add(rome.with("Town" + i));
         }
-        return List.of(Probe.of(story.build(1, 1, List.of(rome.at(limit + limit / 8)))));
+        Story all = story.build(1, 1, List.of(rome.at(limit + limit / 8)));
+        return List.of(
+                Probe.of(all), Probe.of(all, Probe.address(1, all.requests().size())));
     }
 
     @Override

@@ -75,7 +75,8 @@ public record DelayedJobsRules(int stage) implements LabRules {
         return first.is(TAKE) ? List.of(rival) : List.of(first, first, rival);
     }
 
-    /// More than `limit` jobs are canceled, and then the customer asks about the first one again.
+    /// More than `limit` jobs are canceled, and then the customer asks about the first one again, perhaps after a
+    /// crash.
     @Override
     public List<Probe> beyond(int limit) {
         if (limit > JOBS_MAX) {
@@ -91,7 +92,8 @@ public record DelayedJobsRules(int stage) implements LabRules {
             story.add(first);
         }
         var last = List.of(first.calling(TAKE, "w1"), first.calling(CANCEL, "mail-0"));
-        return List.of(Probe.of(story.build(1, 1, last)));
+        Story all = story.build(1, 1, last);
+        return List.of(Probe.of(all), Probe.of(all, Probe.address(1, 2 * limit + 2)));
     }
 
     @Override

@@ -66,10 +66,21 @@ public record GroupChatRules(int stage) implements LabRules {
         if (isLarge()) {
             stories.add(flood(busiest.getLast()));
             busiest.subList(0, 2).forEach(hub -> stories.getLast().cutOff(1, Fault.FOREVER, hub));
+            stories.add(lastWords(busiest.getFirst(), busiest.subList(1, busiest.size())));
         }
         return stories.stream()
                 .map(it -> Probe.of(it.build(servers(), 1, ClientRequest.toEach(servers(), 1, READ))))
                 .toList();
+    }
+
+    /// Only the last of the others hears of a post before its author is cut off for good, and nobody posts again.
+    private static WorkloadAndFaultBuilder lastWords(String author, List<String> others) {
+        var story = new WorkloadAndFaultBuilder();
+        story.request(100, author, POST, GroupChatStoryGenerator.text(0));
+        others.subList(0, others.size() - 1).forEach(other -> story.lose(1, SPREAD, author, other));
+        story.cutOff(SPREAD, Fault.FOREVER, author);
+        story.request(SPREAD + 100, others.getLast(), READ);
+        return story;
     }
 
     private static WorkloadAndFaultBuilder flood(String server) {

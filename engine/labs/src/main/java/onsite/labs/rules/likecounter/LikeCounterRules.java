@@ -12,6 +12,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -21,6 +22,9 @@ import onsite.labs.world.StoryRandom;
 public record LikeCounterRules(int stage) implements LabRules {
     private static final String LIKE = "like";
     private static final String TOTAL = "total";
+
+    /// Even a server that sends one like at a time can catch up with this many in 1.5 seconds.
+    private static final int BURST_MAX = 64;
 
     private boolean isExact() {
         return stage == 3;
@@ -55,6 +59,22 @@ public record LikeCounterRules(int stage) implements LabRules {
     @Override
     public List<ClientRequest> repeats(ClientRequest first) {
         return first.is(LIKE) ? List.of(first, first.calling(TOTAL)) : List.of();
+    }
+
+    /// One server gets more than `limit` likes while it hears nothing from another, so it sends them all again.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (limit > BURST_MAX) {
+            return List.of();
+        }
+        var story = new WorkloadAndFaultBuilder();
+        for (int like = 0; like < limit + 2; like++) {
+            story.request(10 + 50 * like, 1, "n1", LIKE);
+        }
+        int end = 50 * limit + 1_000;
+        story.lose(1, end, "n2", "n1");
+        story.request(end, 1, "n1", TOTAL);
+        return List.of(Probe.of(story.build(servers(), 1, ClientRequest.toEach(servers(), 4, TOTAL))));
     }
 
     @Override

@@ -82,7 +82,7 @@ public record RaftRules(int stage) implements LabRules {
             story.add(clients.put(RaftRequestGenerator.KEY).request(at, 1, "n2"));
             story.add(RaftRequestGenerator.COMPACTION.request(at + 1_000, 2, "n1"));
         }
-        var swap = new Probe.FileSwap(start + 1_000, 0, 1, false);
+        var swap = new Probe.FileSwap(start + 1_000, 0, 1, Probe.FileSwap.Moment.BEFORE_RENAMING);
         return stage < SNAPSHOTS ? List.of() : List.of(Probe.of(story.build(SERVERS, 1, clients.last()), swap));
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.world.ClientRequest;
@@ -63,7 +64,10 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
 
     @Override
     public List<Probe> beyond(int limit) {
-        return ShippingStoryGenerator.beyond(limit, stage).map(Probe::of).stream()
+        return Stream.of(false, true)
+                .filter(restarts -> stage == 3 || !restarts)
+                .flatMap(restarts -> ShippingStoryGenerator.beyond(limit, stage, restarts).stream())
+                .map(Probe::of)
                 .toList();
     }
 

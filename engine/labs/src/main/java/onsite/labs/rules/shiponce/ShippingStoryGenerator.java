@@ -82,7 +82,9 @@ final class ShippingStoryGenerator {
 
     /// Returns a story in which more than `limit` orders come between the first one and its duplicates: another
     /// click, if that's within a minute, and in stage 3, another delivery.
-    static Optional<Story> beyond(int limit, int stage) {
+    ///
+    /// @param restarts whether the warehouse restarts before the first order comes again
+    static Optional<Story> beyond(int limit, int stage, boolean restarts) {
         int start = 3_000;
         if (limit > (stage == 3 ? ORDERS_MAX : (Fault.VERY_LONG_MILLIS - start) / SPACING)) {
             return Optional.empty();
@@ -106,6 +108,9 @@ final class ShippingStoryGenerator {
             for (int at = start; at < end + 1_000; at += OrderBroker.ACK_MILLISECONDS_MAX) {
                 story.lose(at, at + 1, BROKER, WAREHOUSE);
             }
+        }
+        if (restarts) {
+            story.crash(end + 500, end + 502, WAREHOUSE);
         }
         return Optional.of(story.build(2));
     }

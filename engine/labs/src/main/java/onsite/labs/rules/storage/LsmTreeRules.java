@@ -8,7 +8,9 @@ import onsite.labs.world.BaselineResult;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -18,6 +20,11 @@ public record LsmTreeRules(int stage) implements StoreRules {
     @Override
     public Story story(StoryRandom random, int size) {
         return TreeStoryGenerator.of(random, size, true, stage == 1);
+    }
+
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        return List.of(Probe.of(TreeStoryGenerator.trickle()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package onsite.labs.rules.storage;
 
 import java.util.List;
 import java.util.Locale;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -75,6 +76,18 @@ final class TreeStoryGenerator {
             stories.phases(random.logUniform(40, unmerged ? 300 : 50 * size));
         }
         return stories.checked(size);
+    }
+
+    /// The store writes so little between two restarts that it never seems time for a new file.
+    static Story trickle() {
+        var stories = new TreeStoryGenerator(new StoryRandom(1), false);
+        for (int i = 0; i < 760; i++) {
+            if (i > 0 && i % LIFE_MIN == 0) {
+                stories.story.restart();
+            }
+            stories.story.put("k" + i, 20, 25);
+        }
+        return stories.checked(LabRules.SIZE_MIN);
     }
 
     /// Returns a key. Depending on the style, keys share a long prefix, differ in length, or are unordered.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.HandlerCall;
@@ -88,12 +89,18 @@ public record IsolationRules(int stage) implements LabRules {
     public List<Probe> beyond(int limit) {
         return deletes() || limit > COMMITS_MAX
                 ? List.of()
-                : List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(limit)).beyond(limit))));
+                : Stream.of(true, false)
+                        .map(reads -> Probe.of(
+                                told(1, new IsolationStoryGenerator(new StoryRandom(limit)).beyond(limit, reads))))
+                        .toList();
     }
 
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        return List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).snapshots())));
+        Probe snapshots = Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).snapshots()));
+        return deletes()
+                ? List.of(snapshots, Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).crowd())))
+                : List.of(snapshots);
     }
 
     /// The statement says "minutes".

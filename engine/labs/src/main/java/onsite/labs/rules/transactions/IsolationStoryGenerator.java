@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.StoryRandom;
@@ -75,12 +76,12 @@ final class IsolationStoryGenerator {
     }
 
     /// One transaction stays open while more than `limit` others commit: the first changes a key that it writes, and
-    /// the rest one that it reads.
-    List<ClientRequest> beyond(int limit) {
-        Deque<ClientRequest> slow = transaction(List.of("b"), List.of("a"));
+    /// the rest another, which it may read.
+    List<ClientRequest> beyond(int limit, boolean reads) {
+        Deque<ClientRequest> slow = transaction(reads ? List.of("b") : List.of(), List.of("a"));
         play(List.of(transaction(List.of(), List.of("b"))), 1);
         ask(slow.remove());
-        for (int i = 0; i <= limit; i++) {
+        for (int i = 0; i < limit + 3; i++) {
             play(List.of(transaction(List.of(), List.of(i == 0 ? "a" : "b"))), 1);
         }
         play(List.of(slow), 1);
@@ -97,6 +98,20 @@ final class IsolationStoryGenerator {
         }
         at += OldVersionChecker.GRACE + 100;
         play(readers, 1);
+        return requests;
+    }
+
+    /// Many keys, of which a few get new values.
+    List<ClientRequest> crowd() {
+        List<String> keys = IntStream.range(0, 800).mapToObj(it -> "k" + it).toList();
+        for (int first = 0; first < keys.size(); first += 100) {
+            play(List.of(transaction(List.of(), keys.subList(first, first + 100))), 1);
+        }
+        play(
+                List.of(transaction(
+                        List.of(),
+                        IntStream.range(0, 16).mapToObj(it -> keys.get(50 * it)).toList())),
+                1);
         return requests;
     }
 
