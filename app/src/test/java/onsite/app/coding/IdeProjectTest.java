@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Runs what `launch.json` tells VS Code to run, with the machine's toolchains.
 class IdeProjectTest {
@@ -86,7 +87,7 @@ class IdeProjectTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#PROGRAMMING")
     void theConfigurationsAreWellFormed(Language language) throws Exception {
         try (Stream<Path> files = Files.walk(start(TestContent.FEW, "two-sum", language))) {
             for (Path file : files.toList()) {
@@ -101,7 +102,7 @@ class IdeProjectTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("onsite.exercise.Language#PROGRAMMING")
     void theStarterCodeRunsAndIsJudged(Language language) throws Exception {
         assumeInstalled(language);
         Path folder = start(TestContent.ALL, "reverse-list", language);
@@ -118,7 +119,9 @@ class IdeProjectTest {
     /// Without a reference solution in the language, it's enough that the starter code runs.
     @Tag("long")
     @ParameterizedTest
-    @EnumSource(names = "TYPESCRIPT", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"TYPESCRIPT", "SQL"},
+            mode = EnumSource.Mode.EXCLUDE)
     void everyKindOfSignatureRuns(Language language) throws Exception {
         assumeInstalled(language);
         for (Problem problem : sample()) {
@@ -210,6 +213,7 @@ class IdeProjectTest {
             case GO -> "go";
             case CPP -> "g++";
             case JAVASCRIPT, TYPESCRIPT -> "npx";
+            case SQL -> throw language.notCore();
         };
         assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));

@@ -8,7 +8,7 @@ import onsite.exercise.Signature;
 import onsite.workshop.language.StarterCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 class MethodStubsTest {
     private static final Signature.Method NAMES = Signature.Method.parse("allNames() -> list<string>");
@@ -20,7 +20,7 @@ class MethodStubsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#PROGRAMMING")
     void oneStarterBecomesTheNextAndThenStaysAsItIs(Language language) {
         String first = StarterCode.of(new Signature.ClassOf("Box", List.of(), List.of(NAMES)), language);
         String second = StarterCode.of(BOX, language);
@@ -75,7 +75,7 @@ class MethodStubsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Language.class)
+    @FieldSource("onsite.exercise.Language#PROGRAMMING")
     void codeWithoutTheClassIsLeftAlone(Language language) {
         assertThat(extended(language, "class Boxes {\n}")).isEqualTo("class Boxes {\n}");
         assertThat(extended(language, "")).isEmpty();

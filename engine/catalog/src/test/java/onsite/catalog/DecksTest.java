@@ -193,7 +193,7 @@ class DecksTest {
                     "id: why-locks | id: Why locks | 3 | 'Why locks' is not a slug: write lower-case",
                     "topics: [python] | topics: [] | 11 | topics is an empty list",
                     "kind: prints | kind: print | 10 | kind must be recall or prints, not 'print'; did you mean prints?",
-                    "language: python | language: perl | 14 | language must be java, python, go, cpp, javascript or typescript, not 'perl'",
+                    "language: python | language: perl | 14 | language must be java, python, go, cpp, javascript, typescript or sql, not 'perl'",
                     "language: python | language: cpp | 14 | a card's program must be in Java, Python or Go, not C++",
                     "language: python | language: python, with: answer | 14 | not YAML",
                     "with: answer | with: back | 27 | with must be question or answer, not 'back'",

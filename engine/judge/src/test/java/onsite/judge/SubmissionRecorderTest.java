@@ -27,7 +27,7 @@ class SubmissionRecorderTest {
     private static final String INPUT = "[[4,7,1],8]";
 
     static Stream<Language> recorded() {
-        return Stream.of(Language.values())
+        return Language.PROGRAMMING.stream()
                 .filter(language -> LanguageRegistry.of(language).hasRecorder());
     }
 
@@ -48,7 +48,7 @@ class SubmissionRecorderTest {
             case GO -> "package solution\nfunc twoSum(nums []int, target int) []int {\n" + go + "\n}";
             case JAVASCRIPT -> "\nvar twoSum = function (nums, target) {\n" + javaScript + "\n};";
             case TYPESCRIPT -> "\nfunction twoSum(nums: number[], target: number): number[] {\n" + javaScript + "\n}";
-            case CPP -> throw new IllegalArgumentException("C++ has no recorder");
+            case CPP, SQL -> throw new IllegalArgumentException(language.label() + " has no recorder");
         };
         return record("two-sum", language, source, INPUT);
     }
