@@ -10,6 +10,6 @@ CREATE TABLE orders (
 CREATE TABLE order_items (
   id         int PRIMARY KEY,
   order_id   int NOT NULL REFERENCES orders,
-  quantity   int NOT NULL,
-  unit_cents int NOT NULL
+  quantity   int NOT NULL CHECK (quantity BETWEEN 1 AND 100),
+  unit_cents int NOT NULL CHECK (unit_cents BETWEEN 0 AND 1000000)
 );

@@ -5,6 +5,6 @@ CREATE TABLE products (
 CREATE TABLE order_items (
   id         int PRIMARY KEY,
   product_id int NOT NULL REFERENCES products,
-  quantity   int NOT NULL CHECK (quantity > 0),
-  unit_cents int NOT NULL CHECK (unit_cents >= 0)
+  quantity   int NOT NULL CHECK (quantity BETWEEN 1 AND 100),
+  unit_cents int NOT NULL CHECK (unit_cents BETWEEN 0 AND 1000000)
 );

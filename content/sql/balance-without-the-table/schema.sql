@@ -1,6 +1,6 @@
 CREATE TABLE ledger (
   id         int PRIMARY KEY,
   account_id int NOT NULL,
-  cents      int NOT NULL,                        -- negative for money that leaves
+  cents      int NOT NULL CHECK (cents BETWEEN -100000000 AND 100000000),  -- negative for money that leaves
   booked_at  timestamp NOT NULL
 );

@@ -13,13 +13,14 @@ steps:
   cancel or restore: UPDATE bookings SET status = :status WHERE code = :code
   close a room: DELETE FROM rooms WHERE id = :room
   forget a guest: DELETE FROM guests WHERE id = :guest
+  book a new room for a new guest: WITH room AS (INSERT INTO rooms (id) VALUES (2000000000)), guest AS (INSERT INTO guests (id) VALUES (2000000000)) INSERT INTO bookings (code, room_id, guest_id, check_in, check_out, price_cents, status) VALUES (:code, 2000000000, 2000000000, :from, :to, :price, :status)
 values:
-  code: [A, B, C, D, E]
+  code: [A, B, C, D, E, a, ABCDE12345]
   room: [101, 102]
   guest: [1, 2]
-  from: [2025-07-01, 2025-07-02, 2025-07-03]
-  to: [2025-07-04, 2025-07-03, 2025-07-02]
-  price: [9000, 0]
+  from: [2025-07-01, 2025-07-02, 2025-07-03, 2025-07-01, 2025-07-02, 2025-07-03, 2015-01-01, 2035-12-30]
+  to: [2025-07-04, 2025-07-03, 2025-07-02, 2025-07-04, 2025-07-03, 2025-07-02, 2024-02-29, 2035-12-31]
+  price: [9000, 0, 1, 99999999, 100000000]
   status: [confirmed, cancelled]
 nonsense:
   code: [null]

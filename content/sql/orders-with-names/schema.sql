@@ -1,6 +1,6 @@
 CREATE TABLE customers (
   id   int PRIMARY KEY,
-  name text NOT NULL  -- not unique
+  name text NOT NULL CHECK (name <> '')  -- not unique
 );
 
 CREATE TABLE orders (

@@ -1,4 +1,4 @@
 CREATE TABLE payments (
   id    int PRIMARY KEY,
-  cents int NOT NULL CHECK (cents >= 0)
+  cents int NOT NULL CHECK (cents BETWEEN 0 AND 100000000)
 );

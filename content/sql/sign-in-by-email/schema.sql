@@ -1,4 +1,4 @@
 CREATE TABLE customers (
   id    int PRIMARY KEY,
-  email text NOT NULL                             -- as the customer typed it
+  email text NOT NULL CHECK (email <> '')  -- as the customer typed it
 );

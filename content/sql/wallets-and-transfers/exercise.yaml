@@ -16,15 +16,16 @@ steps:
   set a balance: UPDATE accounts SET balance_cents = :balance WHERE id = :account
   change a currency: UPDATE accounts SET currency = :new_currency WHERE id = :account
   close an account: DELETE FROM accounts WHERE id = :account
+  open two accounts and transfer: WITH opened AS (INSERT INTO accounts (id, currency, balance_cents) VALUES (2000000000, :new_currency, 0), (2000000001, :new_currency, 0)) INSERT INTO transfers (request_key, sender_id, receiver_id, currency, cents) VALUES (:key, 2000000000, 2000000001, :new_currency, :cents)
 values:
-  key: [A, B, C]
+  key: [A, B, C, A, A, B, a, a-key-of-20-chars-20]
   sender: [1, 2, 1, 2, 4]
   receiver: [3, 2, 1, 3, 5]
   currency: [EUR, EUR, EUR, USD]
-  cents: [500, 1, 5000]
+  cents: [500, 1, 5000, 99999999, 100000000]
   account: [1, 2, 3, 4, 5]
-  balance: [500, 0]
-  new_currency: [USD, EUR]
+  balance: [500, 0, 100000000]
+  new_currency: [USD, EUR, USD, EUR, ISK, XTS]
 nonsense:
   key: [null]
   sender: [null, 999]
