@@ -84,8 +84,12 @@ class ProbeTest {
         "like-counter, 2, PYTHON, compact-rename-before-sync.py, counts",
         "lsm-tree, 1, PYTHON, wal-counter-reset.py, 16",
         "ship-once, 3, PYTHON, recover-last-500.py, ships order 1 twice",
-        "transactions, 3, PYTHON, last-256-commits.py, commit",
-        "transactions, 4, PYTHON, sweep-100-keys.py, still keeps"
+        "transactions, 3, PYTHON, last-256-commits.py, overwrites",
+        "transactions, 4, PYTHON, sweep-100-keys.py, still keeps",
+        "only-one-writer, 1, PYTHON, late-renew-adds.py, lock",
+        "group-chat, 1, PYTHON, last-64-posts.py, show",
+        "delayed-jobs, 3, PYTHON, second-cancel-before-sync.py, cancel",
+        "delayed-jobs, 3, PYTHON, finished-forgotten-60s.py, mail-0"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

@@ -79,11 +79,11 @@ public record DelayedJobsRules(int stage) implements LabRules {
     /// crash.
     @Override
     public List<Probe> beyond(int limit) {
-        if (limit > JOBS_MAX) {
-            return List.of();
-        }
         var story = new WorkloadAndFaultBuilder();
         var first = ClientRequest.of(10, 1, ServerCrashes.SERVER, SCHEDULE, "mail-0", 0);
+        if (limit > JOBS_MAX) {
+            return stage == 3 && limit <= DAY_MILLIS ? List.of(repeatedAfter(limit + limit / 8, first)) : List.of();
+        }
         for (int i = 0; i <= limit; i++) {
             story.add(first.with("mail-" + i, 0));
             story.add(first.calling(CANCEL, "mail-" + i));
@@ -94,6 +94,28 @@ public record DelayedJobsRules(int stage) implements LabRules {
         var last = List.of(first.calling(TAKE, "w1"), first.calling(CANCEL, "mail-0"));
         Story all = story.build(1, 1, last);
         return List.of(Probe.of(all), Probe.of(all, Probe.address(1, 2 * limit + 2)));
+    }
+
+    /// A finished job is scheduled again much later.
+    private static Probe repeatedAfter(int millis, ClientRequest schedule) {
+        var story = new WorkloadAndFaultBuilder();
+        ClientRequest take = schedule.calling(TAKE, "w1");
+        List.of(schedule, take.at(100), schedule.calling(FINISH, "w1").at(200)).forEach(story::add);
+        List.of(take.at(millis + 300), schedule.at(millis + 400), take.at(millis + 500))
+                .forEach(story::add);
+        return Probe.of(story.build(1));
+    }
+
+    /// Two customers cancel a job at once, and the server crashes after its first reply.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var story = new WorkloadAndFaultBuilder();
+        var schedule = ClientRequest.of(10, 1, ServerCrashes.SERVER, SCHEDULE, "mail", 0);
+        story.add(schedule);
+        story.add(schedule.calling(CANCEL, "mail").by(2).at(1_000));
+        story.add(schedule.calling(CANCEL, "mail").by(3).at(1_000));
+        Story all = story.build(1, 1, List.of(schedule.calling(TAKE, "w1")));
+        return stage == 3 ? List.of(Probe.of(all, Probe.address(2, 1), Probe.address(3, 1))) : List.of();
     }
 
     @Override

@@ -49,8 +49,8 @@ public record GroupChatRules(int stage) implements LabRules {
         return first.is(POST) ? List.of(first, first.calling(READ)) : List.of();
     }
 
-    /// All posts come at once on one server, with or without another being cut off. With 15 servers, the two that send
-    /// the most are cut off for good.
+    /// All posts come at once on one server, while another is fine, cut off, or unheard. With 15 servers, the two that
+    /// send the most are cut off for good.
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
         List<String> busiest = calm.servers().stream()
@@ -61,6 +61,9 @@ public record GroupChatRules(int stage) implements LabRules {
             stories.add(flood(author));
             stories.add(flood(author));
             stories.getLast().cutOff(1, SPREAD, busiest.get(1));
+            stories.getLast().request(SPREAD, busiest.get(1), READ);
+            stories.add(flood(author));
+            stories.getLast().lose(1, SPREAD, busiest.get(1), author);
             stories.getLast().request(SPREAD, busiest.get(1), READ);
         }
         if (isLarge()) {

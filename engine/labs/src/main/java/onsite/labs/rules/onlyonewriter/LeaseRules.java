@@ -13,6 +13,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -70,6 +71,17 @@ public record LeaseRules(int stage) implements LabRules {
     @Override
     public List<ClientRequest> repeats(ClientRequest first) {
         return first.is(READ) ? List.of() : List.of(first.calling(first.is(WRITE) ? READ : ACQUIRE));
+    }
+
+    /// A worker renews long after its lease has ended, and rivals come throughout the new one.
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var story = new WorkloadAndFaultBuilder();
+        story.request(2_000, 1, LOCK, ACQUIRE);
+        story.request(9_000, 1, LOCK, RENEW);
+        story.request(9_100, 2, LOCK, ACQUIRE);
+        story.request(9_900, 3, LOCK, ACQUIRE);
+        return List.of(Probe.of(story.build(servers())));
     }
 
     @Override
