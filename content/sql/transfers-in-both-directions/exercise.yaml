@@ -4,7 +4,7 @@ difficulty: medium
 minutes: 20
 chapter: Two transactions
 order: 49
-aliases: [deadlock, lock ordering, bank transfer]
+aliases: [lock ordering, bank transfer]
 parameters:
   sender: int
   receiver: int

@@ -44,29 +44,19 @@ final class SqlEditorAdapter implements EditorAdapter<SqlExercise> {
     public Report report(SqlExercise exercise, GradedSubmission graded) {
         Judgement judgement = graded.judgement();
         Verdict verdict = judgement.verdict();
+        boolean scratch = graded.scope() instanceof TestScope.Custom;
         String label = switch (verdict) {
             case COMPILE_ERROR -> "Error";
             case TIME_LIMIT_EXCEEDED -> "Too Much Work";
-            case ACCEPTED ->
-                graded.counts()
-                        ? verdict.label()
-                        : graded.scope() instanceof TestScope.Custom ? "Done" : "The example passed";
+            case ACCEPTED -> graded.counts() ? verdict.label() : scratch ? "Done" : "The example passed";
             default -> verdict.label();
         };
+        boolean neutral = scratch && verdict == Verdict.ACCEPTED;
+        VerdictBadge badge = neutral ? new VerdictBadge(label, "play", "v-wait") : VerdictBadge.of(verdict, label);
         if (judgement.cases().isEmpty()) {
-            return new Report(
-                    verdict,
-                    label,
-                    VerdictBadge.of(verdict, label),
-                    "",
-                    judgement.diagnostics(),
-                    List.of(Report.failure(judgement)));
+            return new Report(verdict, label, badge, "", judgement.diagnostics(), List.of(Report.failure(judgement)));
         }
         String sentence = judgement.cases().getFirst().message();
-        boolean scratch = verdict == Verdict.ACCEPTED && graded.scope() instanceof TestScope.Custom;
-        VerdictBadge badge = scratch
-                ? new VerdictBadge(label, "play", VerdictBadge.WAITING.tone())
-                : VerdictBadge.of(verdict, label);
         // Shrinking changes a wrong answer's sentence, so that belongs to the evidence.
         boolean wrong = verdict == Verdict.WRONG_ANSWER;
         List<ReportBlock> blocks =

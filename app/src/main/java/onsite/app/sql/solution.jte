@@ -1,2 +1,2 @@
 @param onsite.sql.SqlExercise view
-<div class="prose">${onsite.app.web.Markdown.render(view.shownEditorial())}</div>
+<div class="prose">${onsite.app.web.Markdown.render(view.editorial())}</div>

@@ -85,7 +85,7 @@ class SessionArchiveTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     "kind":"ended"    | "kind":"cancelled"   | entries[1] of kind 'session': 'kind' must be one of round, loop,
-                    "language" : "go" | "language" : "logo"  | drafts[0]: 'language' must be one of java, python, go, cpp, javascript, typescript, not "logo"
+                    "language" : "go" | "language" : "logo"  | drafts[0]: 'language' must be one of java, python, go, cpp, javascript, typescript, sql, not "logo"
                     "place" : "       | "place" : "../       | drafts[0]: '..' is not
                     /0"               | /0/1"                | drafts[0]: For input string: "0/1"
                     "body":{          | "body":7,"x":{       | entries[0] of kind 'session'

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
 
     private static final int DECIMALS = 6;
     private static final Pattern TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d)(:[\\d.]+)?(?:\\+00:00)?");
+            Pattern.compile("'(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d)(:[\\d.]+)?(?:\\+00:00)?'");
 
     /// Reads a JSON array of objects, whose keys may repeat.
     static Answer parse(String json) throws IOException {
@@ -37,50 +38,40 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
                     if (rows.isEmpty()) {
                         columns.add(parser.currentName().toLowerCase(Locale.ROOT));
                     }
+                    JsonToken token = parser.nextToken();
+                    String text =
+                            token.isStructStart() ? parser.readValueAsTree().toString() : parser.getText();
                     row.add(
-                            switch (parser.nextToken()) {
-                                case VALUE_NULL -> Value.NULL;
-                                case VALUE_TRUE, VALUE_FALSE -> new Value(parser.getText());
-                                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getDecimalValue());
-                                case VALUE_STRING -> text(parser.getText());
-                                default -> Value.text(parser.readValueAsTree().toString());
-                            });
+                            token == JsonToken.VALUE_NULL
+                                    ? Value.NULL
+                                    : token.isNumeric() || token.isBoolean() ? new Value(text) : Value.text(text));
                 }
                 rows.add(row);
             }
         }
-        return new Answer(columns, rows);
+        return new Answer(columns, rows).canonical();
     }
 
-    private static Value number(BigDecimal number) {
-        return new Value(number.setScale(DECIMALS, RoundingMode.HALF_UP)
-                .stripTrailingZeros()
-                .toPlainString());
-    }
-
-    private static Value text(String text) {
-        Matcher time = TIME.matcher(text);
-        if (!time.matches()) {
-            return Value.text(text);
-        }
-        String clock = time.group(2) + (time.group(3) == null || time.group(3).equals(":00") ? "" : time.group(3));
-        return Value.text(time.group(1) + (clock.equals("00:00") ? "" : " " + clock));
-    }
-
-    /// An author's table in the canonical form.
     Answer canonical() {
-        return new Answer(
-                columns,
-                rows.stream()
-                        .map(row -> row.stream().map(Answer::canonical).toList())
-                        .toList());
+        return map(columns, row -> row.stream().map(Answer::canonical).toList());
+    }
+
+    private Answer map(List<String> names, UnaryOperator<List<Value>> change) {
+        return new Answer(names, rows.stream().map(change).toList());
     }
 
     private static Value canonical(Value value) {
-        if (value.sql().matches("-?\\d.*")) {
-            return number(new BigDecimal(value.sql()));
+        char first = value.sql().charAt(0);
+        if (first == '-' || Character.isDigit(first)) {
+            BigDecimal rounded = new BigDecimal(value.sql()).setScale(DECIMALS, RoundingMode.HALF_UP);
+            return new Value(rounded.stripTrailingZeros().toPlainString());
         }
-        return TIME.matcher(value.shown()).matches() ? text(value.shown()) : value;
+        Matcher time = TIME.matcher(value.sql());
+        if (!time.matches()) {
+            return value;
+        }
+        String clock = time.group(2) + (time.group(3) == null || time.group(3).equals(":00") ? "" : time.group(3));
+        return Value.text(time.group(1) + (clock.equals("00:00") ? "" : " " + clock));
     }
 
     /// Columns count by position, unless they have the expected names in another order.
@@ -89,13 +80,8 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
         if (columns.size() != Set.copyOf(names).size() || !columns.containsAll(names) || columns.equals(names)) {
             return this;
         }
-        return new Answer(
-                names,
-                rows.stream()
-                        .map(row -> names.stream()
-                                .map(name -> row.get(columns.indexOf(name)))
-                                .toList())
-                        .toList());
+        List<Integer> places = names.stream().map(columns::indexOf).toList();
+        return map(names, row -> places.stream().map(row::get).toList());
     }
 
     boolean matches(Answer expected, boolean ordered) {

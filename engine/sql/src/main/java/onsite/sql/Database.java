@@ -66,15 +66,17 @@ public record Database(List<Row> rows, Map<String, Value> parameters) {
         return script + "TRUNCATE " + schema.names() + ";\n" + inserts();
     }
 
+    static String words(Map<String, Value> parameters) {
+        var words = new ArrayList<String>();
+        parameters.forEach((name, value) -> words.add(":" + name + " is " + value.shown()));
+        return HumanFormat.list(words);
+    }
+
     /// The parameters, then each table.
     public List<Exhibit> exhibits(Schema schema) {
         var exhibits = new ArrayList<Exhibit>();
         if (!parameters.isEmpty()) {
-            exhibits.add(Exhibit.note(HumanFormat.list(parameters.entrySet().stream()
-                            .map(it ->
-                                    ":" + it.getKey() + " is " + it.getValue().shown())
-                            .toList())
-                    + "."));
+            exhibits.add(Exhibit.note(words(parameters) + "."));
         }
         for (Schema.Table table : schema.tables()) {
             List<List<Value>> cells = of(table.name()).stream().map(Row::cells).toList();

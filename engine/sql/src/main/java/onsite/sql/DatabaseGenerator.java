@@ -33,12 +33,8 @@ record DatabaseGenerator(SqlExercise exercise) {
             case "timestamp" -> "2025-03-10 12:00,2025-03-11 00:00,2025-03-10 18:00,2025-02-28 23:59";
             default -> "1,2,3,0,-1,10";
         };
-        return own.isEmpty()
-                ? column.choices()
-                        .orElseGet(() -> Stream.of(usual.split(",", -1))
-                                .map(Value::parse)
-                                .toList())
-                : own;
+        Stream<String> others = Stream.of(column.choices().orElse(usual).split(", *", -1));
+        return own.isEmpty() ? others.map(Value::parse).toList() : own;
     }
 
     /// @param seed from 1 to [#SEEDS]; later ones are larger
@@ -67,7 +63,7 @@ record DatabaseGenerator(SqlExercise exercise) {
     /// The IDs are shuffled, so that the stored order hides no missing `ORDER BY`.
     private void fill(Database database, Table table, int count, Random random) {
         var ids = new ArrayList<>(
-                IntStream.rangeClosed(1, 2 * count).mapToObj(Value::number).toList());
+                IntStream.rangeClosed(1, 2 * count).mapToObj(Value::of).toList());
         Collections.shuffle(ids, random);
         List<List<Value>> choices = table.columns().stream()
                 .map(column -> choices(database, table, column, count, random))
@@ -135,7 +131,7 @@ record DatabaseGenerator(SqlExercise exercise) {
     }
 
     private static Value twin(Value id) {
-        return Value.number(TWIN_OFFSET + Long.parseLong(id.sql()));
+        return Value.of(TWIN_OFFSET + id.number());
     }
 
     static <T> T pick(List<T> values, Random random) {

@@ -22,9 +22,9 @@ record DatabaseSteps(SqlExercise exercise) {
         long weight = exercise.strangeness(database.parameters());
         for (Table table : exercise.schema().tables()) {
             List<Row> rows = database.of(table.name());
-            for (Row row : rows) {
-                weight += ROW_WEIGHT + Long.parseLong(row.id().sql());
-            }
+            weight += rows.stream()
+                    .mapToLong(row -> ROW_WEIGHT + row.id().number())
+                    .sum();
             for (int column : plainColumns(table)) {
                 List<Value> values = values(table, column);
                 for (Row row : rows) {
@@ -73,20 +73,16 @@ record DatabaseSteps(SqlExercise exercise) {
 
     private void addOrdinary(List<Database> steps, Database database, Table table) {
         List<Row> rows = database.of(table.name());
-        List<Long> ids =
-                rows.stream().map(row -> Long.valueOf(row.id().sql())).sorted().toList();
-        UnaryOperator<Value> rank = id -> Value.number(ids.indexOf(Long.valueOf(id.sql())) + 1L);
+        List<Long> ids = rows.stream().map(row -> row.id().number()).sorted().toList();
+        UnaryOperator<Value> rank = id -> Value.of(ids.indexOf(id.number()) + 1L);
         steps.add(redirected(database, table.name(), rank)
                 .map(row -> row.table().equals(table.name()) ? row.with(0, rank.apply(row.id())) : row));
         for (int column : plainColumns(table)) {
             List<Value> values = values(table, column);
             steps.add(
                     database.map(row -> row.table().equals(table.name()) ? row.with(column, values.getFirst()) : row));
-            for (Row target : rows) {
-                values.stream()
-                        .limit(2)
-                        .forEach(value ->
-                                steps.add(database.map(row -> row.equals(target) ? row.with(column, value) : row)));
+            for (Value value : values.subList(0, Math.min(2, values.size()))) {
+                rows.forEach(one -> steps.add(database.map(row -> row.equals(one) ? row.with(column, value) : row)));
             }
         }
     }

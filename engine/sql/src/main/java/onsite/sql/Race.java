@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.exercise.text.HumanFormat;
 import onsite.workshop.postgres.PostgresProcess;
@@ -18,7 +19,6 @@ final class Race {
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String DEADLOCK = "40P01";
     private static final String THIRD = "C";
-    private static final int STATEMENT_MAX = 300;
 
     /// Runs a script with its own parameters.
     private final class Client {
@@ -66,7 +66,7 @@ final class Race {
 
     /// Whether it only opens a transaction, which nobody else can notice.
     static boolean opens(Statement statement) {
-        return statement.startsWith("begin|start|set");
+        return Set.of("begin", "start", "set").contains(statement.verb());
     }
 
     void reset(Schema schema, Database database) throws IOException {
@@ -83,25 +83,24 @@ final class Race {
 
     /// Gives each client its turns in this order, then runs both to their ends.
     ///
-    /// @param order the index of a client for each turn
-    /// @return how many turns it took until one was impossible, because its client was waiting
-    int play(List<Integer> order) throws IOException {
+    /// @param order a client's name for each turn
+    /// @return the order up to the first turn that was impossible, because its client was waiting
+    String play(String order) throws IOException {
         int turn = 0;
-        while (turn < order.size() && fault.isEmpty() && !clients.get(order.get(turn)).waiting) {
-            advance(clients.get(order.get(turn++)));
+        while (turn < order.length() && fault.isEmpty() && !clients.get(order.charAt(turn) - 'A').waiting) {
+            advance(clients.get(order.charAt(turn++) - 'A'));
         }
         finish();
-        return turn;
+        return order.substring(0, Math.min(turn + 1, order.length()));
     }
 
     /// Lets both run as far as they can while a third client holds a statement's locks. That opens gaps inside a
     /// statement, which no order of statements does.
-    void playBehind(String held, List<Integer> order) throws IOException {
+    void playBehind(String held, String order) throws IOException {
         postgres.call("judge.step", THIRD + "BEGIN");
         postgres.call("judge.step", THIRD + held);
         log.add(THIRD + ": " + held);
-        for (int index : order) {
-            Client client = clients.get(index);
+        for (Client client : order.startsWith("A") ? clients : clients.reversed()) {
             while (fault.isEmpty() && !client.waiting && !client.isFinished()) {
                 advance(client);
             }
@@ -133,7 +132,7 @@ final class Race {
         while (opens && fault.isEmpty() && !client.waiting && !client.isFinished()) {
             Statement statement = statements.get(client.next++);
             opens = opens(statement);
-            log.add(client.name + ": " + HumanFormat.truncate(HumanFormat.oneLine(statement.text()), STATEMENT_MAX));
+            log.add(client.name + ": " + statement.text());
             settle(client, postgres.call("judge.step", client.name + statement.bound(client.parameters)));
         }
         wake();
@@ -181,7 +180,7 @@ final class Race {
         return waited;
     }
 
-    List<String> log() {
-        return log;
+    String log() {
+        return log.stream().map(HumanFormat::oneLine).collect(Collectors.joining("\n"));
     }
 }

@@ -1,13 +1,13 @@
 package onsite.sql;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import onsite.exercise.Verdict;
-import onsite.exercise.text.HumanFormat;
 import onsite.sql.Session.Call;
 
 /// Runs two copies of a transaction in every order of their statements. The tables must end as if the reference had run
@@ -15,6 +15,9 @@ import onsite.sql.Session.Call;
 final class RaceTrial implements Trial {
     /// Six turns each have 924 orders.
     private static final int TURNS_MAX = 6;
+
+    /// Thousands of orders take longer than a query may. The server limits each statement.
+    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     /// @param states for each case, after A then B, and after B then A
     record Key(List<List<Answer>> states) {}
@@ -70,6 +73,7 @@ final class RaceTrial implements Trial {
     @Override
     public Finding judge(Session own, Script submitted, int count) throws IOException {
         requireRunnable(own, submitted);
+        own.postgres().limit(LIMIT);
         Script explicit = withCommits(submitted);
         Script script = turns(explicit) <= TURNS_MAX ? explicit : submitted;
         for (int at = 0; at < count; at++) {
@@ -100,7 +104,7 @@ final class RaceTrial implements Trial {
     }
 
     private static Statement implicit(String word) {
-        return new Statement(List.of(new Statement.Token(word + " -- implicit", 0)));
+        return new Statement(List.of(new Statement.Token(word, 0), new Statement.Token(" -- implicit", 0)));
     }
 
     private void requireRunnable(Session own, Script script) throws IOException {
@@ -123,27 +127,23 @@ final class RaceTrial implements Trial {
     }
 
     private Optional<Finding> play(Session own, Script script, int index) throws IOException {
-        var impossible = new ArrayList<List<Integer>>();
-        for (List<Integer> order : orders(turns(script))) {
-            if (impossible.stream().noneMatch(start -> start.equals(order.subList(0, start.size())))) {
+        var impossible = new ArrayList<String>();
+        for (String order : orders(turns(script))) {
+            if (impossible.stream().noneMatch(order::startsWith)) {
                 Race race = start(own, script, index);
-                int played = race.play(order);
-                if (played < order.size()) {
-                    impossible.add(order.subList(0, played + 1));
-                }
-                boolean serial = switches(order) <= 1;
+                impossible.add(race.play(order));
                 Optional<Finding> failure =
-                        verdict(race, index, serial ? order.stream().limit(1).toList() : List.of(0, 1), true);
+                        verdict(race, index, stretches(order) == 2 ? order.substring(0, 1) : "AB", true);
                 if (failure.isPresent()) {
                     return failure;
                 }
             }
         }
         for (String held : exercise.settings().held()) {
-            for (List<Integer> order : List.of(List.of(0, 1), List.of(1, 0))) {
+            for (String order : List.of("AB", "BA")) {
                 Race race = start(own, script, index);
                 race.playBehind(held, order);
-                Optional<Finding> failure = verdict(race, index, List.of(0, 1), false);
+                Optional<Finding> failure = verdict(race, index, "AB", false);
                 if (failure.isPresent()) {
                     return failure;
                 }
@@ -152,21 +152,23 @@ final class RaceTrial implements Trial {
         return Optional.empty();
     }
 
-    /// Every interleaving, those with the fewest switches first, because they're the easiest to follow.
-    static List<List<Integer>> orders(int turns) {
-        return IntStream.range(0, 1 << (2 * turns))
-                .filter(bits -> Integer.bitCount(bits) == turns)
-                .mapToObj(bits -> IntStream.range(0, 2 * turns)
-                        .mapToObj(turn -> (bits >> (2 * turns - 1 - turn)) & 1)
-                        .toList())
-                .sorted((a, b) -> Long.compare(switches(a), switches(b)))
-                .toList();
+    /// Every interleaving, such as `ABBA`. Those with the fewest switches come first: they're the easiest to follow.
+    private static List<String> orders(int turns) {
+        var orders = new ArrayList<String>();
+        for (int bits = 1 << (2 * turns); bits < 2 << (2 * turns); bits++) {
+            if (Integer.bitCount(bits) == turns + 1) {
+                orders.add(Integer.toBinaryString(bits)
+                        .substring(1)
+                        .replace('0', 'A')
+                        .replace('1', 'B'));
+            }
+        }
+        orders.sort(Comparator.comparingInt(RaceTrial::stretches));
+        return orders;
     }
 
-    private static long switches(List<Integer> order) {
-        return IntStream.range(1, order.size())
-                .filter(at -> !order.get(at).equals(order.get(at - 1)))
-                .count();
+    private static int stretches(String order) {
+        return order.replaceAll("(.)\\1+", "$1").length();
     }
 
     private Race start(Session own, Script script, int index) throws IOException {
@@ -179,7 +181,7 @@ final class RaceTrial implements Trial {
 
     /// @param firsts the clients that may count as the first
     /// @param alone whether no third client took part
-    private Optional<Finding> verdict(Race race, int index, List<Integer> firsts, boolean alone) throws IOException {
+    private Optional<Finding> verdict(Race race, int index, String firsts, boolean alone) throws IOException {
         WrittenCase written = exercise.cases().get(index);
         var results = new ArrayList<Exhibit>();
         String sentence;
@@ -189,12 +191,13 @@ final class RaceTrial implements Trial {
             sentence = "One client waits for the other, although they have nothing in common.";
         } else {
             Answer state = race.observe(exercise.settings().observe());
+            List<Answer> both = key.states().get(index);
             List<Answer> allowed =
-                    firsts.stream().map(key.states().get(index)::get).toList();
+                    firsts.chars().mapToObj(name -> both.get(name - 'A')).toList();
             if (allowed.stream().anyMatch(it -> state.matches(it, false))) {
                 return Optional.empty();
             }
-            sentence = firsts.size() == 1
+            sentence = firsts.length() == 1
                     ? "The result is wrong even if one client runs after the other."
                     : "In this order, the result isn't what you'd get if one client ran after the other.";
             results.addAll(state.beside(allowed.getFirst()));
@@ -203,7 +206,7 @@ final class RaceTrial implements Trial {
             }
         }
         var exhibits = new ArrayList<>(exhibits(exercise, written));
-        exhibits.add(Exhibit.listing("What happened", String.join("\n", race.log())));
+        exhibits.add(Exhibit.listing("What happened", race.log()));
         exhibits.addAll(results);
         return Optional.of(Finding.wrong(
                 index, sentence, exhibits, written.database().rows().size()));
@@ -211,15 +214,9 @@ final class RaceTrial implements Trial {
 
     /// Both clients' parameters, and the tables at the start.
     static List<Exhibit> exhibits(SqlExercise exercise, WrittenCase race) {
-        var exhibits = new ArrayList<>(List.of(Exhibit.note(
-                "A has " + words(race.database().parameters()) + ". B has " + words(race.second()) + ".")));
-        exhibits.addAll(new Database(race.database().rows(), Map.of()).exhibits(exercise.schema()));
+        var exhibits = new ArrayList<>(race.database().exhibits(exercise.schema()));
+        String first = "For A, " + exhibits.getFirst().text();
+        exhibits.set(0, Exhibit.note(first + " For B, " + Database.words(race.second()) + "."));
         return exhibits;
-    }
-
-    private static String words(Map<String, Value> parameters) {
-        return HumanFormat.list(parameters.entrySet().stream()
-                .map(it -> ":" + it.getKey() + " = " + it.getValue().shown())
-                .toList());
     }
 }

@@ -1,5 +1,7 @@
 package onsite.sql;
 
+import static onsite.sql.SqlCatalog.require;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.stream.Collectors;
 public record Schema(String sql, List<Table> tables) {
     private static final Pattern TABLE = Pattern.compile("(?ms)^CREATE TABLE (\\w+) \\(\\n(.*?)^\\);");
     private static final Pattern COLUMN =
-            Pattern.compile("\\s*([a-z]\\w*) +(\\w+(?:\\([\\d, ]+\\))?) *(.*?),? *(?:-- (.*))?");
+            Pattern.compile("\\s*([a-z]\\w*) +(\\w+(?:\\([\\d, ]+\\))?) *(.*?),? *(?:-- |$)(.*)");
     private static final Pattern PARENT = Pattern.compile("REFERENCES (\\w+)");
     private static final Pattern CHOICES = Pattern.compile(" IN \\(('.*?')\\)");
 
@@ -34,15 +36,9 @@ public record Schema(String sql, List<Table> tables) {
             return PARENT.matcher(constraints).results().findFirst().map(it -> it.group(1));
         }
 
-        /// The values of a `CHECK (… IN (…))`.
-        Optional<List<Value>> choices() {
-            return CHOICES.matcher(constraints)
-                    .results()
-                    .findFirst()
-                    .map(it -> Pattern.compile(", *")
-                            .splitAsStream(it.group(1))
-                            .map(Value::parse)
-                            .toList());
+        /// The list in its `CHECK (… IN (…))`.
+        Optional<String> choices() {
+            return CHOICES.matcher(constraints).results().findFirst().map(it -> it.group(1));
         }
     }
 
@@ -55,20 +51,18 @@ public record Schema(String sql, List<Table> tables) {
             for (String line : table.group(2).lines().toList()) {
                 Matcher column = COLUMN.matcher(line);
                 if (column.matches()) {
-                    String comment = column.group(4) == null ? "" : column.group(4);
-                    columns.add(new Column(column.group(1), column.group(2), column.group(3), comment));
+                    columns.add(new Column(column.group(1), column.group(2), column.group(3), column.group(4)));
                 } else {
                     constraints.add(line.strip().replaceFirst(",$", ""));
                 }
             }
-            if (columns.isEmpty() || !columns.getFirst().name().equals("id")) {
-                throw new IllegalArgumentException(table.group(1) + " must start with an integer column called id");
-            }
             tables.add(new Table(table.group(1), List.copyOf(columns), List.copyOf(constraints)));
+            require(
+                    tables.getLast().names().indexOf("id") == 0,
+                    table.group(1) + " must start with a column called id");
         }
-        if (tables.size() != sql.split("CREATE TABLE", -1).length - 1) {
-            throw new IllegalArgumentException("write CREATE TABLE name ( and ); and each column on a line of its own");
-        }
+        int declared = sql.split("CREATE TABLE", -1).length - 1;
+        require(tables.size() == declared, "write CREATE TABLE name ( and ); and each column on a line of its own");
         return new Schema(sql, List.copyOf(tables));
     }
 

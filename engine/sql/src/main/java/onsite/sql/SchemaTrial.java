@@ -5,7 +5,6 @@ import static onsite.sql.DatabaseGenerator.pick;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,12 @@ final class SchemaTrial implements Trial {
     /// @param refusal empty if it was accepted
     /// @param state after it
     record Effect(String refusal, String constraint, Answer state) {
+        boolean refused() {
+            return !refusal.isEmpty();
+        }
+
         boolean matches(Effect expected) {
-            return refusal.isEmpty() == expected.refusal.isEmpty() && state.matches(expected.state, false);
+            return refused() == expected.refused() && (refused() || state.matches(expected.state, false));
         }
     }
 
@@ -60,14 +63,14 @@ final class SchemaTrial implements Trial {
     }
 
     private Key generate() throws IOException {
-        List<List<Step>> all =
-                IntStream.rangeClosed(0, STORIES).mapToObj(this::draw).toList();
+        var all = new ArrayList<Story>();
         try (Session trusted = keys.trusted(false)) {
             define(trusted, keys.reference());
-            Iterator<List<Effect>> effects = play(trusted, all).iterator();
-            return new Key(
-                    all.stream().map(steps -> new Story(steps, effects.next())).toList());
+            for (int seed = 0; seed <= STORIES; seed++) {
+                all.add(expect(trusted, draw(seed)));
+            }
         }
+        return new Key(all);
     }
 
     private void define(Session session, Script script) throws IOException {
@@ -103,14 +106,27 @@ final class SchemaTrial implements Trial {
         return story;
     }
 
-    private List<List<Effect>> play(Session session, List<List<Step>> batch) throws IOException {
-        Call observe = Call.query(exercise.settings().observe());
+    /// Looking at the tables takes most of the time, so it skips that where a step is known to be refused.
+    private List<Call> job(Story story) {
+        var job = new ArrayList<Call>();
+        for (int at = 0; at < story.steps().size(); at++) {
+            boolean refused =
+                    at < story.expected().size() && story.expected().get(at).refused();
+            job.add(Call.command(story.steps().get(at).sql()));
+            job.add(refused ? Call.command("") : Call.query(exercise.settings().observe()));
+        }
+        return job;
+    }
+
+    private Story expect(Session trusted, List<Step> steps) throws IOException {
+        return new Story(
+                steps, play(trusted, List.of(new Story(steps, List.of()))).getFirst());
+    }
+
+    private List<List<Effect>> play(Session session, List<Story> batch) throws IOException {
         var all = new ArrayList<List<Effect>>();
-        for (List<Outcome> outcomes : session.runAll(batch.stream()
-                .map(story -> story.stream()
-                        .flatMap(step -> List.of(Call.command(step.sql()), observe).stream())
-                        .toList())
-                .toList())) {
+        for (List<Outcome> outcomes :
+                session.runAll(batch.stream().map(this::job).toList())) {
             var effects = new ArrayList<Effect>();
             for (int at = 0; at < outcomes.size(); at += 2) {
                 Outcome step = outcomes.get(at);
@@ -136,8 +152,7 @@ final class SchemaTrial implements Trial {
         define(own, script);
         for (int start = 0; start < count && starts.isEmpty(); start += BATCH) {
             List<Story> batch = stories.subList(start, Math.min(count, start + BATCH));
-            List<List<Effect>> effects =
-                    play(own, batch.stream().map(Story::steps).toList());
+            List<List<Effect>> effects = play(own, batch);
             for (int at = 0; at < batch.size(); at++) {
                 compare(batch.get(at), effects.get(at), start + at).ifPresent(starts::add);
             }
@@ -164,19 +179,21 @@ final class SchemaTrial implements Trial {
         Effect expected = story.expected().get(last);
         Effect actual = effects.get(last);
         String listing = IntStream.rangeClosed(0, last)
-                .mapToObj(at -> story.steps().get(at).sql() + ";"
-                        + (effects.get(at).refusal().isEmpty() ? "" : " -- refused"))
+                .mapToObj(at ->
+                        story.steps().get(at).sql() + ";" + (effects.get(at).refused() ? " -- refused" : ""))
                 .collect(Collectors.joining("\n"));
         var exhibits = new ArrayList<>(List.of(Exhibit.listing("Statements", listing), Exhibit.script(listing + "\n")));
         String which = last == 0 ? "this statement" : "the last statement";
         String sentence;
-        if (actual.refusal().isEmpty() == expected.refusal().isEmpty()) {
+        if (actual.refused() == expected.refused()) {
             sentence = "After " + which + ", your tables hold the wrong rows.";
             exhibits.addAll(actual.state().beside(expected.state()));
-        } else if (expected.refusal().isEmpty()) {
+        } else if (actual.refused()) {
             sentence = "Your schema refuses " + which + ", although it breaks no rule: " + actual.refusal() + ".";
         } else {
-            String usual = "It should refuse it: " + expected.refusal() + ".";
+            String usual = expected.refusal().startsWith("null value")
+                    ? "A required value is NULL."
+                    : "Ours refuses it: " + expected.refusal() + ".";
             Map<String, String> rules = exercise.settings().rules();
             sentence = "Your schema allows " + which + ". " + rules.getOrDefault(expected.constraint(), usual);
         }
@@ -188,8 +205,8 @@ final class SchemaTrial implements Trial {
         try (Session trusted = keys.trusted(false)) {
             define(trusted, keys.reference());
             var shrinker = new Shrinker<List<Step>>(this::smaller, this::weight, steps -> {
-                var story = new Story(steps, play(trusted, List.of(steps)).getFirst());
-                return compare(story, play(own, List.of(steps)).getFirst(), found.passed());
+                Story story = expect(trusted, steps);
+                return compare(story, play(own, List.of(story)).getFirst(), found.passed());
             });
             Finding shrunk = failures.getOrDefault(shrinker.smallest(starts), found);
             return Finding.wrong(found.passed(), shrunk.sentence(), shrunk.exhibits(), shrunk.size());

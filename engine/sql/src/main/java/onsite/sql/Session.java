@@ -1,6 +1,5 @@
 package onsite.sql;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,13 +21,8 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
 
     private static final Pattern POSITION = Pattern.compile("(?m) at character (\\d{1,9})$");
 
-    /// A statement for [#run].
+    /// A statement for [#run]. `judge.sql` reads it as JSON.
     record Call(String sql, boolean returnsRows) {
-        @JsonValue
-        String json() {
-            return (returnsRows ? "?" : "!") + sql;
-        }
-
         static Call query(String sql) {
             return new Call(sql, true);
         }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
@@ -69,15 +71,16 @@ public final class SqlCatalog {
         List<Equivalent> equivalent = folder.has("mutants.yaml")
                 ? new YamlBinder(reader::mistake).readList(reader.text("mutants.yaml"), Equivalent.class)
                 : List.of();
+        SortedMap<String, String> submissions = submissions(folder.folder("submissions"));
         var exercise = new SqlExercise(
                 slug,
                 settings.get(),
                 reader.text("statement.md"),
-                reader.text("editorial.md"),
+                withSolutions(reader.text("editorial.md"), submissions),
                 schema,
                 cases,
                 files,
-                submissions(folder.folder("submissions")),
+                submissions,
                 equivalent.stream().map(Equivalent::mutant).toList());
         requireComplete(exercise);
         return Optional.of(exercise);
@@ -92,6 +95,19 @@ public final class SqlCatalog {
             folder.readAll(verdict).forEach((name, text) -> submissions.put(verdict + "/" + name, text));
         }
         return submissions;
+    }
+
+    /// Puts the code of an accepted submission in place of each `solutions` block.
+    private static String withSolutions(String editorial, Map<String, String> submissions) {
+        return Pattern.compile("```solutions\\s+(\\S+)\\s+```")
+                .matcher(editorial)
+                .replaceAll(block -> {
+                    String code = submissions.getOrDefault("accepted/" + block.group(1), "");
+                    require(
+                            !code.isEmpty(),
+                            "editorial.md names " + block.group(1) + ", which isn't in submissions/accepted");
+                    return Matcher.quoteReplacement("```sql\n" + code.strip() + "\n```");
+                });
     }
 
     private static void requireComplete(SqlExercise exercise) {
@@ -129,10 +145,10 @@ public final class SqlCatalog {
         for (String name : settings.values().keySet()) {
             require(drawn.contains(name), name + " in values is neither a parameter nor a table.column");
         }
-        var _ = exercise.shownEditorial(); // refuses one that names a missing file
     }
 
-    private static void require(boolean holds, String sentence) {
+    /// @throws IllegalArgumentException with the sentence, which is for the author
+    static void require(boolean holds, String sentence) {
         if (!holds) {
             throw new IllegalArgumentException(sentence);
         }

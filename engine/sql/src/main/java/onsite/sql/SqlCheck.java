@@ -28,11 +28,10 @@ public record SqlCheck(SqlExercise exercise, ProgramRunner runner) {
         }
         if (depth == CheckDepth.PROOF) {
             mistakes.addAll(Trial.of(exercise, runner).flaws());
-            Finding starter = judge(exercise.starter());
-            if (starter.isAccepted()
-                    || (exercise.settings().kind() == SqlExercise.Kind.SPEED
-                            && starter.verdict() != Verdict.TIME_LIMIT_EXCEEDED)) {
-                mistakes.add("the starter gets " + starter.verdict().label() + ": " + starter.sentence());
+            Verdict starter = judge(exercise.starter()).verdict();
+            boolean speed = exercise.settings().kind() == SqlExercise.Kind.SPEED;
+            if (speed ? starter != Verdict.TIME_LIMIT_EXCEEDED : starter == Verdict.ACCEPTED) {
+                mistakes.add("the starter gets " + starter.label());
             }
             mistakes.addAll(survivors());
         }

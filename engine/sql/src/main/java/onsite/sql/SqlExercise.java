@@ -4,11 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -37,8 +33,6 @@ public record SqlExercise(
             "accepted", Verdict.ACCEPTED,
             "wrong_answer", Verdict.WRONG_ANSWER,
             "too_much_work", Verdict.TIME_LIMIT_EXCEEDED);
-
-    private static final Pattern SOLUTIONS = Pattern.compile("(?s)```solutions\\n(.*?)```");
 
     public enum Kind {
         QUERY,
@@ -88,8 +82,9 @@ public record SqlExercise(
 
     /// The example's parameters and tables, and the result of a query.
     public List<Exhibit> shownExample() {
+        boolean race = settings.kind() == Kind.RACE;
         var exhibits = new ArrayList<>(
-                settings.kind() == Kind.RACE
+                race
                         ? RaceTrial.exhibits(this, example())
                         : example().database().exhibits(schema));
         example().result().ifPresent(result -> exhibits.add(result.exhibit("Result")));
@@ -99,29 +94,13 @@ public record SqlExercise(
         return exhibits;
     }
 
-    /// The editorial, with the code of the accepted submissions in place of each `solutions` block that names them.
-    public String shownEditorial() {
-        return SOLUTIONS
-                .matcher(editorial)
-                .replaceAll(block -> Matcher.quoteReplacement(block.group(1)
-                        .lines()
-                        .map(name -> "```sql\n" + accepted(name.strip()).strip() + "\n```")
-                        .collect(Collectors.joining("\n\n"))));
-    }
-
-    private String accepted(String name) {
-        return Optional.ofNullable(submissions.get("accepted/" + name))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "editorial.md names " + name + ", which isn't in submissions/accepted"));
-    }
-
     public String reference() {
         return submissions.getOrDefault(REFERENCE, "");
     }
 
     public String starter() {
-        return Optional.ofNullable(files.get("starter.sql"))
-                .orElseGet(() -> "SELECT *\nFROM " + schema.tables().getFirst().name() + ";\n");
+        return files.getOrDefault(
+                "starter.sql", "SELECT *\nFROM " + schema.names().replaceFirst(",.*", "") + ";\n");
     }
 
     /// Empty if there's no such file.

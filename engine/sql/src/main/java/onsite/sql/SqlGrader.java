@@ -45,7 +45,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
         ProgramRunner runner = workshop.get();
         if (runner.toolchain(Language.SQL).isPresent()) {
             runner.postgres().prepare(recipe());
-            Thread.ofVirtual().start(() -> {
+            Thread.ofPlatform().daemon().name("preparing-sql").start(() -> {
                 try {
                     var _ = Trial.of(exercise, runner);
                 } catch (IOException _) {

@@ -124,8 +124,13 @@ record Statement(List<Token> tokens) {
         return outline().matches("(?s)(" + regex + ")( .*)?");
     }
 
+    /// Its first word, in lower case.
+    String verb() {
+        return tokens.getFirst().text().toLowerCase(Locale.ROOT);
+    }
+
     boolean isQuery() {
-        return READS.contains(tokens.getFirst().text().toLowerCase(Locale.ROOT)) && !writes();
+        return READS.contains(verb()) && !writes();
     }
 
     private boolean writes() {

@@ -1,20 +1,15 @@
 package onsite.sql;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /// One cell of a table or an answer.
 ///
 /// @param sql its literal, such as `NULL`, `7` or `'Ann'`
-public record Value(@JsonValue String sql) {
+public record Value(String sql) {
     static final Value NULL = new Value("NULL");
 
     private static final Pattern BARE = Pattern.compile("NULL|true|false|-?\\d+(\\.\\d+)?");
-
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    public Value {}
 
     /// Reads an author's spelling, which needs quotes only for text that looks like something else.
     static Value parse(String written) {
@@ -28,7 +23,7 @@ public record Value(@JsonValue String sql) {
         return new Value("'" + text.replace("'", "''") + "'");
     }
 
-    static Value number(long number) {
+    static Value of(long number) {
         return new Value(Long.toString(number));
     }
 
@@ -41,5 +36,9 @@ public record Value(@JsonValue String sql) {
     /// How far it is from the first of these values, which is the most ordinary.
     int strangeness(List<Value> values) {
         return values.contains(this) ? values.indexOf(this) : values.size();
+    }
+
+    long number() {
+        return Long.parseLong(sql);
     }
 }

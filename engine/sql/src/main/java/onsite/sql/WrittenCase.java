@@ -1,5 +1,7 @@
 package onsite.sql;
 
+import static onsite.sql.SqlCatalog.require;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,7 +19,6 @@ import onsite.sql.Database.Row;
 /// @param independent whether a race's clients must not wait for each other
 public record WrittenCase(
         String title, Database database, Map<String, Value> second, Optional<Answer> result, boolean independent) {
-    private static final String RESULT = "result";
     private static final Pattern PARAMETER = Pattern.compile(":(\\w+) = (.+?)(?: \\| (.+))?");
 
     /// @throws IllegalArgumentException with a sentence for the author
@@ -39,8 +40,8 @@ public record WrittenCase(
             if (parameter.matches()) {
                 first.put(parameter.group(1), Value.parse(parameter.group(2)));
                 second.put(parameter.group(1), Value.parse(parameter.group(parameter.group(3) == null ? 2 : 3)));
-            } else if (!line.equals("independent")) {
-                throw new IllegalArgumentException("“" + line + "” is no parameter: write :name = value");
+            } else {
+                require(line.equals("independent"), "“" + line + "” is no parameter: write :name = value");
             }
         }
         var rows = new ArrayList<Row>();
@@ -49,13 +50,12 @@ public record WrittenCase(
             List<String> lines = lines(section);
             String name = lines.getFirst();
             Answer table = table(name, lines.subList(1, lines.size()));
-            if (name.equals(RESULT)) {
+            if (name.equals("result")) {
                 result = Optional.of(table);
-            } else if (table.columns().equals(schema.table(name).names())) {
-                table.rows().forEach(cells -> rows.add(new Row(name, cells)));
             } else {
-                throw new IllegalArgumentException(
-                        name + " needs the columns " + schema.table(name).names());
+                List<String> columns = schema.table(name).names();
+                require(table.columns().equals(columns), name + " needs the columns " + columns);
+                table.rows().forEach(cells -> rows.add(new Row(name, cells)));
             }
         }
         rows.sort(Comparator.comparing(row -> schema.tables().indexOf(schema.table(row.table()))));
@@ -64,29 +64,22 @@ public record WrittenCase(
     }
 
     private static List<String> lines(String text) {
-        List<String> lines =
-                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        if (lines.isEmpty()) {
-            throw new IllegalArgumentException("a heading is empty: write the case's title, or the table's name");
-        }
-        return lines;
+        require(!text.isBlank(), "a heading is empty: write the case's title, or the table's name");
+        return List.of(text.strip().split("\\s*\\n\\s*", -1));
     }
 
     private static Answer table(String name, List<String> lines) {
-        List<List<String>> cells = lines.stream()
-                .filter(line -> !line.matches("[|: -]+"))
-                .map(line -> List.of(line.replaceAll("^\\| *| *\\|$", "").split(" *\\| *", -1)))
-                .toList();
-        if (cells.isEmpty()
-                || cells.stream().anyMatch(row -> row.size() != cells.getFirst().size())) {
-            throw new IllegalArgumentException(
-                    name + " must be a table with as many cells in each row as in its header");
+        require(lines.size() >= 2, name + " needs a table, with a header and a line of dashes");
+        List<String> columns = cells(lines.getFirst());
+        var rows = new ArrayList<List<Value>>();
+        for (String line : lines.subList(2, lines.size())) {
+            require(cells(line).size() == columns.size(), line + " doesn't fit the header of " + name);
+            rows.add(cells(line).stream().map(Value::parse).toList());
         }
-        return new Answer(
-                cells.getFirst(),
-                cells.stream()
-                        .skip(1)
-                        .map(row -> row.stream().map(Value::parse).toList())
-                        .toList());
+        return new Answer(columns, rows);
+    }
+
+    private static List<String> cells(String line) {
+        return List.of(line.replaceAll("^\\| *| *\\|$", "").split(" *\\| *", -1));
     }
 }

@@ -1,8 +1,7 @@
 /// Judges SQL on a real PostgreSQL.
 ///
 /// In: an [SqlExercise] from [SqlCatalog], and a submission. Out: a judgement from [SqlGrader], whose evidence is a
-/// list
-/// of [Exhibit]s.
+/// list of [Exhibit]s.
 ///
 /// Each kind of exercise has a [Trial]. [QueryTrial] compares answers on small databases from [DatabaseGenerator], and
 /// [SpeedTrial] adds counted work on a large one. [SchemaTrial] plays stories of statements, and [RaceTrial] runs two

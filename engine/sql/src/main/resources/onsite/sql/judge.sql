@@ -13,31 +13,31 @@ ALTER ROLE candidate SET deadlock_timeout = '20ms';
 ALTER ROLE candidate SET statement_timeout = '5s';
 REVOKE EXECUTE ON FUNCTION pg_sleep, set_config FROM PUBLIC;
 
--- Takes {"keep": false, "jobs": [[statement, …], …]}, and returns a list of outcomes for each job. A statement starts
--- with ? if it returns rows, and otherwise with !. One that fails doesn't stop its job. Each job is undone unless "keep" is set.
+-- Takes {"keep": false, "jobs": [[{"sql": …, "returnsRows": …}, …], …]}, and returns a list of outcomes for each job.
+-- A statement that fails doesn't stop its job. Each job is undone unless "keep" is set.
 CREATE FUNCTION judge.run(request text) RETURNS text SECURITY DEFINER LANGUAGE plpgsql AS $$
 DECLARE
   keep CONSTANT boolean := request::json ->> 'keep';
-  job json; statement text; r record; changed bigint; hint text; broken text; bytes bigint;
+  job json; statement text; returns_rows boolean; r record; changed bigint; hint text; broken text; bytes bigint;
   rows text[]; outcomes text[]; jobs text[] := '{}';
 BEGIN
   FOR job IN SELECT json_array_elements(request::json -> 'jobs') LOOP
     outcomes := '{}';
     BEGIN
       SET CONSTRAINTS ALL IMMEDIATE;
-      FOR statement IN SELECT json_array_elements_text(job) LOOP
+      FOR statement, returns_rows IN SELECT * FROM json_to_recordset(job) AS call(sql text, "returnsRows" boolean) LOOP
         BEGIN
-          IF left(statement, 1) = '?' THEN
+          IF returns_rows THEN
             rows := '{}';
             bytes := 0;
-            FOR r IN EXECUTE substr(statement, 2) LOOP
+            FOR r IN EXECUTE statement LOOP
               rows := rows || to_json(r)::text;
               bytes := bytes + octet_length(rows[cardinality(rows)]);
               IF bytes > 200000 THEN RAISE 'it returns far too much' USING ERRCODE = 'program_limit_exceeded'; END IF;
             END LOOP;
             outcomes := outcomes || ('{"rows":' || to_json('[' || array_to_string(rows, ',') || ']') || '}');
           ELSE
-            EXECUTE substr(statement, 2);
+            EXECUTE statement;
             GET DIAGNOSTICS changed = ROW_COUNT;
             outcomes := outcomes || ('{"changed":' || changed || '}');
           END IF;
@@ -89,9 +89,12 @@ DECLARE
   client CONSTANT text := left(request, 1);
   outcome text := 'done';
   results int;
+  began CONSTANT timestamptz := clock_timestamp();
 BEGIN
   IF length(request) > 1 THEN PERFORM judge.dblink_send_query(client, substr(request, 2)); END IF;
   WHILE judge.dblink_is_busy(client) = 1 LOOP
+    -- Most statements end sooner than the inspector could answer.
+    CONTINUE WHEN length(request) > 1 AND clock_timestamp() < began + interval '1 ms';
     IF judge.inspect(format('SELECT cardinality(pg_blocking_pids(%s))', current_setting('client.' || client))) <> '0' THEN
       RETURN 'waiting';
     END IF;

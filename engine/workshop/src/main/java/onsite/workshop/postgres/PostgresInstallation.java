@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.workshop.language.Jars;
@@ -65,31 +66,33 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
     /// Describes a process that runs on a copy of a template.
     SandboxSpec start(String templateSql, boolean server) throws IOException {
         Path template = template(templateSql);
-        Path copy = program("cp");
         Map<String, String> environment =
-                Map.of("COPY", copy.toString(), "TEMPLATE", template.toString(), "SCRATCH", "/tmp");
+                Map.of("COPY", program("cp").toString(), "TEMPLATE", template.toString(), "SCRATCH", "/tmp");
         List<String> command = List.of(SHELL, "-c", START, "sh", home() + "/bin", server ? "server" : "single");
-        return spec(command, List.of(copy), List.of(template), Optional.empty(), environment);
+        return spec(command, environment, template, false);
     }
 
-    private SandboxSpec spec(
-            List<String> command,
-            List<Path> tools,
-            List<Path> folders,
-            Optional<Path> writable,
-            Map<String, String> environment) {
-        var programs = new ArrayList<>(tools);
-        programs.add(Path.of(SHELL));
-        var mounts = new ArrayList<Mount>();
-        Stream.concat(programs.stream(), folders.stream()).map(Mount::same).forEach(mounts::add);
-        programs.addAll(List.of(home().resolve("bin/postgres"), home().resolve("bin/initdb")));
-        libraries.mounts(programs).stream()
-                .filter(mount -> !mount.source().normalize().startsWith(home()))
+    /// @param data the template, or else the folder in which it's created
+    private SandboxSpec spec(List<String> command, Map<String, String> environment, Path data, boolean writes)
+            throws IOException {
+        List<Path> programs = List.of(Path.of(SHELL), program("cp"), home().resolve("bin/postgres"));
+        var mounts = new ArrayList<>(libraries.mounts(programs));
+        mounts.removeIf(mount -> mount.source().normalize().startsWith(home()));
+        Stream.of(programs.get(0), programs.get(1), home(), data)
+                .map(Mount::same)
                 .forEach(mounts::add);
-        mounts.add(Mount.same(home()));
+        Optional<Path> writable = Optional.of(data).filter(_ -> writes);
         return new SandboxSpec(
-                        command, mounts, writable, environment, MEMORY_BYTES, PROCESSES, DISK_BYTES / 2, DISK_BYTES)
-                .forDatabase();
+                command,
+                mounts,
+                writable,
+                environment,
+                MEMORY_BYTES,
+                PROCESSES,
+                DISK_BYTES / 2,
+                DISK_BYTES,
+                false,
+                true);
     }
 
     private Path template(String sql) throws IOException {
@@ -107,21 +110,18 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
     /// @param parts folders inside whose damage makes it start over
     private static void once(Path folder, Filler filler, String... parts) throws IOException {
         Path marker = folder.resolveSibling(folder.getFileName() + ".ready");
-        CacheFile.makeOnce(
-                marker,
-                () -> {
-                    BuildFolder.delete(folder);
-                    filler.fill(Files.createDirectories(folder));
-                    try (Stream<Path> files = Files.walk(folder)) {
-                        for (Path file :
-                                files.filter(it -> !Files.isSymbolicLink(it)).toList()) {
-                            String mode = Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--";
-                            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
-                        }
-                    }
-                    CacheFile.write(marker, new byte[0]);
-                },
-                Stream.of(parts).map(folder::resolve).toArray(Path[]::new));
+        CacheFile.Maker<IOException> maker = () -> {
+            BuildFolder.delete(folder);
+            filler.fill(Files.createDirectories(folder));
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(it -> !Files.isSymbolicLink(it)).toList()) {
+                    String mode = Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--";
+                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+                }
+            }
+            CacheFile.write(marker, new byte[0]);
+        };
+        CacheFile.makeOnce(marker, maker, Stream.of(parts).map(folder::resolve).toArray(Path[]::new));
     }
 
     private void unpack(Path folder) throws IOException {
@@ -133,51 +133,34 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
                 OutputStream out = tar.getOutputStream()) {
             in.transferTo(out);
         } finally {
-            requireSuccess(
-                    "unpacked",
-                    tar.getInputStream().readAllBytes(),
-                    tar.onExit().join());
+            await(tar.getInputStream(), tar.onExit());
         }
     }
 
     /// No candidate's SQL runs here. Root still needs the sandbox, to become somebody else.
     private void create(Path folder, String sql) throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(ROOT ? "rwxrwxrwx" : "rwx------"));
-        List<String> lines = List.of(
-                "ALTER DATABASE template0 IS_TEMPLATE false",
-                "DROP DATABASE template0",
-                "DROP DATABASE postgres",
-                PostgresProcess.oneLine(sql),
-                "VACUUM FREEZE\n");
-        CacheFile.write(folder.resolve("setup.sql"), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+        CacheFile.write(
+                folder.resolve("setup.sql"), (PostgresProcess.oneLine(sql) + "\n").getBytes(StandardCharsets.UTF_8));
         List<String> command = List.of(SHELL, "-c", CREATE, "sh", home() + "/bin", folder.toString());
         Map<String, String> environment = Map.of("SETTINGS", SETTINGS);
         if (ROOT) {
-            SandboxSpec spec = spec(command, List.of(), List.of(), Optional.of(folder), environment);
-            try (SandboxedProcess process = sandbox.start(spec)) {
-                requireSuccess(
-                        "set up",
-                        process.output().readAllBytes(),
-                        process.onExit().join());
+            try (SandboxedProcess process = sandbox.start(spec(command, environment, folder, true))) {
+                await(process.output(), process.onExit());
             }
         } else {
             var builder = new ProcessBuilder(command).directory(folder.toFile());
             builder.environment().clear();
             builder.environment().putAll(environment);
             Process process = builder.start();
-            requireSuccess(
-                    "set up",
-                    process.getInputStream().readAllBytes(),
-                    process.onExit().join());
+            await(process.getInputStream(), process.onExit());
         }
     }
 
-    private static void requireSuccess(String done, byte[] output, Process ended) throws IOException {
-        if (ended.exitValue() != 0) {
-            List<String> lines =
-                    new String(output, StandardCharsets.UTF_8).strip().lines().toList();
-            throw new IOException("PostgreSQL can't be " + done + ": "
-                    + String.join(" ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
+    private static void await(InputStream output, CompletableFuture<Process> exit) throws IOException {
+        String said = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+        if (exit.join().exitValue() != 0) {
+            throw new IOException("PostgreSQL can't be set up: " + said.substring(Math.max(0, said.length() - 300)));
         }
     }
 

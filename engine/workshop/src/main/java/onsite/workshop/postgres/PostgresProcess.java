@@ -196,6 +196,6 @@ public final class PostgresProcess implements AutoCloseable {
     /// Ends it in the background.
     @Override
     public void close() {
-        Thread.ofVirtual().start(this::end);
+        Thread.ofPlatform().daemon().name("ending-postgres").start(this::end);
     }
 }

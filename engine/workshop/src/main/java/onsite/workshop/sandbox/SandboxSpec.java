@@ -84,20 +84,6 @@ public record SandboxSpec(
                 database);
     }
 
-    public SandboxSpec forDatabase() {
-        return new SandboxSpec(
-                command,
-                mounts,
-                writable,
-                environment,
-                memoryBytes,
-                processes,
-                fileBytes,
-                scratchBytes,
-                outputApart,
-                true);
-    }
-
     /// The shell commands that limit core dumps, open files and the size of a file.
     String rlimits() {
         return "ulimit -c 0; ulimit -n 256; ulimit -f " + fileBytes / 512 + "; ";

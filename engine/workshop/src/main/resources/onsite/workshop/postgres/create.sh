@@ -5,4 +5,6 @@ set -e
 "$1/initdb" -D "$2/data" -U judge -E UTF8 --no-locale --no-sync --wal-segsize=1
 printf %s "$SETTINGS" >"$2/data/postgresql.conf"
 echo 'host all candidate 127.0.0.1/32 trust' >"$2/data/pg_hba.conf"
-exec "$1/postgres" --single -c exit_on_error=on -D "$2/data" template1 <"$2/setup.sql"
+read -r setup <"$2/setup.sql"
+printf '%s\n' 'ALTER DATABASE template0 IS_TEMPLATE false' 'DROP DATABASE template0' 'DROP DATABASE postgres' "$setup" 'VACUUM FREEZE' |
+    "$1/postgres" --single -c exit_on_error=on -D "$2/data" template1
