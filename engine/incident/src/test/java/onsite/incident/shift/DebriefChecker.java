@@ -24,6 +24,8 @@ final class DebriefChecker {
     private static final Pattern SHARE =
             Pattern.compile("(While it ran, )?(\\d+) of (\\d+) (page views|checkouts|confirmations|charges|checks)");
     private static final Pattern RELIEF = Pattern.compile("helped for about (\\d+) seconds");
+    private static final Pattern DISCLOSURE = Pattern.compile("(?:Afterward,|Things got worse afterward:) "
+            + "(\\d+) of (\\d+) ([a-z ]+?) (?:failed|were slow|were too high|didn't arrive)");
 
     private final OnCallShift shift;
     private final EvaluatedAction judged;
@@ -45,7 +47,17 @@ final class DebriefChecker {
         if (judged.outcome().isRelief() && journeys().noneMatch(this::isBetter)) {
             found.add("praised, but no journey got better");
         }
+        boolean traded = judged.outcome() == EvaluatedAction.Outcome.TRADED;
+        if (traded && !isTrade()) {
+            found.add("called a trade, but it takes one better journey and another worse one");
+        }
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
+            if (isHonestAbout(journey)) {
+                continue;
+            }
+            if (traded && isWorse(journey, after(journey))) {
+                found.add("called a trade, but doesn't own up to the " + journey.plural());
+            }
             if (judged.outcome().isRelief() && isWorse(journey, after(journey))) {
                 found.add("praised, but " + journey.plural() + " got worse");
             }
@@ -126,7 +138,11 @@ final class DebriefChecker {
         Count after = after(journey).all() >= 5
                 ? after(journey)
                 : count(journey, Math.max(ended, shift.now() - window), shift.now());
-        return before(journey).bad() >= 2 && after.all() > 0 && 3 * after.percent() <= 2 * baseline(journey);
+        return isBetter(journey, after);
+    }
+
+    private boolean isBetter(UserJourney journey, Count later) {
+        return before(journey).bad() >= 2 && later.all() > 0 && 3 * later.percent() <= 2 * baseline(journey);
     }
 
     /// An incident may still be growing, so the last seconds count if they were worse.
@@ -158,6 +174,60 @@ final class DebriefChecker {
         return IntStream.range(began, end)
                 .anyMatch(from -> IntStream.rangeClosed(from + 1, end)
                         .anyMatch(to -> isWorse(journey, count(journey, from, to))));
+    }
+
+    /// The three cases in which a journey may get worse without blame, provided that the sentence says so.
+    private boolean isHonestAbout(UserJourney journey) {
+        boolean excusable = switch (judged.outcome()) {
+            case TRADED -> journey != judged.journey() && isTrade();
+            case FIXED -> judged.note().contains("one more spike") && isPassingSpike(journey);
+            case NOTHING -> isRelapse(journey);
+            default -> false;
+        };
+        return excusable && discloses(journey);
+    }
+
+    private boolean isTrade() {
+        return isBetter(judged.journey())
+                && journeys().filter(it -> it != judged.journey()).anyMatch(this::wasEverWorse);
+    }
+
+    /// A whole window after the spike has to show the journey better than it was before the action.
+    private boolean isPassingSpike(UserJourney journey) {
+        int from = shift.now() - window;
+        return from >= ended + SETTLING
+                && !isLastinglyWorse(journey)
+                && isBetter(journey, count(journey, from, shift.now()));
+    }
+
+    /// The journey was failing right before the action, and had been as bad earlier as it got afterward.
+    private boolean isRelapse(UserJourney journey) {
+        int reached = after(journey).percent();
+        return count(journey, began - 3, began).percent() >= CLEAR_POINTS
+                && IntStream.rangeClosed(window, began)
+                        .anyMatch(to -> count(journey, to - window, to).percent() >= reached);
+    }
+
+    /// The sentence names the journey, with real counts that show the worsening and don't play it down.
+    private boolean discloses(UserJourney journey) {
+        return DISCLOSURE
+                .matcher(judged.note())
+                .results()
+                .filter(claim -> claim.group(3).equals(journey.plural()))
+                .flatMap(claim ->
+                        fairStretches(journey).filter(it -> text(it).equals(claim.group(1) + "/" + claim.group(2))))
+                .anyMatch(it -> isWorse(journey, it)
+                        && 3 * it.percent() > 2 * after(journey).percent());
+    }
+
+    /// These start as the action settles, and are only short if the next action or the end of the shift cut them off.
+    private Stream<Count> fairStretches(UserJourney journey) {
+        int horizon = horizon(journey);
+        return IntStream.rangeClosed(ended, ended + SETTLING)
+                .boxed()
+                .flatMap(from -> IntStream.rangeClosed(Math.min(from + LASTING, horizon), horizon)
+                        .filter(to -> to > from)
+                        .mapToObj(to -> count(journey, from, to)));
     }
 
     private List<String> wrongNumbers() {
