@@ -15,6 +15,7 @@ steps:
   record a transfer: INSERT INTO transfers (request_key, sender_id, receiver_id, currency, cents) VALUES (:key, :sender, :receiver, :currency, :cents)
   set a balance: UPDATE accounts SET balance_cents = :balance WHERE id = :account
   change a currency: UPDATE accounts SET currency = :new_currency WHERE id = :account
+  change two currencies: UPDATE accounts SET currency = :new_currency WHERE id IN (:sender, :receiver)
   close an account: DELETE FROM accounts WHERE id = :account
   open two accounts and transfer: WITH opened AS (INSERT INTO accounts (id, currency, balance_cents) VALUES (2000000000, :new_currency, 0), (2000000001, :new_currency, 0)) INSERT INTO transfers (request_key, sender_id, receiver_id, currency, cents) VALUES (:key, 2000000000, 2000000001, :new_currency, :cents)
 values:
