@@ -10,5 +10,5 @@ values:
   order_items.unit_cents: [1000, 499, 0, 250]
 hints:
   - One unit sold for 1,000 cents, and nine sold for 500 each. What did the average unit cost?
-  - "`AVG` gives every row the same weight, but the rows stand for different numbers of units."
+  - "`AVG` gives every row the same weight, but some rows represent more units than others."
   - Divide total revenue by total units. Cast to `numeric` before you divide, and keep unsold products with a `LEFT JOIN`.

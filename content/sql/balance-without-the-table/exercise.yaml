@@ -21,4 +21,4 @@ calls:
 hints:
   - Index the columns in `WHERE`, and run the samples. Why does the query still touch so many pages?
   - An index entry points to a row in the table. Which column does the query still need from there?
-  - Put every column that the query reads into the index, and look for `Index Only Scan` in the plan.
+  - Put every column the query reads in the index, and look for `Index Only Scan` in the plan.

@@ -10,6 +10,6 @@ values:
   orders.customer_id: [1, 2, 3]
   orders.status: [paid, shipped, cancelled, shipped, paid]
 hints:
-  - Pick a customer and a category, and list the products from it that they bought. How can you tell that the list is complete?
+  - Pick a customer and a category, and list the products they bought in that category. How can you tell that the list is complete?
   - Compare two counts. What if someone bought the same product twice?
   - Group by customer and category, and compare `COUNT(DISTINCT product_id)` with the number of products in the category.

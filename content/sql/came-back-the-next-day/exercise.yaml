@@ -11,4 +11,4 @@ values:
 hints:
   - Start with one row per user and the date of their first login.
   - A user logs in three times on the next day. How many rows does a join give you?
-  - Reduce the logins to distinct users and dates before you join, or count distinct users afterward.
+  - Reduce the logins to one row per user and date before you join, or count distinct users afterward.

@@ -9,6 +9,6 @@ values:
   categories.name: [Home, Kitchen, Knives, Garden]
 hints:
   - One join finds the children, and two find the grandchildren. How many do you need?
-  - Build all pairs of a category and something at or below it. Start by pairing each category with itself.
-  - "`WITH RECURSIVE` repeats a step until it finds no new rows. Keep the starting category's ID, and step from the other one to its children."
+  - Pair each category with every category at or below it. Start by pairing it with itself.
+  - "`WITH RECURSIVE` repeats a step until it finds no new rows. In each pair, keep the starting category, and replace the other one with each of its children."
   - Left join the products to those pairs, and check what each count sees after that join.

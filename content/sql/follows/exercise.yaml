@@ -29,4 +29,4 @@ rules:
 hints:
   - Write one constraint for each rule. What identifies a row of this table?
   - A key can have two columns, and a `CHECK` can compare two columns of the same row.
-  - By default, a foreign key refuses to delete a row that others refer to. `ON DELETE CASCADE` deletes them, too.
+  - By default, you can't delete a row that a foreign key refers to. `ON DELETE CASCADE` deletes the referencing rows along with it.

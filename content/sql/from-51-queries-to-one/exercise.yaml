@@ -16,6 +16,6 @@ calls:
   a page of 50 posts: [50]
   a page of 5 posts: [5]
 hints:
-  - A `LIMIT` counts rows. After the join, what does one row stand for?
+  - A `LIMIT` counts rows. After the join, what does one row represent?
   - Pick the posts first, in a subquery. Then look up only their comments.
   - Each of the two steps needs an index. One supplies the order of the posts, and the other finds a post's comments.

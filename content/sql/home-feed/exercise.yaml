@@ -23,7 +23,7 @@ calls:
   a reader who follows both kinds: [51, 10]
   a reader who follows nobody: [500, 20]
 hints:
-  - The page has 20 posts. At most how many of them can come from one author?
-  - Walking through all posts from the newest is fast for some readers. For which ones is it slow?
-  - Take the newest `:page_size` posts of each followed author, then the newest of those.
+  - The page has 20 posts. What's the most that can come from one author?
+  - Scanning all posts, newest first, is fast for some readers. Who is it slow for?
+  - Take the newest `:page_size` posts from each followed author, then the newest of those.
   - A `LATERAL` subquery runs once for each row on its left, and it can have its own `ORDER BY` and `LIMIT`.

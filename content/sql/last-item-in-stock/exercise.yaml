@@ -17,4 +17,4 @@ hints:
   - Submit the starter, and read what happened. What does B see while A hasn't committed?
   - A transaction alone doesn't help. Both clients can still read the same stock.
   - Make the second buyer wait before they look at the stock.
-  - "`SELECT … FOR UPDATE` locks a row until you commit. So does an `UPDATE`, and `RETURNING` tells you whether it found one."
+  - "`SELECT … FOR UPDATE` locks a row until you commit. So does an `UPDATE`, and its `RETURNING` clause tells you whether it changed a row."

@@ -12,4 +12,4 @@ hints:
   - First reduce the logins to one row per user and date.
   - Write March 1, 2, 3, 7 and 8 next to their row numbers. What stays the same within a streak?
   - The date minus its row number is constant within a streak. Group by the user and that value. This technique is called gaps and islands.
-  - Then keep one streak per user, sorted by length and start date.
+  - Then sort each user's streaks by length and start date, and keep one.

@@ -12,4 +12,4 @@ hints:
   - Work out the median of 100, 100, 100 and 900, and then of 100 and 201.
   - Number each account's payments by amount, and put the account's count on every row.
   - With n payments, the middle positions are `(n + 1) / 2` and `(n + 2) / 2` in integer division. They're equal when n is odd.
-  - Average the middle rows. Equal amounts need different numbers, so use `ROW_NUMBER`.
+  - Average the middle rows. Equal amounts need different row numbers, so use `ROW_NUMBER`.

@@ -18,5 +18,5 @@ values:
 hints:
   - Start with one row per order. What does an order with three items look like after a join?
   - Total each order in a subquery, and filter the month there. Then join the customers to it.
-  - A customer without orders needs an outer join, and a sum of nothing is NULL.
+  - A customer without orders needs an outer join, and the sum of no rows is NULL.
   - "`RANK()` leaves a gap after a tie, and can sort by an aggregate."

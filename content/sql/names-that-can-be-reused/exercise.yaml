@@ -29,5 +29,5 @@ rules:
   one_active_name: Two active users of a team can't have the same name.
 hints:
   - Which rows compete for a name, and which don't?
-  - If you add `deleted_at` to a unique key, what does it hold for two active users? Are those values equal?
+  - If you add `deleted_at` to a unique key, what's its value for two active users? Are those values equal?
   - A unique index can have a `WHERE`. It then ignores all other rows.

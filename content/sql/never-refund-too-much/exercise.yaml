@@ -14,5 +14,5 @@ observe: |
 hints:
   - Submit the starter, and read what happened. Which refunds does each client add up?
   - You can't lock a refund that doesn't exist yet. Which row do both clients have in common?
-  - Under `READ COMMITTED`, a statement sees what was committed before it began, even if it then waits for a lock.
+  - Under `READ COMMITTED`, a plain read sees only what was committed before its statement began, even if that statement waits for a lock.
   - Lock the payment in one statement, and add up its refunds in the next. Or use `SERIALIZABLE`.

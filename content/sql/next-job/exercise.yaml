@@ -16,5 +16,5 @@ calls:
   a time when no job is due: [2024-10-01 00:00]
 hints:
   - How many of the 50,000 jobs can this query ever return?
-  - An index on the state and the time makes the query fast. Which of its entries does nobody ever read?
+  - An index on the state and the time makes the query fast. Which of its entries are never read?
   - "`CREATE INDEX` can have a `WHERE`. A row that doesn't match it gets no entry."

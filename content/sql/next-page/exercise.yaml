@@ -24,7 +24,7 @@ calls:
   a rare status: [cancelled, 2030-01-01 00:00, 1, 20]
   a page of the import: [shipped, 2024-06-01 00:00, 50000, 20]
 hints:
-  - Picture the orders sorted so that every page is a run of neighbors. Which columns would you sort by?
-  - The column that you compare for equality comes first in the index. Ties in time need the ID, too.
+  - Picture the orders sorted so that each page's rows sit next to each other. Which columns would you sort by?
+  - The column that you compare for equality comes first in the index. You also need the ID to break ties.
   - Run the samples and read the plan. Is your condition an `Index Cond`, or only a `Filter`?
-  - "An `OR` can't start an index scan. Compare rows instead: `(a, b) < (x, y)`."
+  - "PostgreSQL can't turn this `OR` into a starting point for an ordered index scan. Use a row comparison instead: `(a, b) < (x, y)`."

@@ -40,7 +40,7 @@ rules:
   known_status: A booking is either confirmed or cancelled.
   no_overlap: Two confirmed bookings can't have the same room for the same night.
 hints:
-  - Write one constraint for each rule. A `CHECK` lets NULL pass, so add `NOT NULL`, too.
-  - Two stays can clash without having the same dates, so `UNIQUE` is not enough.
-  - "`daterange(check_in, check_out)` includes its start and leaves out its end."
-  - An `EXCLUDE` constraint can have a `WHERE`, so that cancelled bookings block nothing.
+  - Write one constraint for each rule. A `CHECK` lets NULL through, so add `NOT NULL`, too.
+  - Two stays can clash without having the same dates, so a plain `UNIQUE` isn't enough.
+  - "`daterange(check_in, check_out)` includes its start and excludes its end."
+  - An `EXCLUDE` constraint can have a `WHERE`, so that cancelled bookings don't block the room.

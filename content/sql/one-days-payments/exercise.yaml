@@ -19,4 +19,4 @@ calls:
 hints:
   - Add an index on `created_at`, run the samples, and read the plan. Does PostgreSQL use the index to find the day?
   - That index holds times. The query compares something else.
-  - Leave the column bare, and describe the day as a range. Which end belongs to it?
+  - Leave the column bare, and describe the day as a range. Which end should the range include?

@@ -21,7 +21,7 @@ calls:
   a small account over a year: [42, 2024-01-01 00:00, 2025-01-01 00:00]
   an account without payments: [5000, 2024-01-01 00:00, 2025-01-01 00:00]
 hints:
-  - An index is a sorted list. In which order would each query's rows be neighbors?
+  - An index is a sorted list. Which sort order puts each query's rows next to each other?
   - Which columns do all three queries compare for equality? Which one has a range?
   - A query can use the first columns of an index and ignore the rest.
   - Put the equality columns first and the time last. Then the latest payment is at one end of its group.

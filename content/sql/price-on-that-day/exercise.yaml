@@ -13,6 +13,6 @@ values:
   prices.cents: [1000, 500, 1500, 0]
   products.name: [Mug, Pen, Lamp]
 hints:
-  - For one product, which rows of `prices` could apply on that day? Which of them does?
+  - For one product, which rows of `prices` could apply on that day? Which one actually applies?
   - A product whose prices all start later still needs a row. Where does the date filter go?
-  - For each product, sort the prices that start on or before `:day`, newest first, and take one. A scalar subquery without a row is NULL.
+  - For each product, sort the prices that start on or before `:day`, newest first, and take one. A scalar subquery that finds no row returns NULL.

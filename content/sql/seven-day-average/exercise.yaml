@@ -17,5 +17,5 @@ values:
 hints:
   - A day without payments needs a row, too. Where can that row come from?
   - "`generate_series(:first_day, :last_day, INTERVAL '1 day')` produces one row per day."
-  - Left join each day to the payments of its seven days. Some of those can be older than `:first_day`.
+  - Left join each day to the payments in its seven-day window. Some of those can be from before `:first_day`.
   - Divide the sum by `7.0`, because dividing two integers drops the fraction.
