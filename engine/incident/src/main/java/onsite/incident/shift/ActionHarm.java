@@ -65,11 +65,14 @@ record ActionHarm(OnCallShift shift, List<OperatorAction> actions, ActionErrorRa
                 .collect(Collectors.joining());
     }
 
-    /// Describes how the alert's journey got worse after an action, without blaming it: the fault may have grown.
+    /// Gives the numbers if the alert's journey was worse after an action, without blaming it: the fault may have
+    /// grown.
+    /// An intermittent fault comes back anyway.
     String decline(int index) {
+        int before = rates.worstBefore(index, shift.watched()).percent();
         return rates.after(index, shift.watched())
-                .filter(after -> isWorse(index, after))
-                .map(after -> " Things got worse afterward: " + DebriefPhrases.share(shift.watched(), after) + ".")
+                .filter(after -> shift.drill().periodSeconds() == 0 && isWorse(before, after))
+                .map(after -> " Afterward, " + DebriefPhrases.share(shift.watched(), after) + ".")
                 .orElse("");
     }
 
@@ -78,14 +81,14 @@ record ActionHarm(OnCallShift shift, List<OperatorAction> actions, ActionErrorRa
         int from = shift.completedActions().get(index).ended() + OnCallShift.SETTLING;
         int to = Math.min(from + OnCallShift.SETTLING, rates.next(index, shift.watched()));
         CustomerImpact.Count after = shift.impact().of(shift.watched(), from, Math.max(from, to));
-        return shift.drill().periodSeconds() > 0 && isWorse(index, after)
+        return shift.drill().periodSeconds() > 0
+                        && isWorse(rates.before(index, shift.watched()).percent(), after)
                 ? " Afterward, " + DebriefPhrases.share(shift.watched(), after) + "."
                 : "";
     }
 
-    private boolean isWorse(int index, CustomerImpact.Count after) {
-        return after.bad() >= 3
-                && after.percent() >= rates.before(index, shift.watched()).percent() + WORSE_AS_EXPECTED;
+    private static boolean isWorse(int percentBefore, CustomerImpact.Count after) {
+        return after.bad() >= 3 && after.percent() >= percentBefore + WORSE_AS_EXPECTED;
     }
 
     private boolean isCauseGone(int index) {

@@ -93,7 +93,7 @@ final class CreditAndLapsesTest {
     }
 
     @Test
-    void aUselessActionsNoteSaysThatThingsGotWorse() {
+    void aUselessActionsNoteGivesTheNumbersIfThingsGotWorse() {
         ShiftEvaluation evaluation = Recording.overcharging("expensive-tea", Optional.empty())
                 .pass(20, "buy=6/2/0")
                 .act("limit 198.51.100.6", 1, NOBODY_PAYS)
@@ -101,7 +101,7 @@ final class CreditAndLapsesTest {
                 .diagnosed();
 
         assertThat(evaluation.actions().getFirst().note())
-                .isEqualTo("That didn't solve it. Things got worse afterward: 60 of 60 checkouts failed.");
+                .isEqualTo("That didn't solve it. Afterward, 60 of 60 checkouts failed.");
     }
 
     @Test

@@ -24,8 +24,8 @@ final class DebriefChecker {
     private static final Pattern SHARE =
             Pattern.compile("(While it ran, )?(\\d+) of (\\d+) (page views|checkouts|confirmations|charges|checks)");
     private static final Pattern RELIEF = Pattern.compile("helped for about (\\d+) seconds");
-    private static final Pattern DISCLOSURE = Pattern.compile("(?:Afterward,|Things got worse afterward:) "
-            + "(\\d+) of (\\d+) ([a-z ]+?) (?:failed|were slow|were too high|didn't arrive)");
+    private static final Pattern DISCLOSURE = Pattern.compile(
+            "Afterward, " + "(\\d+) of (\\d+) ([a-z ]+?) (?:failed|were slow|were too high|didn't arrive)");
 
     private final OnCallShift shift;
     private final EvaluatedAction judged;

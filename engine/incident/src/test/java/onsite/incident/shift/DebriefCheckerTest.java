@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DebriefCheckerTest {
     private static final String TRADE = "Afterward, 20 of 60 checkouts failed.";
     private static final String SPIKE = "There's one more spike. Afterward, 18 of 18 checkouts failed.";
-    private static final String RELAPSE = "Things got worse afterward: 60 of 60 checkouts failed.";
+    private static final String RELAPSE = "Afterward, 60 of 60 checkouts failed.";
 
     private static final String NO_TRADE = "called a trade, but it takes one better journey and another worse one";
     private static final String PRAISED = "praised, but checkouts got worse";
@@ -138,8 +138,8 @@ final class DebriefCheckerTest {
             strings = {
                 "That didn't solve it.",
                 "Things got worse afterward.",
-                "Things got worse afterward: 50 of 60 checkouts failed.",
-                "Things got worse afterward: 0 of 30 page views failed."
+                "Afterward, 50 of 60 checkouts failed.",
+                "Afterward, 0 of 30 page views failed."
             })
     void aRelapseHasToBeCounted(String note) {
         assertThat(objections(relapse(2), Outcome.NOTHING, note)).contains(NOT_BLAMED);
