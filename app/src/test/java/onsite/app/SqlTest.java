@@ -35,7 +35,8 @@ final class SqlTest {
 
     @Test
     void aWrongQueryShowsItsDatabaseAndSqlStaysInItsOwnExercises() throws Exception {
-        try (Server server = Server.start(ServerTest.surroundings(home, System.err), 0)) {
+        var context = ServerTest.surroundings(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
             assertThat(api.get(PAGE).body())
                     .contains("data-table=\"order_items\"", "2025-03-18 14:30", "Scratchpad")
@@ -68,7 +69,7 @@ final class SqlTest {
 
         Files.writeString(
                 folder.resolve("solution.sql"), Files.readString(SUBMISSIONS.resolve("wrong_answer/InnerJoin.sql")));
-        assertThat(run("judge", folder.toString()).out()).contains("Wrong Answer", "database of 1 row", "← missing");
+        assertThat(run("judge", folder.toString()).out()).contains("Wrong Answer", "database with 1 row", "← missing");
         assertThat(run(
                                 "judge",
                                 "--problem",

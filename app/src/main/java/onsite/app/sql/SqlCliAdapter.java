@@ -38,7 +38,7 @@ record SqlCliAdapter(SqlExercise exercise) implements CliAdapter {
                         ? it.text()
                         : it.title() + ":\n\n" + it.plain().indent(4).stripTrailing())
                 .collect(Collectors.joining("\n\n"));
-        String tables = exercise.schema().sql().indent(4) + "\nAll IDs are positive.";
+        String tables = exercise.schema().sql().indent(4) + "\nThis is PostgreSQL. All IDs are positive.";
         String task = "# %s\n\n%s\n\n## Tables\n\n%s\n\n## Example\n\n%s\n"
                 .formatted(name(), exercise.statement().strip(), tables, example);
         return new TreeMap<>(Map.of(Language.SQL.fileName(), exercise.starter(), TASK, task));

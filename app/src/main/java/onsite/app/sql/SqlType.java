@@ -3,6 +3,7 @@ package onsite.app.sql;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.context.CliAdapter;
@@ -30,7 +31,7 @@ import onsite.workshop.language.Toolchain;
 public final class SqlType implements ExerciseType<SqlExercise> {
     private static final String NAME = "SQL";
     private static final List<String> CHAPTERS = List.of(
-            "Start here",
+            "Essentials",
             "Filter and join",
             "Group",
             "Rank and compare rows",
@@ -53,13 +54,15 @@ public final class SqlType implements ExerciseType<SqlExercise> {
                         "Write queries, indexes, schemas and transactions for a real PostgreSQL.")
                 .inChapters(ExerciseInfo::group, CHAPTERS)
                 .sorted((_, _) -> 0)
-                .alsoCalled("PostgreSQL");
+                .alsoCalled("PostgreSQL", "MySQL");
     }
 
     @Override
     public Loaded<SqlExercise> read(Path content) {
         var diagnostics = new Diagnostics();
-        return new Loaded<>(SqlCatalog.read(content, diagnostics), diagnostics.all());
+        var exercises = new ArrayList<>(SqlCatalog.read(content, diagnostics));
+        exercises.sort(Comparator.comparing(it -> !it.settings().starred()));
+        return new Loaded<>(exercises, diagnostics.all());
     }
 
     @Override

@@ -15,7 +15,7 @@
     </figure>
     @endfor
   </div>
-  <p class="hint-line">All IDs are positive.</p>
+  <p class="hint-line">This is PostgreSQL, with MySQL's everyday functions added. All IDs are positive.</p>
 </section>
 @endif
 <section aria-labelledby="example-title">

@@ -23,7 +23,7 @@ final class MySqlHabits {
                 .map(line -> line.split("\t", -1))
                 .filter(habit -> contains(statement.text(), habit[0]) && contains(failed.message(), habit[1]))
                 .findFirst()
-                .map(habit -> " Unlike in MySQL, " + habit[2])
+                .map(habit -> " In PostgreSQL, " + habit[2])
                 .orElse("");
     }
 

@@ -6,7 +6,7 @@ import onsite.exercise.text.HumanFormat;
 
 /// What one statement did.
 sealed interface Outcome {
-    record Rows(@Override Answer answer) implements Outcome {}
+    record Rows(Answer answer) implements Outcome {}
 
     record Changed(long rows) implements Outcome {}
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
@@ -118,7 +119,7 @@ final class QueryTrial implements Trial {
         }
         int failed = note(example, first) ? 0 : search(own, script, 1, count, 1);
         if (failed < count) {
-            return describe(failed, failures.getOrDefault(starts.getFirst(), new Failure(example, first)), List.of());
+            return describe(own, script.query(), failed, starts.getFirst());
         }
         if (ordered && !script.query().outline().contains(" order by ")) {
             String sentence = "The rows are in the right order by luck: without ORDER BY, nothing promises it.";
@@ -171,40 +172,40 @@ final class QueryTrial implements Trial {
                 boolean fails = note(legal, run(own, script.query(), legal.database()));
                 return Optional.of(legal.database()).filter(_ -> fails);
             });
-            Database smallest = shrinker.smallest(starts);
-            Failure failure = Optional.ofNullable(failures.get(smallest)).orElseThrow();
-            boolean divides = dropsFractions(own, script.query(), failure.input());
-            return describe(found.passed(), failure, divides ? List.of(Exhibit.note(MySqlHabits.DIVISION)) : List.of());
+            return describe(own, script.query(), found.passed(), shrinker.smallest(starts));
         }
     }
 
     /// Whether MySQL's division would make it right.
     private boolean dropsFractions(Session own, Statement query, Case input) throws IOException {
-        if (!query.text().contains("/") || !own.postgres().isAlive()) {
-            return false;
-        }
-        own.apply("SET search_path = fractions, pg_catalog, " + Session.SEARCH_PATH);
-        return matches(run(own, query, input.database()), input);
+        var job = new ArrayList<>(job(query, input.database()));
+        job.add(1, Call.command("SET LOCAL search_path = fractions, pg_catalog, " + Session.SEARCH_PATH));
+        return query.text().contains("/")
+                && own.postgres().isAlive()
+                && matches(own.run(job).getLast(), input);
     }
 
-    private Finding describe(int passed, Failure failure, List<Exhibit> advice) {
-        Database database = failure.input().database();
+    private Finding describe(Session own, Statement query, int passed, Database database) throws IOException {
+        Failure failure = Objects.requireNonNull(failures.get(database));
         Answer expected = failure.input().expected();
-        var exhibits = new ArrayList<>(advice);
+        var exhibits = new ArrayList<>(
+                List.of(Exhibit.note(dropsFractions(own, query, failure.input()) ? MySqlHabits.DIVISION : "")));
         exhibits.addAll(database.exhibits(exercise.schema()));
         exhibits.add(Exhibit.script(database.script(exercise.schema())));
         int size = database.rows().size();
         String where = database.equals(cases.getFirst().database())
                 ? "the example"
-                : size == 0 ? "an empty database" : "this database of " + HumanFormat.count(size, "row");
+                : size == 0 ? "an empty database" : "a database with " + HumanFormat.count(size, "row");
         if (failure.actual() instanceof Outcome.Rows(Answer answer)) {
             exhibits.addAll(answer.beside(expected));
-            String what = answer.matches(expected, false) ? "returns the right rows in the wrong order" : "goes wrong";
-            return Finding.wrong(passed, "Your query " + what + " on " + where + ".", exhibits, size);
+            String what = answer.matches(expected, false)
+                    ? "returns the right rows in the wrong order"
+                    : "returns the wrong rows";
+            return Finding.wrong(passed, "The query " + what + " on " + where + ".", exhibits, size);
         }
         exhibits.add(expected.exhibit("Expected"));
         String error = failure.actual().failure().orElseThrow().message();
-        return Finding.wrong(passed, "Your query fails on " + where + ": " + error + ".", exhibits, size);
+        return Finding.wrong(passed, "The query fails on " + where + ": " + error + ".", exhibits, size);
     }
 
     @Override

@@ -82,8 +82,7 @@ final class RaceTrial implements Trial {
                 return failure.get();
             }
         }
-        String sentence = "Right in all %d orders that %s can run in."
-                .formatted(orders, count == 1 ? "the example" : count + " pairs of requests");
+        String sentence = "Right in all " + orders + " interleavings of two clients.";
         return Finding.of(Verdict.ACCEPTED, count, sentence, List.of());
     }
 
@@ -98,9 +97,13 @@ final class RaceTrial implements Trial {
         for (Statement statement : script.statements()) {
             boolean alone = !inside && body(script).contains(statement);
             statements.addAll(alone ? List.of(implicit("BEGIN"), statement, implicit("COMMIT")) : List.of(statement));
-            inside = statement.startsWith("begin|start") || (inside && !statement.startsWith("commit|end"));
+            inside = isInsideAfter(statement, inside);
         }
         return new Script(script.source(), statements);
+    }
+
+    private static boolean isInsideAfter(Statement statement, boolean inside) {
+        return statement.startsWith("begin|start") || (inside && !statement.startsWith("commit|end"));
     }
 
     private static Statement implicit(String word) {
@@ -115,11 +118,15 @@ final class RaceTrial implements Trial {
                 throw own.locate(script, statement, parameters, failed);
             }
         }
-        List<Statement> edges = script.statements().stream()
-                .filter(it -> it.startsWith("begin|start|commit|end"))
-                .toList();
-        if (!edges.isEmpty() && Race.opens(edges.getLast())) {
-            throw script.rejected(edges.getLast().offset(1, Map.of()), "This transaction never ends. Add COMMIT.");
+        boolean inside = false;
+        for (Statement statement : script.statements()) {
+            if (!inside && statement.startsWith("set")) {
+                throw script.rejected(statement.offset(1, Map.of()), "In PostgreSQL, this only works after BEGIN.");
+            }
+            inside = isInsideAfter(statement, inside);
+        }
+        if (inside) {
+            throw new RejectedException("The transaction never ends. Add COMMIT.");
         }
         if (turns(script) > TURNS_MAX) {
             throw new RejectedException("Use at most " + (TURNS_MAX - 1) + " statements between BEGIN and COMMIT.");

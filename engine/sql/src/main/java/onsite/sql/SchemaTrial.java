@@ -157,10 +157,11 @@ final class SchemaTrial implements Trial {
                 compare(batch.get(at), effects.get(at), start + at).ifPresent(starts::add);
             }
         }
-        String where = count == 1 ? "the example." : "the example and in " + (count - 1) + " other stories.";
+        String where = count == 1 ? "the example." : "the example and " + (count - 1) + " other tests.";
         return failures.getOrDefault(
                 starts.isEmpty() ? List.of() : starts.getFirst(),
-                Finding.of(Verdict.ACCEPTED, count, "It refuses exactly what it should in " + where, List.of()));
+                Finding.of(
+                        Verdict.ACCEPTED, count, "It allowed and refused the right statements in " + where, List.of()));
     }
 
     /// Returns the story up to its first difference, if it has one.

@@ -63,7 +63,8 @@ record Scratchpad(SqlExercise exercise, Session session) {
             }
         }
         long failed = outcomes.stream().filter(it -> it.failure().isPresent()).count();
-        String sentence = failed == 0 ? "Nothing was saved." : HumanFormat.count(failed, "statement") + " failed.";
+        String sentence =
+                failed == 0 ? "The next run starts fresh." : HumanFormat.count(failed, "statement") + " failed.";
         return Finding.of(Verdict.ACCEPTED, 1, sentence, exhibits);
     }
 }

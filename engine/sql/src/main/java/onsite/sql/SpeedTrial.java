@@ -2,8 +2,6 @@ package onsite.sql;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -121,7 +119,7 @@ final class SpeedTrial implements Trial {
             Outcome actual = outcomes.get(at);
             if (!actual.matches(key.answers().get(at), exercise.settings().ordered())) {
                 String why = actual.failure().map(it -> ": " + it.message()).orElse("");
-                String sentence = "On the large database, your query goes wrong for " + names.get(at) + why + ".";
+                String sentence = "On the large database, the query goes wrong for " + names.get(at) + why + ".";
                 return Finding.wrong(
                         count - 1,
                         sentence,
@@ -138,7 +136,7 @@ final class SpeedTrial implements Trial {
             Plan best = key.best().get(at);
             costs.add(new Cost(names.get(at), plans.get(at), 3 * best.pages() + 50, 5 * best.rows() + 200));
         }
-        Cost slowest = Collections.max(costs, Comparator.comparing(Cost::excess));
+        Cost slowest = costs.stream().filter(it -> it.excess() > 1).findFirst().orElse(costs.getFirst());
         var writes =
                 new Cost("the writes", plans.getLast(), key.best().getLast().pages() * 5 / 4, 0);
         costs.add(writes);
@@ -152,15 +150,15 @@ final class SpeedTrial implements Trial {
                 costs.stream().map(it -> it.excess() > 1 ? "too much" : "").toList()));
         Plan before = key.before().get(names.indexOf(slowest.name()));
         exhibits.add(Exhibit.listing("Before: the plan for " + slowest.name(), before.shown()));
-        exhibits.add(Exhibit.listing("After: your plan", slowest.plan().shown()));
+        exhibits.add(Exhibit.listing("After", slowest.plan().shown()));
         exhibits.addAll(remarks);
         String where = count == 1 ? " on the example" : "";
         if (slowest.excess() <= 1 && writes.excess() <= 1) {
             return Finding.of(Verdict.ACCEPTED, count, "Right" + where + ", and fast for every call.", exhibits);
         }
         String sentence = slowest.excess() > 1
-                ? "Your query is right" + where + ", but it reads too much for " + slowest.name() + "."
-                : "Your query is fast, but your indexes make writing too expensive.";
+                ? "The query is right" + where + ", but it reads too much."
+                : "The query is fast, but the indexes make writing too expensive.";
         return Finding.of(Verdict.TIME_LIMIT_EXCEEDED, count - 1, sentence, exhibits);
     }
 

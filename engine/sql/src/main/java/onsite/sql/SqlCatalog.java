@@ -32,7 +32,7 @@ public final class SqlCatalog {
     public static List<SqlExercise> read(Path content, Diagnostics diagnostics) {
         return ExerciseFolderReader.readAll(content, FOLDER, diagnostics, slug -> read(content, slug, diagnostics))
                 .stream()
-                .sorted(Comparator.comparing(exercise -> exercise.settings().order()))
+                .sorted(Comparator.comparingInt(exercise -> exercise.settings().order()))
                 .toList();
     }
 

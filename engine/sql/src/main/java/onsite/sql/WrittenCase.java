@@ -58,7 +58,7 @@ public record WrittenCase(
                 table.rows().forEach(cells -> rows.add(new Row(name, cells)));
             }
         }
-        rows.sort(Comparator.comparing(row -> schema.tables().indexOf(schema.table(row.table()))));
+        rows.sort(Comparator.comparingInt(row -> schema.tables().indexOf(schema.table(row.table()))));
         return new WrittenCase(
                 head.getFirst(), new Database(rows, first), second, result, head.contains("independent"));
     }

@@ -44,7 +44,7 @@ final class SqlGraderTest {
         Judgement judgement = judge.submit(QUERY, wrong);
 
         assertThat(story(judgement))
-                .startsWith("WA Your query goes wrong on this database of 3 rows.")
+                .startsWith("WA The query returns the wrong rows on a database with 3 rows.")
                 .contains("← missing");
         String script =
                 judgement.failure().orElseThrow().smallest().orElseThrow().input();
@@ -73,10 +73,13 @@ final class SqlGraderTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            SELECT `name` FROM customers                    | leave out the backticks
+            SELECT `name` FROM customers                    | need no backticks
             SELECT * FROM orders WHERE status = "paid"      | single quotes
-            SELECT name FROM customers LIMIT 1, 2           | LIMIT 10 OFFSET 20
+            SELECT name FROM customers LIMIT 1, 2           | LIMIT b OFFSET a
             SELECT name FROM customers                      | Return name, orders, spent_cents and place.
+            SELECT coalesce(name, "Guest") FROM customers   | single quotes
+            SELECT * FROM customers JOIN orders WHERE true  | a JOIN needs ON
+            SHOW TABLES                                     | no SHOW TABLES
             SELCT 1                                         | Syntax error
             SELECT 1; SELECT 2                              | Write one SELECT.
             DELETE FROM orders                              | Write one SELECT.
@@ -93,6 +96,7 @@ final class SqlGraderTest {
                 submission(QUERY, REFERENCE).replace("i.quantity * i.unit_cents", "i.quantity / 8 * 8 * i.unit_cents");
 
         assertThat(story(judge.submit(QUERY, source))).startsWith("WA").contains("7 / 2 is 3");
+        assertThat(story(judge.sample(QUERY, source))).contains("7 / 2 is 3");
     }
 
     @Tag("long")
@@ -108,7 +112,7 @@ final class SqlGraderTest {
     void aSlowQueryGetsItsWorkAndPlansAndTheCountsRepeat() throws Exception {
         String slow = story(judge.sample(SPEED, submission(SPEED, "too_much_work/KeepsTheOr")));
 
-        assertThat(slow).startsWith("TLE").contains("too much", "Seq Scan on orders", "Rows Removed by Filter: 59415");
+        assertThat(slow).startsWith("TLE").contains("too much", "Seq Scan on orders", "Rows Removed by Filter: 39835");
         assertThat(story(judge.sample(SPEED, submission(SPEED, "too_much_work/KeepsTheOr"))))
                 .isEqualTo(slow);
         assertThat(story(judge.submit(SPEED, submission(SPEED, REFERENCE))))
@@ -138,6 +142,14 @@ final class SqlGraderTest {
             """)
     void twoTransactionsRunInEveryOrder(String path, String start) throws Exception {
         assertThat(story(judge.submit(RACE, submission(RACE, path)))).startsWith(start);
+    }
+
+    @Tag("slow")
+    @Test
+    void anIsolationLevelBeforeBeginIsRefusedInsteadOfIgnored() throws Exception {
+        String source = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE;\n" + submission(RACE, REFERENCE);
+
+        assertThat(story(judge.submit(RACE, source))).startsWith("CE In PostgreSQL, this only works after BEGIN.");
     }
 
     @Tag("slow")
@@ -172,7 +184,7 @@ final class SqlGraderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             SELECT count(*) FROM generate_series(1, 99999) a WHERE 0 < (SELECT sum(a + b) FROM generate_series(1, 99999) b) | TLE Your SQL was still running
-            WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r) SELECT n FROM r         | WA Your query fails on the example: it returns far too much
+            WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r) SELECT n FROM r         | WA The query fails on the example: it returns far too much
             SELECT count(*) FROM (SELECT repeat('x', 1000) FROM generate_series(1, 1e9)) t         | OLE Your SQL filled
             SELECT length(string_agg(repeat('x', 1000000), '')) FROM generate_series(1, 1000)      | MLE Your SQL needed
             """)
