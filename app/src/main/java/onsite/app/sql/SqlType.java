@@ -76,7 +76,7 @@ public final class SqlType implements ExerciseType<SqlExercise> {
         var aliases = new ArrayList<>(settings.aliases());
         aliases.addAll(List.of("sql", settings.chapter()));
         List<String> topics = switch (settings.kind()) {
-            case QUERY, SCHEMA -> List.of("sql", "databases");
+            case QUERY, SCHEMA -> List.of("sql");
             case SPEED -> List.of("query-plans", "indexes", "sql");
             case RACE -> List.of("isolation", "transactions", "sql");
         };
