@@ -57,6 +57,7 @@ class ListsTest {
         List<String> kinds = List.of(
                 "/problems",
                 "/practice/levels",
+                "/practice/sql",
                 "/practice/reviews",
                 "/practice/kata",
                 "/practice/object",

@@ -169,7 +169,7 @@ class ExportArchiveTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     "onsite-export"       | "something-else"          | isn't an Onsite export
-                    "language" : "java"   | "language" : "cobol"      | drafts[1]: 'language' must be one of java, python, go, cpp, javascript, typescript, not "cobol"
+                    "language" : "java"   | "language" : "cobol"      | drafts[1]: 'language' must be one of java, python, go, cpp, javascript, typescript, sql, not "cobol"
                     "kind":"editorial"    | "kind":"bribed"           | entries[0] of kind 'help': 'kind' must be one of asked, hint, editorial, not "bribed"
                     "kind" : "win"        | "kind" : "loss"           | entries[8] of kind 'loss': 'kind' must be one of
                     "stated_time" : "n^3" | "stated_time" : "n!"      | drafts[1]: 'n!' is not a complexity class
