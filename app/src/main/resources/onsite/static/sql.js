@@ -24,7 +24,8 @@ export function namesInSchema(context) {
   const owner = /(\w+)\.$/.exec(before)?.[1];
   const isOwner = (/** @type {string} */ table) => table === owner || new RegExp(`\\b${table}\\s+(as\\s+)?${owner}\\b`, "i").test(code);
   const isTable = /\b(from|join|into|update|on table)\s+$/i.test(before);
-  const columns = [...all].filter(([table]) => !owner || isOwner(table)).flatMap(([, names]) => names);
+  const owners = [...all].filter(([table]) => owner && isOwner(table)); // none until FROM is written
+  const columns = (owners.length ? owners : [...all]).flatMap(([, names]) => names);
   const names = [...new Set(owner ? columns : isTable ? all.keys() : [...columns, ...all.keys()])];
   const word = typed.text;
   if (!context.explicit && (names.includes(word) || (!owner && word.length < (isTable ? 1 : 3)))) return null;
