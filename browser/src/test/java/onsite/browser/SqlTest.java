@@ -18,6 +18,7 @@ final class SqlTest {
             Keyboard keys = page.keyboard();
             visit.editor().click();
             keys.press("Control+a");
+            keys.press("Delete");
             keys.type("SELECT c.na");
             assertThat(page.locator(".cm-tooltip-autocomplete li")).hasText("name");
             keys.type("me, 0, 0, 1 FROM custmers c ORDER BY c.id");
@@ -27,6 +28,7 @@ final class SqlTest {
 
             visit.editor().click();
             keys.press("Control+a");
+            keys.press("Delete");
             keys.insertText("SELECT c.name, 0, 0, 1 FROM customers c ORDER BY c.id");
             visit.submit();
             assertThat(page.locator("#result tr.marked").first()).containsText("missing");
