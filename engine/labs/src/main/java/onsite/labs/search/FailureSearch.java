@@ -32,7 +32,7 @@ public final class FailureSearch {
     /// One random story in this many is played again as a probe.
     private static final int PROBED = 8;
 
-    /// The probes for the program's constants may add the [effort][LabProcess#effort] so far divided by this.
+    /// The probes for constants, and the bursts, may each add the [effort][LabProcess#effort] so far divided by this.
     private static final int BEYOND_SHARE = 3;
 
     /// Enough for a story with a thousand requests, in stages whose search takes less than compiling.
@@ -123,8 +123,22 @@ public final class FailureSearch {
                             .forEach(probes::add));
             probe(probes, Long.MAX_VALUE);
             probe(generator.beyond(program.constants()), program.effort() + budget);
+            bursts(budget);
         }
         return simplest;
+    }
+
+    /// Starts stories with bursts until the budget is spent. Those in progress get as much again.
+    private void bursts(long budget) throws IOException, InterruptedException, CodeRejectedException {
+        long end = program.effort() + budget;
+        var bursts = new BurstGenerator(rules, plan.known(), program.constants(), habits, random(0, CALM + 1));
+        while (simplest.isEmpty() && program.effort() < end) {
+            List<BurstGenerator.Burst> wave = bursts.next();
+            BooleanSupplier givesUp = () -> simplest.isPresent() || program.effort() > end + budget;
+            if (wave.isEmpty() || !probe(wave.size(), it -> wave.get(it).start(rules).givingUpIf(givesUp))) {
+                return;
+            }
+        }
     }
 
     /// Plays probes side by side, so that the short ones finish first. They can be far longer than the stories that
@@ -132,14 +146,21 @@ public final class FailureSearch {
     private void probe(List<Probe> all, long effortMax)
             throws IOException, InterruptedException, CodeRejectedException {
         BooleanSupplier givesUp = () -> simplest.isPresent() || program.effort() > effortMax;
+        probe(all.size(), number -> SimulatedRun.of(rules, all.get(number)).givingUpIf(givesUp));
+    }
+
+    /// Returns whether the program survived.
+    private boolean probe(int count, IntFunction<SimulatedRun> each)
+            throws IOException, InterruptedException, CodeRejectedException {
         try {
-            play(all.size(), number -> SimulatedRun.of(rules, all.get(number), givesUp), run -> {
+            play(count, each, run -> {
                 if (!run.isExhausted() && run.mistake().isPresent()) {
                     simplest = Optional.of(run);
                 }
             });
+            return true;
         } catch (LabProcess.Halted _) {
-            // Time and memory are such limits, too.
+            return false; // time and memory are such limits, too
         }
     }
 

@@ -56,6 +56,15 @@ public interface LabRules {
         return settings().faults().contains(Fault.Kind.CRASH);
     }
 
+    /// Inserts a burst into a story, usually with [Story#withBurst]: `count` more of something that a program may
+    /// number, batch or keep, such as posts or keys. Returns empty if the statement doesn't allow that many.
+    ///
+    /// @param story a random one, or that of a broken version
+    /// @param at a time at which something happens in it, or shortly afterward
+    default Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return Optional.empty();
+    }
+
     /// Returns stories that go just past a number in the candidate's code, in case it's the size of a window, a block
     /// or a batch. Returns none if the statement doesn't allow that many, or if they'd take too long.
     default List<Probe> beyond(int limit) {

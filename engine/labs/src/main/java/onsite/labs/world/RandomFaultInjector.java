@@ -47,6 +47,7 @@ public final class RandomFaultInjector {
     private final Target target;
     private final String favorite;
     private List<Integer> requests = List.of();
+    private int from = 1;
     private int left;
     private int last = -ELECTION;
 
@@ -70,6 +71,12 @@ public final class RandomFaultInjector {
         target = random.nextBoolean() ? Target.LEADERS : Target.RARE_ACTIONS;
         List<String> actions = List.copyOf(new TreeSet<>(habits.keySet()));
         favorite = random.nextBoolean() || actions.isEmpty() ? "" : random.pick(actions);
+    }
+
+    /// Saves the faults until this time. Otherwise, a long story would use them up at its beginning.
+    public RandomFaultInjector startingAt(int time) {
+        from = time;
+        return this;
     }
 
     /// Adds the faults that are scheduled in advance, rather than triggered by a server's action.
@@ -145,13 +152,16 @@ public final class RandomFaultInjector {
     }
 
     List<Fault> strike(Moment moment, List<String> servers) {
+        if (moment.at() < from) {
+            return List.of();
+        }
         if (isExposed(moment) && random.oneIn(4)) {
             left--;
             last = moment.at();
             int done = random.nextBoolean() ? moment.server().done(last) + 1 : Fault.AFTER_EVERYTHING;
             return List.of(crash(last, moment.server().name, done).with(done, 0));
         }
-        if (moment.at() == 0 || random.nextDouble() >= chance(moment)) {
+        if (random.nextDouble() >= chance(moment)) {
             return List.of();
         }
         Kind kind = random.pick(kinds);
@@ -168,7 +178,6 @@ public final class RandomFaultInjector {
     private boolean isExposed(Moment moment) {
         ServerAction.Kind doing = moment.action().kind();
         return (doing == ServerAction.Kind.SEND || doing == ServerAction.Kind.REPLY)
-                && moment.at() > 0
                 && kinds.contains(Kind.CRASH)
                 && moment.server().disk.hasUnsynced();
     }

@@ -75,14 +75,16 @@ public final class SimulatedRun {
         return run;
     }
 
-    /// Starts the run of a probe.
-    ///
-    /// @param givesUp polled between calls; ends the run as [exhausted][#isExhausted]
-    public static SimulatedRun of(LabRules rules, Probe probe, BooleanSupplier givesUp) {
+    public static SimulatedRun of(LabRules rules, Probe probe) {
         var run = of(rules, probe.story());
         run.strikes.probe = Optional.of(probe);
-        run.givesUp = givesUp;
         return run;
+    }
+
+    /// @param condition polled between calls; ends the run as [exhausted][#isExhausted]
+    public SimulatedRun givingUpIf(BooleanSupplier condition) {
+        givesUp = condition;
+        return this;
     }
 
     /// Starts a run that records everything for a [Replay].

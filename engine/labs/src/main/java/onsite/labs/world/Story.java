@@ -1,5 +1,7 @@
 package onsite.labs.world;
 
+import java.util.function.IntUnaryOperator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -64,6 +66,22 @@ public record Story(
             }
         }
         return true;
+    }
+
+    /// Makes room for a burst of requests. Everything after `at` moves by `millis`. Faults that are active last that
+    /// much longer, and delayed messages arrive after the burst if [Fault#DELAY_MAX] allows it.
+    ///
+    /// @param burst with times from `at` to `at + millis`
+    public Story withBurst(int at, int millis, List<ClientRequest> burst) {
+        IntUnaryOperator when = time -> time <= at || time == Fault.FOREVER ? time : time + millis;
+        Story moved = map(it -> it.at(when.applyAsInt(it.at())), it -> {
+            boolean underWay = it.kind().hitsLink() && it.amount() > 0 && it.until() <= at && at < it.until() + it.amount();
+            return it.during(when.applyAsInt(it.at()), when.applyAsInt(it.until()))
+                    .with(underWay ? Math.min(Fault.DELAY_MAX, it.amount() + millis) : it.amount(), it.kept());
+        });
+        var all = new ArrayList<>(moved.requests);
+        all.addAll((int) requests.stream().takeWhile(it -> it.at() <= at).count(), burst);
+        return with(all, moved.faults);
     }
 
     /// Drops the requests and faults that begin after this time.

@@ -1,5 +1,7 @@
 package onsite.labs.rules.likecounter;
 
+import java.util.stream.IntStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,7 +14,6 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -61,20 +62,20 @@ public record LikeCounterRules(int stage) implements LabRules {
         return first.is(LIKE) ? List.of(first, first.calling(TOTAL)) : List.of();
     }
 
-    /// One server gets more than `limit` likes while it hears nothing from another, so it sends them all again.
+    /// One server gets the likes, in half of the stories while it loses what it sends to another, or their answers.
     @Override
-    public List<Probe> beyond(int limit) {
-        if (limit > BURST_MAX) {
-            return List.of();
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        List<String> two = random.shuffled(Story.names(servers())).subList(0, 2);
+        var like = ClientRequest.of(at, 9, random.pick(two), LIKE);
+        Story longer = story.withBurst(
+                at,
+                50 * count,
+                IntStream.range(0, count).mapToObj(it -> like.at(at + 50 * it)).toList());
+        var faults = new ArrayList<>(longer.faults());
+        if (random.nextBoolean()) {
+            faults.add(new Fault(Fault.Kind.LOST, at, at + 50 * count, two, 0, 0));
         }
-        var story = new WorkloadAndFaultBuilder();
-        for (int like = 0; like < limit + 2; like++) {
-            story.request(10 + 50 * like, 1, "n1", LIKE);
-        }
-        int end = 50 * limit + 1_000;
-        story.lose(1, end, "n2", "n1");
-        story.request(end, 1, "n1", TOTAL);
-        return List.of(Probe.of(story.build(servers(), 1, ClientRequest.toEach(servers(), 4, TOTAL))));
+        return Optional.of(longer.with(longer.requests(), faults)).filter(_ -> count <= BURST_MAX);
     }
 
     @Override
