@@ -8,12 +8,10 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// The rows that a query returned, in a canonical form: 2 is 2.0, a date is its midnight, and numbers have at most six
 /// decimals. Text is never a number, and NULL equals only NULL.
@@ -86,11 +84,11 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
 
     boolean matches(Answer expected, boolean ordered) {
         List<List<Value>> mine = arrangedLike(expected).rows;
-        return ordered ? mine.equals(expected.rows) : counted(mine).equals(counted(expected.rows));
+        return ordered ? mine.equals(expected.rows) : sorted(mine).equals(sorted(expected.rows));
     }
 
-    private static Map<List<Value>, Long> counted(List<List<Value>> rows) {
-        return rows.stream().collect(Collectors.groupingBy(row -> row, Collectors.counting()));
+    private static List<String> sorted(List<List<Value>> rows) {
+        return rows.stream().map(Object::toString).sorted().toList();
     }
 
     /// Its first column, such as the lines of a plan.
@@ -99,7 +97,7 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
     }
 
     public Exhibit exhibit(String title) {
-        return Exhibit.table(title, columns, rows);
+        return marked(title, this, "");
     }
 
     /// Both answers, with the rows marked that the other lacks.

@@ -80,7 +80,7 @@ public record Database(List<Row> rows, Map<String, Value> parameters) {
         }
         for (Schema.Table table : schema.tables()) {
             List<List<Value>> cells = of(table.name()).stream().map(Row::cells).toList();
-            exhibits.add(Exhibit.table(table.name(), table.names(), cells));
+            exhibits.add(new Answer(table.names(), cells).exhibit(table.name()));
         }
         return exhibits;
     }

@@ -24,7 +24,8 @@ record DatabaseGenerator(SqlExercise exercise) {
     private static final int TWIN_OFFSET = 1_000;
 
     /// The values of a column that is no key, from the most ordinary to the strangest.
-    List<Value> values(Table table, Column column) {
+    List<Value> values(Table table, int index) {
+        Column column = table.columns().get(index);
         List<Value> own = exercise.values(table.name() + "." + column.name());
         String usual = switch (column.type()) {
             case "text" -> "Ann,Bob,Cy,Dee";
@@ -85,7 +86,7 @@ record DatabaseGenerator(SqlExercise exercise) {
     private List<Value> choices(Database database, Table table, Column column, int count, Random random) {
         List<Value> values = column.parent()
                 .map(parent -> database.of(parent).stream().map(Row::id).toList())
-                .orElseGet(() -> values(table, column));
+                .orElseGet(() -> values(table, table.columns().indexOf(column)));
         boolean varied = column.parent().isPresent() || random.nextInt(3) == 0;
         List<Value> few = count == MANY ? new ArrayList<>(values) : few(values, varied ? 2 * values.size() : 3, random);
         if (few.isEmpty() || (column.isNullable() && random.nextBoolean())) {
@@ -113,18 +114,11 @@ record DatabaseGenerator(SqlExercise exercise) {
         var all = new ArrayList<Row>();
         var copied = new HashSet<String>();
         for (Row row : rows) {
-            List<Column> columns = exercise.schema().table(row.table()).columns();
-            Row twin = row;
-            for (int column = 1; column < columns.size(); column++) {
-                Value id = row.cells().get(column);
-                if (copied.contains(columns.get(column).parent().orElse("") + " " + id.sql())) {
-                    twin = twin.with(column, twin(id));
-                }
-            }
+            Row twin = exercise.schema().relinked(row, (table, id) -> copied.contains(table + id) ? twin(id) : id);
             all.add(row);
             if (!twin.equals(row) || originals.contains(row)) {
                 all.add(twin.with(0, twin(row.id())));
-                copied.add(row.table() + " " + row.id().sql());
+                copied.add(row.table() + row.id());
             }
         }
         return all;

@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.sql.Database.Row;
-import onsite.sql.Schema.Column;
 import onsite.sql.Schema.Table;
 
 /// The ways to make a database smaller or more ordinary.
@@ -26,7 +24,7 @@ record DatabaseSteps(SqlExercise exercise) {
                     .mapToLong(row -> ROW_WEIGHT + row.id().number())
                     .sum();
             for (int column : plainColumns(table)) {
-                List<Value> values = values(table, column);
+                List<Value> values = new DatabaseGenerator(exercise).values(table, column);
                 for (Row row : rows) {
                     weight += row.cells().get(column).strangeness(values);
                 }
@@ -40,10 +38,6 @@ record DatabaseSteps(SqlExercise exercise) {
                 .filter(column -> table.columns().get(column).parent().isEmpty())
                 .boxed()
                 .toList();
-    }
-
-    private List<Value> values(Table table, int column) {
-        return new DatabaseGenerator(exercise).values(table, table.columns().get(column));
     }
 
     /// Boldest first.
@@ -78,7 +72,7 @@ record DatabaseSteps(SqlExercise exercise) {
         steps.add(redirected(database, table.name(), rank)
                 .map(row -> row.table().equals(table.name()) ? row.with(0, rank.apply(row.id())) : row));
         for (int column : plainColumns(table)) {
-            List<Value> values = values(table, column);
+            List<Value> values = new DatabaseGenerator(exercise).values(table, column);
             steps.add(
                     database.map(row -> row.table().equals(table.name()) ? row.with(column, values.getFirst()) : row));
             for (Value value : values.subList(0, Math.min(2, values.size()))) {
@@ -92,12 +86,9 @@ record DatabaseSteps(SqlExercise exercise) {
         var kept = new ArrayList<Row>();
         Set<String> removed = new HashSet<>();
         for (Row row : database.rows()) {
-            List<Column> columns = exercise.schema().table(row.table()).columns();
-            boolean orphan = IntStream.range(1, columns.size())
-                    .anyMatch(at -> removed.contains(columns.get(at).parent().orElse("") + " "
-                            + row.cells().get(at).sql()));
-            if (orphan || gone.contains(row)) {
-                removed.add(row.table() + " " + row.id().sql());
+            Row cut = exercise.schema().relinked(row, (table, id) -> removed.contains(table + id) ? Value.NULL : id);
+            if (!cut.equals(row) || gone.contains(row)) {
+                removed.add(row.table() + row.id());
             } else {
                 kept.add(row);
             }
@@ -106,16 +97,7 @@ record DatabaseSteps(SqlExercise exercise) {
     }
 
     private Database redirected(Database database, String table, UnaryOperator<Value> newId) {
-        return database.map(row -> {
-            List<Column> columns = exercise.schema().table(row.table()).columns();
-            Row changed = row;
-            for (int column = 1; column < columns.size(); column++) {
-                Value id = row.cells().get(column);
-                if (columns.get(column).parent().equals(Optional.of(table)) && !id.equals(Value.NULL)) {
-                    changed = changed.with(column, newId.apply(id));
-                }
-            }
-            return changed;
-        });
+        return database.map(
+                row -> exercise.schema().relinked(row, (parent, id) -> parent.equals(table) ? newId.apply(id) : id));
     }
 }

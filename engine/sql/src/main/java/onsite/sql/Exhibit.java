@@ -4,9 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement;
 import onsite.exercise.text.HumanFormat;
@@ -46,16 +47,11 @@ public record Exhibit(
         return new Exhibit(Kind.SCRIPT, SCRIPT, sql, List.of(), List.of(), List.of());
     }
 
-    static Exhibit table(String title, List<String> columns, List<List<Value>> rows) {
-        return table(title, columns, rows, Collections.nCopies(rows.size(), ""));
-    }
-
     /// Of too many rows, it keeps the marked ones first.
     static Exhibit table(String title, List<String> columns, List<List<Value>> rows, List<String> marks) {
         List<Integer> kept = IntStream.range(0, rows.size())
                 .boxed()
-                .sorted((a, b) ->
-                        Boolean.compare(marks.get(a).isEmpty(), marks.get(b).isEmpty()))
+                .sorted(Comparator.comparing(at -> marks.get(at).isEmpty()))
                 .limit(ROWS_MAX)
                 .sorted()
                 .toList();
@@ -65,13 +61,8 @@ public record Exhibit(
                         .toList())
                 .toList();
         String omission = kept.size() == rows.size() ? "" : "Showing " + ROWS_MAX + " of " + rows.size() + " rows.";
-        return new Exhibit(
-                Kind.TABLE,
-                title,
-                omission,
-                columns,
-                shown,
-                kept.stream().map(marks::get).toList());
+        List<String> remarks = kept.stream().map(marks::get).toList();
+        return new Exhibit(Kind.TABLE, title, omission, columns, shown, remarks);
     }
 
     /// The evidence of a judgement from [SqlGrader].
@@ -95,20 +86,15 @@ public record Exhibit(
         }
         var lines = new ArrayList<>(List.of(columns));
         lines.addAll(rows);
-        var out = new ArrayList<>(Collections.nCopies(lines.size(), ""));
-        for (int column = 0; column < columns.size(); column++) {
-            int width = out.stream().mapToInt(String::length).max().orElse(0) + (column == 0 ? 0 : 2);
-            for (int line = 0; line < lines.size(); line++) {
-                out.set(
-                        line,
-                        out.get(line)
-                                + " ".repeat(width - out.get(line).length())
-                                + lines.get(line).get(column));
-            }
+        String format = IntStream.range(0, columns.size())
+                .map(at -> lines.stream().mapToInt(it -> it.get(at).length()).reduce(1, Math::max))
+                .mapToObj(width -> "%-" + width + "s")
+                .collect(Collectors.joining("  "));
+        var out = new StringBuilder();
+        for (int line = 0; line < lines.size(); line++) {
+            String mark = line == 0 || marks.get(line - 1).isEmpty() ? "" : "  ← " + marks.get(line - 1);
+            out.append(String.format(format, lines.get(line).toArray()).stripTrailing() + mark + "\n");
         }
-        for (int row = 0; row < rows.size(); row++) {
-            out.set(row + 1, out.get(row + 1) + (marks.get(row).isEmpty() ? "" : "  ← " + marks.get(row)));
-        }
-        return (String.join("\n", out) + "\n" + text).stripTrailing();
+        return (out + text).stripTrailing();
     }
 }

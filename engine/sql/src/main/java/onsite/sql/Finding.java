@@ -8,8 +8,8 @@ import onsite.exercise.Verdict;
 /// @param passed how many cases came before the one that failed
 /// @param size of the counterexample, in rows or statements; 0 if there is none
 record Finding(Verdict verdict, int passed, String sentence, List<Exhibit> exhibits, int size) {
-    static Finding of(Verdict verdict, int passed, String sentence, List<Exhibit> exhibits) {
-        return new Finding(verdict, passed, sentence, exhibits, 0);
+    static Finding accepted(int passed, String sentence, List<Exhibit> exhibits) {
+        return new Finding(Verdict.ACCEPTED, passed, sentence, exhibits, 0);
     }
 
     static Finding wrong(int passed, String sentence, List<Exhibit> exhibits, int size) {

@@ -3,12 +3,11 @@ package onsite.sql;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.exercise.Verdict;
+import java.util.SequencedMap;
 import onsite.exercise.text.HumanFormat;
 import onsite.sql.Database.Row;
 import onsite.sql.Session.Call;
@@ -32,8 +31,7 @@ final class QueryTrial implements Trial {
     private final Statement reference;
     private final DatabaseSteps steps;
     private final List<Case> cases;
-    private final Map<Database, Failure> failures = new HashMap<>();
-    private final List<Database> starts = new ArrayList<>();
+    private final SequencedMap<Database, Failure> failures = new LinkedHashMap<>();
 
     QueryTrial(AnswerKeys keys) throws IOException {
         this.keys = keys;
@@ -94,10 +92,6 @@ final class QueryTrial implements Trial {
         return session.run(job(query, database)).getLast();
     }
 
-    private boolean matches(Outcome actual, Case input) {
-        return actual.matches(input.expected(), ordered);
-    }
-
     @Override
     public int cases() {
         return cases.size();
@@ -119,7 +113,7 @@ final class QueryTrial implements Trial {
         }
         int failed = note(example, first) ? 0 : search(own, script, 1, count, 1);
         if (failed < count) {
-            return describe(own, script.query(), failed, starts.getFirst());
+            return describe(own, script.query(), failed, failures.firstEntry().getKey());
         }
         if (ordered && !script.query().outline().contains(" order by ")) {
             String sentence = "The rows are in the right order by luck: without ORDER BY, nothing promises it.";
@@ -131,14 +125,14 @@ final class QueryTrial implements Trial {
         }
         exhibits.add(Exhibit.note(MySqlHabits.spellings(script.query())));
         String where = count == 1 ? "." : " and on " + (count - 1) + " other databases.";
-        return Finding.of(Verdict.ACCEPTED, count, "Right on the example" + where, exhibits);
+        return Finding.accepted(count, "Right on the example" + where, exhibits);
     }
 
     /// Remembers a failure, and returns whether it is one.
     private boolean note(Case input, Outcome actual) {
-        boolean fails = !matches(actual, input);
-        if (fails && failures.putIfAbsent(input.database(), new Failure(input, actual)) == null) {
-            starts.add(input.database());
+        boolean fails = !actual.matches(input.expected(), ordered);
+        if (fails) {
+            failures.putIfAbsent(input.database(), new Failure(input, actual));
         }
         return fails;
     }
@@ -146,11 +140,11 @@ final class QueryTrial implements Trial {
     /// Runs cases until enough have failed, and returns the index of the first that did, or `to`.
     private int search(Session own, Script script, int from, int to, int enough) throws IOException {
         int first = to;
-        for (int start = from; start < to && starts.size() < enough; start += BATCH) {
+        for (int start = from; start < to && failures.size() < enough; start += BATCH) {
             List<Case> batch = cases.subList(start, Math.min(to, start + BATCH));
             own.apply("TRUNCATE " + exercise.schema().names()); // undone inserts leave dead rows
-            List<List<Outcome>> outcomes = own.runAll(
-                    batch.stream().map(it -> job(script.query(), it.database())).toList());
+            List<List<Outcome>> outcomes = own.run(
+                    batch.stream().map(it -> job(script.query(), it.database())).toList(), false);
             for (int at = 0; at < batch.size(); at++) {
                 outcomes.get(at).getFirst().required();
                 first = note(batch.get(at), outcomes.get(at).getLast()) ? Math.min(first, start + at) : first;
@@ -161,7 +155,7 @@ final class QueryTrial implements Trial {
 
     @Override
     public Finding explain(Session own, Script script, Finding found) throws IOException {
-        if (starts.isEmpty()) {
+        if (failures.isEmpty()) {
             return found;
         }
         own.postgres().limit(SHRINKING_LIMIT);
@@ -172,7 +166,7 @@ final class QueryTrial implements Trial {
                 boolean fails = note(legal, run(own, script.query(), legal.database()));
                 return Optional.of(legal.database()).filter(_ -> fails);
             });
-            return describe(own, script.query(), found.passed(), shrinker.smallest(starts));
+            return describe(own, script.query(), found.passed(), shrinker.smallest(List.copyOf(failures.keySet())));
         }
     }
 
@@ -182,7 +176,7 @@ final class QueryTrial implements Trial {
         job.add(1, Call.command("SET LOCAL search_path = fractions, pg_catalog, " + Session.SEARCH_PATH));
         return query.text().contains("/")
                 && own.postgres().isAlive()
-                && matches(own.run(job).getLast(), input);
+                && own.run(job).getLast().matches(input.expected(), ordered);
     }
 
     private Finding describe(Session own, Statement query, int passed, Database database) throws IOException {
@@ -234,7 +228,7 @@ final class QueryTrial implements Trial {
                 for (Schema.Table table : exercise.schema().tables()) {
                     reversed.addAll(database.of(table.name()).reversed());
                 }
-                if (!matches(run(trusted, reference, new Database(reversed, database.parameters())), input)) {
+                if (note(input, run(trusted, reference, new Database(reversed, database.parameters())))) {
                     flaws.add("the reference depends on the order of these rows:\n" + database.inserts());
                     break;
                 }

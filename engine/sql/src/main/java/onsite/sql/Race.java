@@ -33,8 +33,8 @@ final class Race {
             this.parameters = parameters;
         }
 
-        private boolean isFinished() {
-            return !waiting && next == statements.size();
+        private boolean isReady() {
+            return !waiting && next < statements.size();
         }
     }
 
@@ -53,13 +53,8 @@ final class Race {
     }
 
     static PostgresRecipe recipe(SqlExercise exercise) {
-        var setup = new ArrayList<>(List.of("CALL judge.connect('inspector')"));
-        setup.add("SELECT judge.dblink_exec('inspector', "
-                + Value.text(exercise.schema().sql() + "\n").sql() + ")");
-        for (String client : List.of("A", "B", THIRD)) {
-            setup.add("CALL judge.connect('" + client + "'); SELECT set_config('client." + client + "', pid, false)"
-                    + " FROM judge.dblink('" + client + "', 'SELECT pg_backend_pid()') AS t(pid text)");
-        }
+        String schema = Value.text(exercise.schema().sql() + "\n").sql();
+        var setup = new ArrayList<>(List.of("CALL judge.open(" + schema + ")"));
         setup.addAll(Session.recipe(exercise, false).setup());
         return new PostgresRecipe(Session.TEMPLATE, setup, true);
     }
@@ -81,17 +76,25 @@ final class Race {
                 postgres.call("judge.inspect", "SELECT coalesce(json_agg(t), '[]')::text FROM (" + query + ") t"));
     }
 
-    /// Gives each client its turns in this order, then runs both to their ends.
+    /// Plays the given turns. After those, a client keeps its turn until it waits or ends.
     ///
-    /// @param order a client's name for each turn
-    /// @return the order up to the first turn that was impossible, because its client was waiting
-    String play(String order) throws IOException {
-        int turn = 0;
-        while (turn < order.length() && fault.isEmpty() && !clients.get(order.charAt(turn) - 'A').waiting) {
-            advance(clients.get(order.charAt(turn++) - 'A'));
+    /// @param prefix a client's name for each turn, such as `ABB`
+    /// @return the prefixes of the runs that depart from this one at a later turn
+    List<String> play(String prefix) throws IOException {
+        var branches = new ArrayList<String>();
+        var taken = new StringBuilder();
+        while (fault.isEmpty() && clients.stream().anyMatch(Client::isReady)) {
+            boolean planned = taken.length() < prefix.length();
+            int wanted = (planned ? prefix.charAt(taken.length()) : taken.charAt(taken.length() - 1)) - 'A';
+            Client client = clients.get(clients.get(wanted).isReady() ? wanted : 1 - wanted);
+            if (!planned && clients.stream().allMatch(Client::isReady)) {
+                branches.add(taken + clients.get(1 - wanted).name);
+            }
+            taken.append(client.name);
+            advance(client);
         }
         finish();
-        return order.substring(0, Math.min(turn + 1, order.length()));
+        return branches;
     }
 
     /// Lets both run as far as they can while a third client holds a statement's locks. That opens gaps inside a
@@ -101,7 +104,7 @@ final class Race {
         postgres.call("judge.step", THIRD + held);
         log.add(THIRD + ": " + held);
         for (Client client : order.startsWith("A") ? clients : clients.reversed()) {
-            while (fault.isEmpty() && !client.waiting && !client.isFinished()) {
+            while (fault.isEmpty() && client.isReady()) {
                 advance(client);
             }
         }
@@ -111,8 +114,7 @@ final class Race {
     }
 
     private void finish() throws IOException {
-        while (fault.isEmpty() && !clients.stream().allMatch(Client::isFinished)) {
-            wake();
+        while (fault.isEmpty() && clients.stream().anyMatch(it -> it.waiting || it.isReady())) {
             for (Client client : clients) {
                 advance(client);
             }
@@ -129,7 +131,7 @@ final class Race {
 
     private void advance(Client client) throws IOException {
         boolean opens = true;
-        while (opens && fault.isEmpty() && !client.waiting && !client.isFinished()) {
+        while (opens && fault.isEmpty() && client.isReady()) {
             Statement statement = statements.get(client.next++);
             opens = opens(statement);
             log.add(client.name + ": " + statement.text());

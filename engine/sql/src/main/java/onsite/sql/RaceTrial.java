@@ -2,12 +2,11 @@ package onsite.sql;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.exercise.Verdict;
 import onsite.sql.Session.Call;
 
 /// Runs two copies of a transaction in every order of their statements. The tables must end as if the reference had run
@@ -83,7 +82,7 @@ final class RaceTrial implements Trial {
             }
         }
         String sentence = "Right in all " + orders + " interleavings of two clients.";
-        return Finding.of(Verdict.ACCEPTED, count, sentence, List.of());
+        return Finding.accepted(count, sentence, List.of());
     }
 
     private static int turns(Script script) {
@@ -134,16 +133,15 @@ final class RaceTrial implements Trial {
     }
 
     private Optional<Finding> play(Session own, Script script, int index) throws IOException {
-        var impossible = new ArrayList<String>();
-        for (String order : orders(turns(script))) {
-            if (impossible.stream().noneMatch(order::startsWith)) {
-                Race race = start(own, script, index);
-                impossible.add(race.play(order));
-                Optional<Finding> failure =
-                        verdict(race, index, stretches(order) == 2 ? order.substring(0, 1) : "AB", true);
-                if (failure.isPresent()) {
-                    return failure;
-                }
+        // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
+        var prefixes = new ArrayDeque<>(List.of("A", "B"));
+        while (!prefixes.isEmpty()) {
+            String prefix = prefixes.remove();
+            Race race = start(own, script, index);
+            prefixes.addAll(race.play(prefix));
+            Optional<Finding> failure = verdict(race, index, prefix.length() == 1 ? prefix : "AB", true);
+            if (failure.isPresent()) {
+                return failure;
             }
         }
         for (String held : exercise.settings().held()) {
@@ -157,25 +155,6 @@ final class RaceTrial implements Trial {
             }
         }
         return Optional.empty();
-    }
-
-    /// Every interleaving, such as `ABBA`. Those with the fewest switches come first: they're the easiest to follow.
-    private static List<String> orders(int turns) {
-        var orders = new ArrayList<String>();
-        for (int bits = 1 << (2 * turns); bits < 2 << (2 * turns); bits++) {
-            if (Integer.bitCount(bits) == turns + 1) {
-                orders.add(Integer.toBinaryString(bits)
-                        .substring(1)
-                        .replace('0', 'A')
-                        .replace('1', 'B'));
-            }
-        }
-        orders.sort(Comparator.comparingInt(RaceTrial::stretches));
-        return orders;
-    }
-
-    private static int stretches(String order) {
-        return order.replaceAll("(.)\\1+", "$1").length();
     }
 
     private Race start(Session own, Script script, int index) throws IOException {

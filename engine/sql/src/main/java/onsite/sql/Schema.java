@@ -5,10 +5,12 @@ import static onsite.sql.SqlCatalog.require;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import onsite.sql.Database.Row;
 
 /// An exercise's tables, parents first. Its file has one column on each line, so that a page can show it without
 /// starting PostgreSQL.
@@ -71,6 +73,17 @@ public record Schema(String sql, List<Table> tables) {
                 .filter(table -> table.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("schema.sql has no table called " + name));
+    }
+
+    /// Replaces each ID that a row refers to. The function gets the table of that ID, too.
+    Row relinked(Row row, BiFunction<String, Value, Value> newId) {
+        var cells = new ArrayList<Value>();
+        for (Column column : table(row.table()).columns()) {
+            Value cell = row.cells().get(cells.size());
+            boolean refers = !cells.isEmpty() && column.parent().isPresent() && !cell.equals(Value.NULL);
+            cells.add(refers ? newId.apply(column.parent().orElseThrow(), cell) : cell);
+        }
+        return new Row(row.table(), cells);
     }
 
     /// Separated by commas.

@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.exercise.Verdict;
 import onsite.sql.Session.Call;
 
 /// Plays stories of inserts, updates and deletes. After each statement, a schema must have accepted or refused it as
@@ -125,17 +125,15 @@ final class SchemaTrial implements Trial {
 
     private List<List<Effect>> play(Session session, List<Story> batch) throws IOException {
         var all = new ArrayList<List<Effect>>();
-        for (List<Outcome> outcomes :
-                session.runAll(batch.stream().map(this::job).toList())) {
+        for (List<Outcome> outcomes : session.run(batch.stream().map(this::job).toList(), false)) {
             var effects = new ArrayList<Effect>();
             for (int at = 0; at < outcomes.size(); at += 2) {
-                Outcome step = outcomes.get(at);
-                Answer state = outcomes.get(at + 1).answer();
-                effects.add(
-                        step instanceof Outcome.Failed failed
-                                ? new Effect(failed.message(), failed.constraint(), state)
-                                : new Effect(
-                                        step.equals(new Outcome.Changed(0)) ? "it changes nothing" : "", "", state));
+                Optional<Outcome.Failed> failed = outcomes.get(at).failure();
+                String idle = outcomes.get(at).equals(new Outcome.Changed(0)) ? "it changes nothing" : "";
+                effects.add(new Effect(
+                        failed.map(Outcome.Failed::message).orElse(idle),
+                        failed.map(Outcome.Failed::constraint).orElse(""),
+                        outcomes.get(at + 1).answer()));
             }
             all.add(effects);
         }
@@ -158,10 +156,9 @@ final class SchemaTrial implements Trial {
             }
         }
         String where = count == 1 ? "the example." : "the example and " + (count - 1) + " other tests.";
-        return failures.getOrDefault(
-                starts.isEmpty() ? List.of() : starts.getFirst(),
-                Finding.of(
-                        Verdict.ACCEPTED, count, "It allowed and refused the right statements in " + where, List.of()));
+        return starts.isEmpty()
+                ? Finding.accepted(count, "It allowed and refused the right statements in " + where, List.of())
+                : Objects.requireNonNull(failures.get(starts.getFirst()));
     }
 
     /// Returns the story up to its first difference, if it has one.

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.sql.Session.Call;
 import onsite.sql.SqlExercise.Kind;
@@ -65,6 +64,6 @@ record Scratchpad(SqlExercise exercise, Session session) {
         long failed = outcomes.stream().filter(it -> it.failure().isPresent()).count();
         String sentence =
                 failed == 0 ? "The next run starts fresh." : HumanFormat.count(failed, "statement") + " failed.";
-        return Finding.of(Verdict.ACCEPTED, 1, sentence, exhibits);
+        return Finding.accepted(1, sentence, exhibits);
     }
 }

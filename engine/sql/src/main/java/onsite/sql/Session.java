@@ -52,11 +52,6 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
         return session;
     }
 
-    /// Runs each job by itself, and undoes it. A statement that fails doesn't stop the rest.
-    List<List<Outcome>> runAll(List<List<Call>> jobs) throws IOException {
-        return run(jobs, false);
-    }
-
     List<Outcome> run(List<Call> job) throws IOException {
         return run(List.of(job), false).getFirst();
     }
@@ -70,7 +65,8 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
         return run(List.of(List.of(Call.command(sql))), true).getFirst().getFirst();
     }
 
-    private List<List<Outcome>> run(List<List<Call>> jobs, boolean keep) throws IOException {
+    /// Runs each job by itself, and undoes it unless `keep` is set. A statement that fails doesn't stop the rest.
+    List<List<Outcome>> run(List<List<Call>> jobs, boolean keep) throws IOException {
         String request = Exhibit.JSON.writeValueAsString(Map.of("keep", keep, "jobs", jobs));
         var all = new ArrayList<List<Outcome>>();
         for (JsonNode job : Exhibit.JSON.readTree(postgres.call("judge.run", request))) {
@@ -90,11 +86,7 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
         if (json.has("changed")) {
             return new Outcome.Changed(json.path("changed").asLong());
         }
-        return requireWithinLimits(new Outcome.Failed(
-                json.path("state").asText(),
-                json.path("message").asText(),
-                json.path("hint").asText(),
-                json.path("constraint").asText()));
+        return requireWithinLimits(Exhibit.JSON.treeToValue(json, Outcome.Failed.class));
     }
 
     /// @throws PostgresLimitException if it failed for lack of memory, space or time

@@ -32,10 +32,10 @@ record Shrinker<C>(Function<C, List<C>> smaller, ToLongFunction<C> weight, Attem
                     best = weight.applyAsLong(next.get()) < weight.applyAsLong(best) ? next.get() : best;
                 }
             }
-            return best;
         } catch (PostgresLimitException _) {
-            return best;
+            // The best so far is good enough.
         }
+        return best;
     }
 
     private Optional<C> step(C input, Set<C> tried) throws IOException {

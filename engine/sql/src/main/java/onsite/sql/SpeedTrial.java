@@ -120,11 +120,8 @@ final class SpeedTrial implements Trial {
             if (!actual.matches(key.answers().get(at), exercise.settings().ordered())) {
                 String why = actual.failure().map(it -> ": " + it.message()).orElse("");
                 String sentence = "On the large database, the query goes wrong for " + names.get(at) + why + ".";
-                return Finding.wrong(
-                        count - 1,
-                        sentence,
-                        actual.answer().beside(key.answers().get(at)),
-                        0);
+                List<Exhibit> both = actual.answer().beside(key.answers().get(at));
+                return Finding.wrong(count - 1, sentence, both, 0);
             }
         }
         return weigh(plans(own, script), count, right.exhibits());
@@ -154,12 +151,12 @@ final class SpeedTrial implements Trial {
         exhibits.addAll(remarks);
         String where = count == 1 ? " on the example" : "";
         if (slowest.excess() <= 1 && writes.excess() <= 1) {
-            return Finding.of(Verdict.ACCEPTED, count, "Right" + where + ", and fast for every call.", exhibits);
+            return Finding.accepted(count, "Right" + where + ", and fast for every call.", exhibits);
         }
         String sentence = slowest.excess() > 1
                 ? "The query is right" + where + ", but it reads too much."
                 : "The query is fast, but the indexes make writing too expensive.";
-        return Finding.of(Verdict.TIME_LIMIT_EXCEEDED, count - 1, sentence, exhibits);
+        return new Finding(Verdict.TIME_LIMIT_EXCEEDED, count - 1, sentence, exhibits, 0);
     }
 
     @Override

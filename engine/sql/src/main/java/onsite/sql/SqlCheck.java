@@ -60,7 +60,7 @@ public record SqlCheck(SqlExercise exercise, ProgramRunner runner) {
         try (Session own = grader.open()) {
             return grader.find(trial, own, Script.of(source), new TestScope.All());
         } catch (RejectedException e) {
-            return Finding.of(Verdict.COMPILE_ERROR, 0, e.error.message(), List.of());
+            return new Finding(Verdict.COMPILE_ERROR, 0, e.error.message(), List.of(), 0);
         }
     }
 }

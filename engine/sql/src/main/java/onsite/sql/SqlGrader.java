@@ -76,7 +76,11 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
                 Timings timings = Timings.since(began);
                 if (found.verdict() == Verdict.WRONG_ANSWER && scope instanceof TestScope.All) {
                     slot.explain(judgement(submission, found, count, timings));
-                    found = explained(trial, own, script, found);
+                    try {
+                        found = trial.explain(own, script, found);
+                    } catch (IOException _) {
+                        // An explanation never changes the verdict.
+                    }
                 }
                 return judgement(submission, found, count, timings);
             } catch (RejectedException e) {
@@ -101,15 +105,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
             script.requireForm(exercise.settings().kind());
             return trial.judge(own, script, scope instanceof TestScope.All ? trial.cases() : 1);
         } catch (PostgresLimitException e) {
-            return Finding.of(e.verdict(), 0, String.valueOf(e.getMessage()), List.of());
-        }
-    }
-
-    private static Finding explained(Trial trial, Session own, Script script, Finding found) {
-        try {
-            return trial.explain(own, script, found);
-        } catch (IOException _) {
-            return found; // an explanation never changes the verdict
+            return new Finding(e.verdict(), 0, String.valueOf(e.getMessage()), List.of(), 0);
         }
     }
 
@@ -120,15 +116,10 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
         Optional<String> evidence =
                 Optional.of(Exhibit.JSON.valueToTree(found.exhibits()).toString());
         var cases = List.of(new CaseResult(name, found.verdict(), 0, none, none, evidence, "", sentence));
-        Optional<Counterexample> smallest = Optional.of(found.plain(Exhibit.SCRIPT))
-                .filter(script -> !script.isEmpty())
-                .map(script -> new Counterexample(
-                        script,
-                        found.plain("Expected"),
-                        found.plain("Yours"),
-                        found.size(),
-                        sentence,
-                        Optional.empty()));
+        String script = found.plain(Exhibit.SCRIPT);
+        var example = new Counterexample(
+                script, found.plain("Expected"), found.plain("Yours"), found.size(), sentence, Optional.empty());
+        Optional<Counterexample> smallest = script.isEmpty() ? Optional.empty() : Optional.of(example);
         Optional<Failure> failure = Optional.of(
                         new Failure(name, none, none, none, smallest, sentence, Optional.empty()))
                 .filter(_ -> !found.isAccepted());

@@ -78,6 +78,19 @@ BEGIN
   RAISE 'the server doesn''t answer';
 END $$;
 
+-- Creates the tables, and connects the clients A, B and C.
+CREATE PROCEDURE judge.open(tables text) LANGUAGE plpgsql AS $$
+DECLARE
+  client text;
+BEGIN
+  CALL judge.connect('inspector');
+  PERFORM judge.dblink_exec('inspector', tables);
+  FOREACH client IN ARRAY '{A, B, C}'::text[] LOOP
+    CALL judge.connect(client);
+    PERFORM set_config('client.' || client, pid, false) FROM judge.dblink(client, 'SELECT pg_backend_pid()') AS t(pid text);
+  END LOOP;
+END $$;
+
 CREATE FUNCTION judge.inspect(query text) RETURNS text LANGUAGE sql AS $$
   SELECT answer FROM judge.dblink('inspector', query) AS t(answer text)
 $$;

@@ -8,8 +8,4 @@ import java.util.List;
 /// @param setup commands that run after each start; one that has no semicolon or line break may be a `VACUUM`
 /// @param server whether a real server with the same contents listens on `127.0.0.1`, at the setting `port`. Only the
 ///     process can reach it, such as with `dblink`
-public record PostgresRecipe(String template, List<String> setup, boolean server) {
-    public PostgresRecipe {
-        setup = List.copyOf(setup);
-    }
-}
+public record PostgresRecipe(String template, List<String> setup, boolean server) {}
