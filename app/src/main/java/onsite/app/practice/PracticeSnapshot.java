@@ -119,13 +119,4 @@ public record PracticeSnapshot(
     public DailyPracticeTotals on(LocalDate day) {
         return days.getOrDefault(day, DailyPracticeTotals.NOTHING);
     }
-
-    /// The number of submissions with a verdict.
-    ///
-    /// @param code such as `WA`
-    public int count(String code) {
-        return verdicts.getOrDefault(code, Map.of()).values().stream()
-                .mapToInt(Integer::intValue)
-                .sum();
-    }
 }

@@ -14,8 +14,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 
-/// Groups failed submissions by verdict, and suggests problems for each: first the unsolved ones that failed that way,
-/// then new ones from the most affected topics.
+/// Groups failed submissions for coding problems by verdict, and suggests problems for each: first the unsolved ones
+/// that failed that way, then new ones from the most affected topics.
 final class MistakeAnalysis {
     private static final int PROBLEMS = 3;
 
@@ -24,12 +24,14 @@ final class MistakeAnalysis {
     static List<ProgressView.Mistake> of(PracticeSnapshot remembered, ProblemCatalog catalog) {
         return Stream.of(Verdict.values())
                 .filter(verdict -> verdict != Verdict.ACCEPTED && verdict != Verdict.JUDGE_ERROR)
-                .filter(verdict -> remembered.count(verdict.code()) > 0)
-                .map(verdict -> new ProgressView.Mistake(
-                        verdict.label(),
-                        remembered.count(verdict.code()),
-                        advice(verdict),
-                        training(remembered.verdicts().getOrDefault(verdict.code(), Map.of()), remembered, catalog)))
+                .map(verdict -> {
+                    var failed = new HashMap<>(remembered.verdicts().getOrDefault(verdict.code(), Map.of()));
+                    failed.keySet().removeIf(id -> catalog.problem(id).isEmpty());
+                    int count = failed.values().stream().reduce(0, Integer::sum);
+                    return new ProgressView.Mistake(
+                            verdict.label(), count, advice(verdict), training(failed, remembered, catalog));
+                })
+                .filter(mistake -> mistake.count() > 0)
                 .sorted(Comparator.comparingInt(ProgressView.Mistake::count).reversed())
                 .toList();
     }
