@@ -50,6 +50,8 @@ final class SqlTest {
                     .contains("an empty database", "not expected", "&lt;b&gt;Ann")
                     .doesNotContain("<b>Ann");
 
+            assertThat(api.get("/progress").body()).doesNotContain("Your most common mistakes");
+
             assertThat(api.post("/api/v1/submissions", ApiClient.body(ID, "java", source))
                             .body())
                     .contains("takes SQL, not Java");
@@ -57,6 +59,28 @@ final class SqlTest {
                             .statusCode())
                     .isEqualTo(422);
             assertThat(api.get("/problems/two-sum").body()).doesNotContain("value=\"sql\"");
+        }
+    }
+
+    @Test
+    void theThirdHintCostsAMockItsYes() throws Exception {
+        try (Server server = Server.start(ServerTest.surroundings(home, System.err), 0)) {
+            var api = new ApiClient(server.address());
+            String round = api.form("/mocks/single", Map.of("type", "sql"))
+                    .headers()
+                    .firstValue("Location")
+                    .orElseThrow();
+            String slug = api.get(round).body().contains(PAGE) ? "monthly-leaderboard" : "not-referred-by-ann";
+            for (int hint = 0; hint < 3; hint++) {
+                api.form("/sql/" + slug + "/hints/" + hint, Map.of());
+            }
+            String source =
+                    Files.readString(TestContent.FEW.resolve("sql/" + slug + "/submissions/accepted/Solution.sql"));
+            api.post("/api/v1/submissions", ApiClient.body("sql:" + slug, "sql", source));
+            api.form(round + "/end", Map.of());
+            api.form(round + "/predict", Map.of("guess", "yes"));
+
+            assertThat(api.get(round).body()).contains("Your code is right.", "The third hint gave it away.");
         }
     }
 

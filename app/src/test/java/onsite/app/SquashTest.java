@@ -194,7 +194,7 @@ final class SquashTest {
         }
         send("submissions", body(fixed()), "AC");
 
-        assertThat(debrief(round)).contains("The last hint gave you the cause.");
+        assertThat(debrief(round)).contains("The third hint gave it away.");
     }
 
     @Test

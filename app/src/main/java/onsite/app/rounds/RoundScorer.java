@@ -39,8 +39,10 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.reader.Reading;
+import onsite.sql.SqlExercise;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Collects the evidence of one user's rounds from their journal, for the rules in `onsite.coach.mock`. Their own
@@ -219,8 +221,9 @@ public final class RoundScorer {
                 .map(each -> each.judgement().orElseThrow().verdict())
                 .toList();
         String last = all.getLast().judgement().orElseThrow().label();
-        return Optional.of(
-                new EditorExerciseScore(item.plan().type(), round.plan().minutes(), early, verdicts, last, solved));
+        boolean hintsTell =
+                item.plan().type() == RoundType.DEBUGGING || item.exercise().is(SqlExercise.KIND);
+        return Optional.of(new EditorExerciseScore(hintsTell, round.plan().minutes(), early, verdicts, last, solved));
     }
 
     /// The indexes of the help that the candidate opened on the exercise's own page, just before or during the round.

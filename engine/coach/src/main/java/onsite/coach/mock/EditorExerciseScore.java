@@ -7,19 +7,23 @@ import java.util.Set;
 import onsite.coach.mock.Scorecard.Mark;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.RoundType;
 
 /// Scores an exercise that's solved in the shared editor, such as a kata or an object design. It has no points: the
 /// judge's verdict decides.
 ///
+/// @param hintsTell whether the third hint gives the answer away, as in a bug squash or an SQL exercise
 /// @param minutes of the whole round
 /// @param early whether the round ended in its first third
 /// @param verdicts of the submissions for all stages, oldest first; not empty
 /// @param lastLabel the last verdict, in the exercise's own words
 /// @param solved empty unless the last stage was accepted
 public record EditorExerciseScore(
-        RoundType type, int minutes, boolean early, List<Verdict> verdicts, String lastLabel, Optional<Solved> solved) {
-    /// In a debugging round, the third hint names the cause.
+        boolean hintsTell,
+        int minutes,
+        boolean early,
+        List<Verdict> verdicts,
+        String lastLabel,
+        Optional<Solved> solved) {
     private static final int HINTS_MAX = 2;
 
     private static final Set<Verdict> NO_FAILURE = Set.of(Verdict.ACCEPTED, Verdict.COMPILE_ERROR, Verdict.JUDGE_ERROR);
@@ -53,8 +57,8 @@ public record EditorExerciseScore(
         if (code.readSolution()) {
             return Optional.of("You read the solution first.");
         }
-        if (type == RoundType.DEBUGGING && code.hints().stream().anyMatch(hint -> hint >= HINTS_MAX)) {
-            return Optional.of("The last hint gave you the cause.");
+        if (hintsTell && code.hints().stream().anyMatch(hint -> hint >= HINTS_MAX)) {
+            return Optional.of("The third hint gave it away.");
         }
         return Optional.of("It took too long.").filter(_ -> code.took().toMinutes() > minutes * 3L / 2);
     }

@@ -8,41 +8,38 @@ import java.util.Optional;
 import onsite.coach.mock.EditorExerciseScore.Solved;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.Test;
 
 class EditorExerciseScoreTest {
-    private static Scorecard solved(RoundType type, int minutes, boolean readSolution, Integer... hints) {
+    private static Scorecard solved(boolean hintsTell, int minutes, boolean readSolution, Integer... hints) {
         var solved = new Solved(Duration.ofMinutes(minutes), readSolution, List.of(hints));
-        return new EditorExerciseScore(type, 40, false, List.of(Verdict.ACCEPTED), "Accepted", Optional.of(solved))
+        return new EditorExerciseScore(hintsTell, 40, false, List.of(Verdict.ACCEPTED), "Accepted", Optional.of(solved))
                 .scorecard();
     }
 
     private static Scorecard unsolved(boolean early, Verdict... verdicts) {
-        return new EditorExerciseScore(RoundType.DOMAIN, 40, early, List.of(verdicts), "Deadlock", Optional.empty())
-                .scorecard();
+        return new EditorExerciseScore(false, 40, early, List.of(verdicts), "Deadlock", Optional.empty()).scorecard();
     }
 
     @Test
     void acceptedCodeIsAYesUpToHalfAgainTheTime() {
-        assertThat(solved(RoundType.DOMAIN, 60, false).vote()).contains(Grade.YES);
-        assertThat(solved(RoundType.DOMAIN, 60, false).most()).isZero();
-        assertThat(solved(RoundType.DOMAIN, 61, false).vote()).contains(Grade.NO);
-        assertThat(solved(RoundType.DOMAIN, 61, false).headline())
-                .containsExactly("Your code is right.", "It took too long.");
+        assertThat(solved(false, 60, false).vote()).contains(Grade.YES);
+        assertThat(solved(false, 60, false).most()).isZero();
+        assertThat(solved(false, 61, false).vote()).contains(Grade.NO);
+        assertThat(solved(false, 61, false).headline()).containsExactly("Your code is right.", "It took too long.");
     }
 
     @Test
     void readingTheSolutionIsANo() {
-        assertThat(solved(RoundType.DOMAIN, 5, true).vote()).contains(Grade.NO);
-        assertThat(solved(RoundType.DEBUGGING, 61, true, 2).headline()).endsWith("You read the solution first.");
+        assertThat(solved(false, 5, true).vote()).contains(Grade.NO);
+        assertThat(solved(true, 61, true, 2).headline()).endsWith("You read the solution first.");
     }
 
     @Test
-    void theThirdHintCostsTheVoteOnlyInADebuggingRound() {
-        assertThat(solved(RoundType.DEBUGGING, 5, false, 0, 1).vote()).contains(Grade.YES);
-        assertThat(solved(RoundType.DEBUGGING, 5, false, 0, 1, 2).vote()).contains(Grade.NO);
-        assertThat(solved(RoundType.DOMAIN, 5, false, 0, 1, 2).vote()).contains(Grade.YES);
+    void theThirdHintCostsTheVoteOnlyIfItGivesTheAnswerAway() {
+        assertThat(solved(true, 5, false, 0, 1).vote()).contains(Grade.YES);
+        assertThat(solved(true, 5, false, 0, 1, 2).vote()).contains(Grade.NO);
+        assertThat(solved(false, 5, false, 0, 1, 2).vote()).contains(Grade.YES);
     }
 
     @Test
