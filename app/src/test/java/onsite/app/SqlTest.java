@@ -64,7 +64,8 @@ final class SqlTest {
 
     @Test
     void theThirdHintCostsAMockItsYes() throws Exception {
-        try (Server server = Server.start(ServerTest.surroundings(home, System.err), 0)) {
+        var context = ServerTest.surroundings(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
             String round = api.form("/mocks/single", Map.of("type", "sql"))
                     .headers()

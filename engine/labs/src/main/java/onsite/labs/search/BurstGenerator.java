@@ -45,7 +45,11 @@ final class BurstGenerator {
     private final Map<Integer, Integer> spent = new TreeMap<>();
 
     BurstGenerator(
-            LabRules rules, List<Story> known, List<Integer> constants, Map<String, Double> habits, StoryRandom random) {
+            LabRules rules,
+            List<Story> known,
+            List<Integer> constants,
+            Map<String, Double> habits,
+            StoryRandom random) {
         this.rules = rules;
         this.known = known;
         this.habits = habits;

@@ -135,7 +135,8 @@ public final class FailureSearch {
         while (simplest.isEmpty() && program.effort() < end) {
             List<BurstGenerator.Burst> wave = bursts.next();
             BooleanSupplier givesUp = () -> simplest.isPresent() || program.effort() > end + budget;
-            if (wave.isEmpty() || !probe(wave.size(), it -> wave.get(it).start(rules).givingUpIf(givesUp))) {
+            if (wave.isEmpty()
+                    || !probe(wave.size(), it -> wave.get(it).start(rules).givingUpIf(givesUp))) {
                 return;
             }
         }

@@ -1,8 +1,8 @@
 package onsite.labs.world;
 
-import java.util.function.IntUnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,7 +75,8 @@ public record Story(
     public Story withBurst(int at, int millis, List<ClientRequest> burst) {
         IntUnaryOperator when = time -> time <= at || time == Fault.FOREVER ? time : time + millis;
         Story moved = map(it -> it.at(when.applyAsInt(it.at())), it -> {
-            boolean underWay = it.kind().hitsLink() && it.amount() > 0 && it.until() <= at && at < it.until() + it.amount();
+            boolean underWay =
+                    it.kind().hitsLink() && it.amount() > 0 && it.until() <= at && at < it.until() + it.amount();
             return it.during(when.applyAsInt(it.at()), when.applyAsInt(it.until()))
                     .with(underWay ? Math.min(Fault.DELAY_MAX, it.amount() + millis) : it.amount(), it.kept());
         });

@@ -1,10 +1,10 @@
 package onsite.labs.rules.likecounter;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
