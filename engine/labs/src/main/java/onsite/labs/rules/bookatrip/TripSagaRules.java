@@ -63,6 +63,11 @@ public record TripSagaRules(int stage) implements LabRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new TripStoryGenerator(random, stage).burst(story, at, count).filter(_ -> count <= TRIPS_MAX + 2);
+    }
+
+    @Override
     public LabSettings settings() {
         Set<Kind> faults = stage == 1 ? Set.of() : stage == 2 ? Fault.NETWORK : Fault.NETWORK_AND_CRASHES;
         return LabSettings.of(stage == 1 ? 200 : stage == 2 ? 1_500 : 2_000, faults)

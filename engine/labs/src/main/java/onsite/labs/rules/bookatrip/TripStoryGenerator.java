@@ -3,6 +3,8 @@ package onsite.labs.rules.bookatrip;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
@@ -13,6 +15,9 @@ import onsite.labs.world.StoryRandom;
 /// Generates one story (test scenario) for [TripSagaRules]: a few trips, and faults in the middle of one.
 final class TripStoryGenerator {
     static final String AGENCY = "n1";
+
+    /// Milliseconds between the trips of a burst: enough for each one's syncs.
+    private static final int SPACING = 150;
 
     /// One name is a prefix of another, to catch programs that search their files by substring.
     private final List<String> cities = new ArrayList<>(List.of("Rome", "Oslo", "Lima", "Porto", "Portofino"));
@@ -50,6 +55,61 @@ final class TripStoryGenerator {
                 .ifPresent(at -> story.request(at, ++clients, TripVendor.CARD, TripVendor.REJECT, "Cairo"));
         story.sortRequests();
         return story.build(1, random.storySeed(), last());
+    }
+
+    /// Inserts `count` trips, one after the other. During a fault, it inserts the time for as many retries instead,
+    /// because only five trips may be unfinished.
+    Optional<Story> burst(Story base, int at, int count) {
+        clients = base.requests().stream().mapToInt(ClientRequest::client).max().orElse(0) + 1;
+        boolean failing = base.requests().stream().anyMatch(it -> it.is(TripVendor.FAIL_CANCELLATIONS) && it.at() > at);
+        if (base.faults().stream().anyMatch(it -> it.lasts(at)) || (failing && random.nextBoolean())) {
+            int millis = count * random.logUniform(100, 1_000);
+            story.request(at + millis, clients, TripVendor.CARD, TripVendor.REJECT, "Cairo");
+            return Optional.of(base.withBurst(at, millis, story.requests()));
+        }
+        int end = series(at, count, failing);
+        var last = new ArrayList<>(base.last());
+        if (stage == 3) {
+            Stream.of(trips.getFirst(), trips.get(1), random.pick(trips), trips.getLast())
+                    .forEach(it -> last.add(it.at(1_500)));
+        }
+        Story longer = base.withBurst(at, end - at, story.requests());
+        story.addAll(longer.faults());
+        long others = base.requests().stream()
+                .filter(it -> it.is(TripChecker.BOOK))
+                .map(it -> it.argument(0))
+                .distinct()
+                .count();
+        return Optional.of(new Story(1, base.seed(), longer.requests(), story.faults(), last))
+                .filter(_ -> others + 2 <= cities.size());
+    }
+
+    /// Either some trips are refused, or the first one can't be undone until all others are over. Then n1 may restart.
+    ///
+    /// @param failing whether cancellations may fail anyway
+    /// @return when it's over
+    private int series(int at, int count, boolean failing) {
+        boolean stuck = stage > 1 && random.nextBoolean();
+        String vendor = TripVendor.NAMES.get(random.nextInt(2));
+        if (stuck) {
+            story.request(at, clients, vendor, TripVendor.FAIL_CANCELLATIONS, true);
+        }
+        for (int i = 0; i <= count; i++) {
+            int start = at + i * SPACING;
+            if (stuck ? i == 0 : !failing && random.oneIn(4)) {
+                story.request(start, clients, stuck ? TripVendor.CARD : anyVendor(), TripVendor.REJECT, "Town" + i);
+            }
+            trips.add(ClientRequest.of(start, clients, AGENCY, TripChecker.BOOK, "Town" + i));
+            story.add(trips.getLast());
+        }
+        int end = moment(trips.getLast().at() + random.nextInt(2) * SPACING);
+        for (int i = stage == 3 ? random.nextInt(3) : 0; i > 0; i--, end += SPACING) {
+            story.add(random.crash(end, end + 10, AGENCY));
+        }
+        if (stuck) {
+            story.request(end, clients, vendor, TripVendor.FAIL_CANCELLATIONS, false);
+        }
+        return end;
     }
 
     /// Two customers may come in the same millisecond, or after n1 has been idle.

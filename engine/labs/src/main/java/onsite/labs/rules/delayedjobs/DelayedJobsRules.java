@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import onsite.labs.rules.delayedjobs.JobQueueModel.Phase;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.PossibleStatesChecker;
 import onsite.labs.rules.toolkit.ServerCrashes;
@@ -29,7 +31,13 @@ public record DelayedJobsRules(int stage) implements LabRules {
     static final String FINISH = "finish";
     static final String FAIL = "fail";
     static final String DEAD_LETTERS = "deadLetters";
-    private static final int JOBS_MAX = 1_024;
+    private static final int JOBS_MAX = 1_100;
+
+    /// Each dead letter takes up to nine requests.
+    private static final int DEAD_MAX = 260;
+
+    /// With more jobs than this, the check only follows one interrupted `take`, and with three times as many, none.
+    private static final int AMBIGUOUS_MAX = 50;
 
     @Override
     public Story story(StoryRandom random, int size) {
@@ -75,35 +83,25 @@ public record DelayedJobsRules(int stage) implements LabRules {
         return first.is(TAKE) ? List.of(rival) : List.of(first, first, rival);
     }
 
-    /// More than `limit` jobs are canceled, and then the customer asks about the first one again, perhaps after a
-    /// crash.
     @Override
-    public List<Probe> beyond(int limit) {
-        var story = new WorkloadAndFaultBuilder();
-        var first = ClientRequest.of(10, 1, ServerCrashes.SERVER, SCHEDULE, "mail-0", 0);
-        if (limit > JOBS_MAX) {
-            return stage == 3 && limit <= DAY_MILLIS ? List.of(repeatedAfter(limit + limit / 8, first)) : List.of();
-        }
-        for (int i = 0; i <= limit; i++) {
-            story.add(first.with("mail-" + i, 0));
-            story.add(first.calling(CANCEL, "mail-" + i));
-        }
-        if (stage == 3) {
-            story.add(first);
-        }
-        var last = List.of(first.calling(TAKE, "w1"), first.calling(CANCEL, "mail-0"));
-        Story all = story.build(1, 1, last);
-        return List.of(Probe.of(all), Probe.of(all, Probe.address(1, 2 * limit + 2)));
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        Phase fate = random.pick(List.of(Phase.values()));
+        return count > (fate == Phase.DEAD ? DEAD_MAX : JOBS_MAX)
+                ? Optional.empty()
+                : Optional.of(new JobBurstGenerator(random, stage).insert(story, at, count, fate, 0));
     }
 
-    /// A finished job is scheduled again much later.
-    private static Probe repeatedAfter(int millis, ClientRequest schedule) {
-        var story = new WorkloadAndFaultBuilder();
-        ClientRequest take = schedule.calling(TAKE, "w1");
-        List.of(schedule, take.at(100), schedule.calling(FINISH, "w1").at(200)).forEach(story::add);
-        List.of(take.at(millis + 300), schedule.at(millis + 400), take.at(millis + 500))
-                .forEach(story::add);
-        return Probe.of(story.build(1));
+    /// The scheduler has to remember more than `limit` jobs, or one job for longer than `limit` milliseconds.
+    @Override
+    public List<Probe> beyond(int limit) {
+        boolean waits = limit > JOBS_MAX;
+        Story empty = new WorkloadAndFaultBuilder().build(1);
+        return (waits ? Stream.of(Phase.values()) : Stream.of(Phase.CANCELED, Phase.FINISHED))
+                .filter(_ -> limit <= DAY_MILLIS && (!waits || limit > 2 * JobQueueModel.HOLD))
+                .map(fate -> new JobBurstGenerator(new StoryRandom(limit), stage)
+                        .insert(empty, 10, waits ? 2 : limit + 2, fate, waits ? limit + limit / 8 : 0))
+                .map(Probe::of)
+                .toList();
     }
 
     /// Two customers cancel a job at once, and the server crashes after its first reply.
@@ -136,7 +134,17 @@ public record DelayedJobsRules(int stage) implements LabRules {
         var model = new JobQueueModel(downtime, stage > 1);
         return ConsistencyChecks.malformed(run, DelayedJobsRules::expected)
                 .or(() -> downtime.unresponsive(run, _ -> false))
-                .or(() -> PossibleStatesChecker.check(run, Map.of(), model::next));
+                .or(() -> isTooAmbiguous(run)
+                        ? Optional.empty()
+                        : PossibleStatesChecker.check(run, Map.of(), model::next));
+    }
+
+    /// A `take` that a crash interrupts may have taken any job, so a burst can have too many states to follow.
+    private static boolean isTooAmbiguous(SimulatedRun run) {
+        int jobs = run.answers(SCHEDULE).size();
+        int takes =
+                run.answers(it -> it.is(TAKE) && !it.isOk() && !it.isRefused()).size();
+        return jobs > AMBIGUOUS_MAX && takes > (jobs > 3 * AMBIGUOUS_MAX ? 0 : 1);
     }
 
     private static String expected(CompletedRequest answer) {

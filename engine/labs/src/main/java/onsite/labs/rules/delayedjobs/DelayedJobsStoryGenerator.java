@@ -124,6 +124,9 @@ final class DelayedJobsStoryGenerator {
             int former = worker;
             worker = anyWorker();
             take(at, worker);
+            if (stage == 3 && random.oneIn(12)) {
+                ask(at + 1, CUSTOMER, CANCEL, job); // its reply reveals an attempt that may not be on disk yet
+            }
             if (former != worker && random.nextBoolean()) {
                 report(at + RESPONSE, former, random.nextBoolean());
             }
@@ -147,6 +150,9 @@ final class DelayedJobsStoryGenerator {
     private int reportInTime(int taken, int worker, int attempt) {
         int at = random.nextBoolean() ? taken + RESPONSE + random.pause() : justBefore(taken + HOLD);
         report(at, worker, random.oneIn(attempt == ATTEMPTS ? 3 : 10));
+        if (stage == 3 && attempt == ATTEMPTS) {
+            ask(at + 1, CUSTOMER, DEAD_LETTERS);
+        }
         return at;
     }
 

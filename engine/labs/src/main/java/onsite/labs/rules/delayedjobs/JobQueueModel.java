@@ -40,6 +40,12 @@ record JobQueueModel(ServerCrashes downtime, boolean retries) {
     /// @param worker the last one that held it
     /// @param earliest with `latest`: the range in which it's due, or in which its attempt expires
     record Job(Phase phase, int attempts, String worker, int earliest, int latest) {
+        /// Much faster than the default. The check hashes every job for every request.
+        @Override
+        public int hashCode() {
+            return 31 * latest + phase.ordinal();
+        }
+
         Job in(Phase other) {
             return new Job(other, attempts, worker, 0, 0);
         }

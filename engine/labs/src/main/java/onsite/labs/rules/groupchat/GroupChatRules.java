@@ -49,6 +49,24 @@ public record GroupChatRules(int stage) implements LabRules {
         return first.is(POST) ? List.of(first, first.calling(READ)) : List.of();
     }
 
+    /// A burst that's too long fills the story up to its limit.
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        int posts = Math.min(count, GroupChatStoryGenerator.POSTS_MAX - posts(story));
+        return posts <= 0
+                ? Optional.empty()
+                : Optional.of(new GroupChatStoryGenerator(random, servers(), isLarge()).burst(story, at, posts));
+    }
+
+    @Override
+    public boolean isFair(Story story) {
+        return posts(story) <= GroupChatStoryGenerator.POSTS_MAX && story.hasBoundedDelays();
+    }
+
+    private static int posts(Story story) {
+        return (int) story.requests().stream().filter(it -> it.is(POST)).count();
+    }
+
     /// All posts come at once on one server, while another is fine, cut off, or unheard. With 15 servers, the two that
     /// send the most are cut off for good.
     @Override
@@ -120,14 +138,29 @@ public record GroupChatRules(int stage) implements LabRules {
                 .or(() -> isLarge() ? overBudget(run) : Optional.empty());
     }
 
+    /// Checks the budget at the end, and then at each earlier moment, because quiet seconds refill it.
     private static Optional<RuleViolation> overBudget(SimulatedRun run) {
-        int allowed = BUDGET + BUDGET * run.now() / 1_000;
-        int sent = run.network().messages();
-        if (!run.faults().isEmpty() || sent <= allowed) {
+        if (!run.faults().isEmpty()) {
             return Optional.empty();
         }
-        return RuleViolation.at(run.now())
-                .because("Your servers send %,d messages in %,d ms, but the budget is %,d.", sent, run.now(), allowed);
+        var times = new ArrayList<Integer>();
+        run.servers()
+                .forEach(from ->
+                        run.servers().forEach(to -> times.addAll(run.network().timesSent(from, to))));
+        times.sort(null);
+        Optional<RuleViolation> found = overBudget(times.size(), run.now());
+        for (int sent = times.size(); sent > BUDGET && found.isEmpty(); sent--) {
+            found = overBudget(sent, times.get(sent - 1));
+        }
+        return found;
+    }
+
+    private static Optional<RuleViolation> overBudget(int sent, int at) {
+        long allowed = BUDGET + (long) BUDGET * at / 1_000;
+        return sent <= allowed
+                ? Optional.empty()
+                : RuleViolation.at(at)
+                        .because("Your servers send %,d messages in %,d ms, but the budget is %,d.", sent, at, allowed);
     }
 
     @Override

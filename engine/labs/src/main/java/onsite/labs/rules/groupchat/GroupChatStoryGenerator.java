@@ -77,6 +77,48 @@ final class GroupChatStoryGenerator {
         return story(true);
     }
 
+    /// Inserts posts by servers that take turns. Another server, or its replies, may miss all of them or only the
+    /// first, or get that one again at the end. It's read while it catches up.
+    Story burst(Story into, int start, int count) {
+        List<String> authors = cast.subList(0, random.nextBoolean() ? 1 : 2 + random.nextInt(cast.size() - 2));
+        String behind = cast.getLast();
+        int gap = random.pick(List.of(1, 20, large ? 20 : 120));
+        int end = start + gap * count + 300;
+        int until = random.nextBoolean() ? end : start + gap + random.logUniform(3, 300);
+        int delay = Math.min(end - start, Fault.DELAY_MAX);
+        switch (random.nextInt(6)) {
+            case 0 -> story.cutOff(start, end, random.nextBoolean() ? behind : cast.getFirst());
+            case 1 -> story.lose(start, until, cast.getFirst(), behind);
+            case 2 -> story.lose(start, until, behind, cast.getFirst());
+            case 3, 4 -> story.fault(random.lateOrTwice(), start, until, delay, cast.getFirst(), behind);
+            default -> {}
+        }
+        posts = POSTS_MAX; // new texts
+        for (int i = 0; i < count; i++) {
+            at = start + gap * i;
+            if (authors.size() > 1) {
+                read(authors.get(i % authors.size()));
+                at += 3;
+            }
+            post(authors.get(i % authors.size()));
+        }
+        for (at = end - 50; at < end + 300; at += 1 + random.nextInt(100)) {
+            read(behind);
+        }
+        if (!large && random.nextBoolean()) { // before later posts can hide that some are stuck
+            at += GroupChatRules.SPREAD;
+            read(behind);
+        }
+        Story longer = into.withBurst(start, at - start, story.requests());
+        story.addAll(longer.faults());
+        return new Story(
+                into.servers(),
+                into.seed(),
+                longer.requests(),
+                story.faults(),
+                story(true).last());
+    }
+
     private Story story(boolean waits) {
         List<ClientRequest> last = waits ? ClientRequest.toEach(servers.size(), 1, GroupChatRules.READ) : List.of();
         return story.build(servers.size(), random.storySeed(), last);
@@ -108,8 +150,8 @@ final class GroupChatStoryGenerator {
     private void hinder(String from, String to) {
         int until = at + random.logUniform(50, 1_500);
         switch (random.nextInt(4)) {
-            case 0 -> story.delay(at, until, random.logUniform(50, 600), from, to);
-            case 1 -> story.fault(Fault.Kind.TWICE, at, until, random.logUniform(1, 600), from, to);
+            case 0 -> story.delay(at, until, random.logUniform(50, Fault.DELAY_MAX), from, to);
+            case 1 -> story.fault(Fault.Kind.TWICE, at, until, random.logUniform(1, Fault.DELAY_MAX), from, to);
             default -> story.lose(at, until, from, to);
         }
     }

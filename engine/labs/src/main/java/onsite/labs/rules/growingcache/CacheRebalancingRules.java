@@ -45,6 +45,17 @@ public record CacheRebalancingRules(int stage) implements LabRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new CacheRebalancingStoryGenerator(stage, random, SIZE_MIN).withPuts(story, at, count);
+    }
+
+    /// Keys never expire.
+    @Override
+    public int waitMillisMax(Story story) {
+        return DAY_MILLIS;
+    }
+
+    @Override
     public LabSettings settings() {
         return LabSettings.of(stage == 1 ? 400 : stage == 2 ? 100 : 200, Set.of())
                 .clientTimeoutMillis(PATIENCE)

@@ -1,7 +1,11 @@
 package onsite.labs.rules.growingcache;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.labs.rules.toolkit.NetworkFaultBursts;
 import onsite.labs.rules.toolkit.ScenarioSelector;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
@@ -27,6 +31,9 @@ final class CacheRebalancingStoryGenerator {
     private static final List<String> PREFIXES = List.of("user", "cart", "photo");
     private static final int FEW_KEYS = 24;
     private static final int RUSH_MAX = 40;
+
+    /// The most puts that [#RUSH_MAX] clients get through during one hiccup.
+    private static final int FLOOD_MAX = 1_600;
 
     /// How many milliseconds before a burst's nominal start its faults, and possibly its requests, begin.
     private static final int LEAD = 50;
@@ -59,8 +66,8 @@ final class CacheRebalancingStoryGenerator {
         int spare = stage > 1 && joins < JOINS_MAX && random.oneIn(6) ? 1 : 0;
         this.servers = Story.names(CacheAdmin.FIRST_SERVERS + joins + spare);
         // Only the program knows which keys move, so it takes several to hit one that does.
-        int busy = large ? 2 : stage == 3 ? 3 + size : 1 + size / 3;
-        this.busyKeys = random.ints(0, FEW_KEYS + 8)
+        int busy = large ? 4 * stage : stage == 3 ? 3 + size : 1 + size / 3;
+        this.busyKeys = random.ints(0, large ? CachePlacementChecker.MANY_KEYS : FEW_KEYS + 8)
                 .distinct()
                 .limit(busy)
                 .mapToObj(i -> prefix + i)
@@ -87,6 +94,51 @@ final class CacheRebalancingStoryGenerator {
         story.sortRequests();
         story.replaceRequests(this::withValue);
         return story.build(servers.size(), random.storySeed(), List.of(toAdmin(0, CacheAdmin.COUNT_KEYS)));
+    }
+
+    /// Inserts `count` puts, and reads some of their keys in the end.
+    Optional<Story> withPuts(Story base, int at, int count) {
+        // They overwrite the loaded keys, so that hardly more than a thousand have to move.
+        String name = base.requests().stream()
+                .filter(it -> it.is(CacheAdmin.FILL))
+                .map(it -> it.argument(0))
+                .findFirst()
+                .orElse(prefix);
+        String server = random.server(base.servers());
+        int total = count * base.servers();
+        // A flood may take any time, which a maintenance window doesn't allow.
+        if (stage != 2 && total <= FLOOD_MAX && random.nextBoolean()) {
+            flood(at + NetworkFaultBursts.QUIET, total, name, server, Story.names(base.servers()));
+        } else if (stage == 1 || count <= CachePlacementChecker.MANY_KEYS + FEW_KEYS) {
+            int keys = random.oneIn(3) ? 1 : count;
+            IntStream.range(0, count).forEach(i -> story.request(at + 15 * i, server, PUT, name + i % keys));
+        } else {
+            return Optional.empty();
+        }
+        int clients =
+                base.requests().stream().mapToInt(ClientRequest::client).max().orElse(0) + OPERATOR;
+        story.replaceRequests(it -> it.by(clients + it.client()).with(it.argument(0), "w" + ++values));
+        List<ClientRequest> puts = story.requests();
+        int quiet = story.faults().isEmpty() ? 0 : NetworkFaultBursts.QUIET + NetworkFaultBursts.LENGTH;
+        Story longer = base.withBurst(at, puts.getLast().at() + quiet - at, puts);
+        story.addAll(longer.faults());
+        var last = new ArrayList<>(List.of(toAdmin(0, CacheAdmin.COUNT_KEYS)));
+        Stream.concat(puts.stream().limit(FEW_KEYS), Stream.of(puts.getLast()))
+                .forEach(it -> last.add(it.calling(GET, it.argument(0)).at(LEAD)));
+        return Optional.of(new Story(base.servers(), base.seed(), longer.requests(), story.faults(), last));
+    }
+
+    /// A few puts come again at the end of a hiccup, after newer values and `count` puts of other keys. Each client
+    /// waits for its reply, so a slow program isn't overloaded.
+    private void flood(int at, int count, String name, String server, List<String> all) {
+        for (List<String> link : NetworkFaultBursts.links(server, all, true)) {
+            story.add(new Fault(Fault.Kind.TWICE, at, at + 5, link, NetworkFaultBursts.LENGTH - 10, 0));
+        }
+        int few = FEW_KEYS / 2;
+        for (int i = 0; i < FEW_KEYS + count; i++) {
+            int key = i < FEW_KEYS ? i % few : few + i % RUSH_MAX;
+            story.request(i < few ? at : at + 10, 1 + key, server, PUT, name + key);
+        }
     }
 
     /// @return when the next server may join
@@ -118,11 +170,25 @@ final class CacheRebalancingStoryGenerator {
     ///
     /// @return when the faults begin
     private int troubleJoin(int at, String server) {
-        return switch (random.nextInt(8)) {
+        return switch (large && random.nextBoolean() ? 8 : random.nextInt(9)) {
             case 0, 1 -> troubleLater(at, server);
             case 2 -> hearLast(at, server);
+            case 8 -> interruptMove(at, server);
             default -> troubleAtOnce(at, server);
         };
+    }
+
+    /// The move stalls after its first few messages, and then the responses to those come late or again.
+    private int interruptMove(int at, String server) {
+        int stall = random.moment(at + 10, random.nextBoolean() ? 20 : 100);
+        boolean outgoing = random.oneIn(4);
+        Fault.Kind kind = random.oneIn(4) ? Fault.Kind.LATE : Fault.Kind.TWICE;
+        int delay = NetworkFaultBursts.delay(random, at, stall + 10);
+        for (List<String> link : NetworkFaultBursts.links(server, servers, outgoing)) {
+            story.add(new Fault(Fault.Kind.LOST, stall, at + NetworkFaultBursts.LENGTH, link, 0, 0));
+            story.add(new Fault(kind, at, stall + 10, link.reversed(), delay, 0));
+        }
+        return at;
     }
 
     private int troubleAtOnce(int at, String server) {

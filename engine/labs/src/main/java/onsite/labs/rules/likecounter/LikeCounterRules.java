@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
@@ -14,6 +16,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -25,7 +28,9 @@ public record LikeCounterRules(int stage) implements LabRules {
     private static final String TOTAL = "total";
 
     /// Even a server that sends one like at a time can catch up with this many in 1.5 seconds.
-    private static final int BURST_MAX = 64;
+    private static final int BACKLOG_MAX = 64;
+
+    private static final int BURST_MAX = 300;
 
     private boolean isExact() {
         return stage == 3;
@@ -62,20 +67,51 @@ public record LikeCounterRules(int stage) implements LabRules {
         return first.is(LIKE) ? List.of(first, first.calling(TOTAL)) : List.of();
     }
 
-    /// One server gets the likes, in half of the stories while it loses what it sends to another, or their answers.
+    /// One server gets the likes, in half of the stories while it loses what it sends to another, or their answers. It
+    /// may also restart after each.
     @Override
     public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
         List<String> two = random.shuffled(Story.names(servers())).subList(0, 2);
         var like = ClientRequest.of(at, 9, random.pick(two), LIKE);
+        int end = at + 50 * count;
         Story longer = story.withBurst(
                 at,
-                50 * count,
+                end - at,
                 IntStream.range(0, count).mapToObj(it -> like.at(at + 50 * it)).toList());
+        var requests = new ArrayList<>(longer.requests());
         var faults = new ArrayList<>(longer.faults());
         if (random.nextBoolean()) {
-            faults.add(new Fault(Fault.Kind.LOST, at, at + 50 * count, two, 0, 0));
+            faults.add(new Fault(Fault.Kind.LOST, at, end, two, 0, 0));
+        } else if (stage > 1 && count <= BACKLOG_MAX && random.nextBoolean()) {
+            IntStream.range(0, count)
+                    .forEach(it -> faults.add(Fault.crash(at + 50 * it + 38, at + 50 * it + 39, like.server())));
         }
-        return Optional.of(longer.with(longer.requests(), faults)).filter(_ -> count <= BURST_MAX);
+        if (count > BACKLOG_MAX) {
+            // With a sync for each like, a longer backlog would block a server. Without, it only needs more time.
+            if (count > BURST_MAX || (stage > 1 && faults.stream().anyMatch(it -> it.overlaps(at, end)))) {
+                return Optional.empty();
+            }
+            int calm = faults.stream()
+                    .mapToInt(Fault::until)
+                    .filter(it -> it != Fault.FOREVER)
+                    .reduce(end, Math::max);
+            requests.add(like.calling(TOTAL).at(calm + 25 * count));
+        }
+        return Optional.of(longer.with(requests, faults));
+    }
+
+    /// All servers crash right after the like that may fill a block or a log, or after the next one.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (stage == 1 || limit > BURST_MAX) {
+            return List.of();
+        }
+        var load = new WorkloadAndFaultBuilder();
+        IntStream.rangeClosed(1, limit + 2).forEach(it -> load.request(100 * it, 1, "n1", LIKE));
+        Story story = load.build(servers(), 1, ClientRequest.toEach(servers(), 4, TOTAL));
+        return Stream.of(limit, limit + 1)
+                .map(it -> new Probe(story, Set.of(Probe.address(1, it)), true))
+                .toList();
     }
 
     @Override

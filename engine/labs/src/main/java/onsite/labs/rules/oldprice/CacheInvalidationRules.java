@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import onsite.labs.rules.toolkit.FaultWindow;
 import onsite.labs.rules.toolkit.StoryPlayback;
 import onsite.labs.world.ClientRequest;
@@ -13,6 +14,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.SimulatedService;
@@ -24,6 +26,9 @@ import onsite.labs.world.StoryScript;
 public record CacheInvalidationRules(int stage) implements LabRules {
     static final String PRICE = "price";
     static final String CHANGE = "change";
+
+    private static final int PAUSE_MAX = 2_000;
+    private static final int READERS_MAX = 1_024;
 
     @Override
     public Story story(StoryRandom random, int size) {
@@ -44,6 +49,23 @@ public record CacheInvalidationRules(int stage) implements LabRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return Optional.of(new CacheInvalidationStoryGenerator(random, stage).burst(story, at, count));
+    }
+
+    /// More than `limit` readers wait for one select, with no fault that would excuse a stampede.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (limit > READERS_MAX) {
+            return List.of();
+        }
+        List<ClientRequest> readers = IntStream.rangeClosed(1, limit + 3)
+                .mapToObj(it -> ClientRequest.of(10, it, "n1", PRICE, "tea"))
+                .toList();
+        return List.of(Probe.of(new Story(3, 1, readers, List.of(), List.of())));
+    }
+
+    @Override
     public LabSettings settings() {
         Set<Kind> faults = switch (stage) {
             case 1 -> Set.of();
@@ -60,6 +82,8 @@ public record CacheInvalidationRules(int stage) implements LabRules {
     public boolean isFair(Story story) {
         return stage > 1
                 ? FaultWindow.areWithin(story, settings().faults())
+                        && story.faults().stream()
+                                .noneMatch(it -> it.kind() == Kind.PAUSE && it.until() - it.at() > PAUSE_MAX)
                 : FaultWindow.areWithin(story, Set.of(Kind.LATE))
                         && story.faults().stream()
                                 .allMatch(it -> it.servers().getLast().equals(PriceDatabase.NAME));

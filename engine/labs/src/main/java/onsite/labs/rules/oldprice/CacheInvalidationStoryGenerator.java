@@ -16,6 +16,9 @@ final class CacheInvalidationStoryGenerator {
     /// The database has no pie at first.
     private static final List<String> PRODUCTS = List.of("tea", "tea", "jam", "pie");
 
+    /// More would take too long to check.
+    private static final int CHANGES_MAX = 300;
+
     private final StoryRandom random;
     private final int stage;
     private final List<String> servers;
@@ -55,6 +58,39 @@ final class CacheInvalidationStoryGenerator {
             default -> crowds();
         }
         return story();
+    }
+
+    /// Inserts `count` readers of one product, `count` products, or `count` changes of one product.
+    Story burst(Story base, int from, int count) {
+        // Calm stories have no faults for the burst to meet.
+        Story around = base.faults().isEmpty() && random.nextBoolean()
+                ? new CacheInvalidationStoryGenerator(random, stage).aimed()
+                : base;
+        String what = around.requests().stream()
+                .filter(it -> !it.is(PriceCache.RESTART))
+                .map(it -> it.argument(0))
+                .findFirst()
+                .orElse(product);
+        int start = around == base ? from : random.pick(around.requests()).at() + random.nextInt(100);
+        int plot = random.nextInt(count <= CHANGES_MAX ? 3 : 2);
+        int millis = plot == 2 ? 200 * count : random.logUniform(1, plot == 0 ? 12_000 : 900);
+        String one = anyServer();
+        boolean spread = random.oneIn(3);
+        for (int i = 0; i <= count; i++) {
+            at = start + i * millis / count;
+            String server = spread ? anyServer() : one;
+            if (plot == 2) {
+                // One client takes turns, so that changes can't starve a reader.
+                story.request(at, 1, server, CacheInvalidationRules.CHANGE, what, (6 + i % 5) + "." + (10 + i));
+                story.request(at, 1, anyServer(), CacheInvalidationRules.PRICE, what);
+            } else {
+                story.request(at, server, CacheInvalidationRules.PRICE, plot == 1 ? what + i % count : what);
+            }
+        }
+        int clients =
+                around.requests().stream().mapToInt(ClientRequest::client).max().orElse(0);
+        story.replaceRequests(it -> it.by(clients + it.client()));
+        return around.withBurst(start, millis, story.requests());
     }
 
     /// Returns the benchmark workload: 1,000 reads in 40 seconds, three in four of them for tea, and a change every
@@ -132,7 +168,11 @@ final class CacheInvalidationStoryGenerator {
         int by = random.nextBoolean() ? random.nextInt(200, 700) : random.longDelay();
         String reader = servers.get(0);
         read(reader);
-        delay(reader, at + (stage == 1 ? 0 : random.pick(List.of(8, 40, 40))), by);
+        if (stage > 1 && random.oneIn(4)) {
+            by = holdUpFill(reader);
+        } else {
+            delay(reader, at + (stage == 1 ? 0 : random.pick(List.of(8, 40, 40))), by);
+        }
         int over = at + by + 60;
         at += random.nextInt(30, 90);
         change(servers.get(random.oneIn(4) ? 0 : 1), product);
@@ -179,17 +219,31 @@ final class CacheInvalidationStoryGenerator {
     private void lateFillAndNoDelete() {
         String reader = servers.get(1);
         read(reader);
-        int by = random.longDelay();
-        story.delay(at + 40, at + 130, by, DB, reader);
-        if (random.oneIn(3)) {
-            int fill = at + by + 40;
-            story.delay(fill, fill + 90, random.longDelay(), reader, CACHE);
-        }
+        var _ = holdUpFill(reader);
         at += random.nextInt(30, 60);
         change(servers.get(0), product);
         crash(servers.get(0), at + random.nextInt(15, 60));
         at += PriceChecker.STALE_MAX + 30;
         read(anyServer());
+    }
+
+    /// Delays add up on a price's way to the cache: the response is late, the reader may pause, and its message may be
+    /// late, too.
+    ///
+    /// @return the total in milliseconds
+    private int holdUpFill(String reader) {
+        int by = random.longDelay();
+        story.delay(at + 40, at + 130, by, DB, reader);
+        if (random.oneIn(3)) {
+            int pause = random.longDelay();
+            story.fault(Kind.PAUSE, at + by + 50, at + by + 50 + pause, 0, reader);
+            by += pause;
+        }
+        int more = random.nextBoolean() ? random.longDelay() : 0;
+        if (more > 0) {
+            story.delay(at + by + 40, at + by + 130, more, reader, CACHE);
+        }
+        return by + more;
     }
 
     /// The old price is still in flight when its reader has restarted and loads the new one.

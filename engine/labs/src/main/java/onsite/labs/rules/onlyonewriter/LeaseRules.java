@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
@@ -30,6 +31,9 @@ public record LeaseRules(int stage) implements LabRules {
     static final String READ = "read";
     static final String LOCK = "n1";
     static final String REPORT = "n2";
+
+    /// The checks take quadratic time.
+    private static final int BURST_MAX = 1_100;
 
     private int servers() {
         return stage == 1 ? 1 : 2;
@@ -73,15 +77,36 @@ public record LeaseRules(int stage) implements LabRules {
         return first.is(READ) ? List.of() : List.of(first.calling(first.is(WRITE) ? READ : ACQUIRE));
     }
 
-    /// A worker renews long after its lease has ended, and rivals come throughout the new one.
     @Override
-    public List<Probe> extremes(SimulatedRun calm) {
-        var story = new WorkloadAndFaultBuilder();
-        story.request(2_000, 1, LOCK, ACQUIRE);
-        story.request(9_000, 1, LOCK, RENEW);
-        story.request(9_100, 2, LOCK, ACQUIRE);
-        story.request(9_900, 3, LOCK, ACQUIRE);
-        return List.of(Probe.of(story.build(servers())));
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return count > BURST_MAX
+                ? Optional.empty()
+                : Optional.of(new LeaseStoryGenerator(random, stage > 1, stage > 2).burst(story, at, count));
+    }
+
+    /// Both servers crash right after the last token or write of a block, or after the next one.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (stage < 3 || limit > BURST_MAX) {
+            return List.of();
+        }
+        var load = new WorkloadAndFaultBuilder();
+        int at = LeaseChecker.FREE;
+        for (int worker = 1; worker <= limit + 2; worker++) {
+            at += worker > limit ? 2 * LeaseChecker.FREE : 100;
+            load.request(at, worker, LOCK, ACQUIRE);
+            load.request(at, worker, REPORT, WRITE, "draft " + worker);
+            load.request(at, worker, LOCK, RELEASE);
+            if (worker >= limit) {
+                load.request(at + LeaseChecker.LEASE, 1, REPORT, READ);
+                load.request(at + LeaseChecker.LEASE, 1, REPORT, WRITE, "late draft " + worker);
+            }
+        }
+        Story story = load.build(servers());
+        return Stream.of(limit, limit + 1)
+                .flatMap(worker -> Stream.of(Probe.address(worker, 1), Probe.address(worker, 2)))
+                .map(it -> new Probe(story, Set.of(it), true))
+                .toList();
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import onsite.labs.rules.toolkit.ScenarioSelector;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -72,6 +73,54 @@ final class LeaseStoryGenerator {
         return story.build(servers, random.storySeed());
     }
 
+    /// Inserts many holders, renewals, rivals, writes or restarts, with new workers. Then the first of them wakes up.
+    Story burst(Story into, int start, int count) {
+        at = start + FREE + RESPONSE;
+        clients = into.requests().stream().mapToInt(ClientRequest::client).max().orElse(0);
+        drafts = into.requests().size();
+        acquire();
+        int first = holder;
+        write(first);
+        int kind = random.nextInt(crashes ? 5 : writes ? 4 : 3);
+        if (kind > 0) {
+            nextHolder();
+        }
+        for (int i = 0; i < count; i++) {
+            at += RESPONSE;
+            switch (kind) {
+                case 0 -> nextHolder();
+                case 1 -> renew();
+                case 2 -> rival();
+                case 3 -> write(holder);
+                default -> {
+                    crash(anyServer());
+                    nextHolder();
+                }
+            }
+        }
+        at += 2 * RESPONSE;
+        if (random.nextBoolean()) {
+            crash(anyServer());
+        }
+        read();
+        write(first);
+        ask(first, RENEW);
+        ask(first, RELEASE);
+        fallAsleep();
+        lastTurn();
+        Story longer = into.withBurst(start, at + FREE - start, story.requests());
+        story.addAll(longer.faults());
+        return longer.with(longer.requests(), story.faults());
+    }
+
+    private void nextHolder() {
+        at += RESPONSE;
+        release();
+        at += RESPONSE;
+        acquire();
+        write(holder);
+    }
+
     private void turn(int renewals) {
         acquire();
         for (int i = 0; i < renewals; i++) {
@@ -99,6 +148,7 @@ final class LeaseStoryGenerator {
         if (random.nextBoolean()) {
             crash(REPORT);
         }
+        at += random.oneIn(16) ? 12 * LEASE : 0; // the longest pause, which probes stretch
         for (int left = 1 + random.nextInt(3); left > 0; left--) {
             read();
             at += RESPONSE;
@@ -156,9 +206,9 @@ final class LeaseStoryGenerator {
         }
         if (random.oneIn(4)) {
             // The lease has expired, but the worker may renew it, and then nobody else may get the lock.
-            at = Math.max(at, leasedAt + LEASE + random.nextInt(LEASE));
+            at = Math.max(at, leasedAt + LEASE + random.nextInt(random.oneIn(4) ? 8 * LEASE : LEASE));
             renew();
-            at += random.nextInt(RESPONSE);
+            at += random.nextInt(random.nextBoolean() ? RESPONSE : LEASE);
             rival();
             leasedAt = at;
         }

@@ -2,7 +2,6 @@ package onsite.labs.rules.raft;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.SimulatedRun;
 
@@ -10,25 +9,93 @@ import onsite.labs.world.SimulatedRun;
 ///
 /// @param then the continuation, run when it's time for another election
 record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable then) {
+    /// Numbers of entries just above the usual batch sizes.
+    private static final List<Integer> BACKLOGS = List.of(20, 70, 105);
+
     /// Figure 8 of the paper. Two leaders each keep an entry to themselves. The first returns and
     /// copies its entry to a majority, and then the second returns.
     void figureEight() {
-        scene.elect(() -> keepsToItself(first -> scene.elect(() -> keepsToItself(second -> {
-            scene.cutOff(List.of(second, scene.anyBut(first, second)));
-            scene.elect(() -> scene.whenLogged(() -> {
-                scene.fallen.add(scene.leader);
-                scene.cutOff(List.of(scene.leader, scene.anyBut(scene.leader, second)));
-                then.run();
-            }));
-        }))));
+        scene.elect(() -> keepsToItself(
+                scene.random.nextBoolean(),
+                first -> scene.elect(() -> keepsToItself(false, second -> {
+                    scene.cutOff(List.of(second, scene.anyBut(first, second)));
+                    scene.elect(() -> scene.whenLogged(() -> {
+                        scene.fallen.add(scene.leader);
+                        scene.cutOff(List.of(scene.leader, scene.anyBut(scene.leader, second)));
+                        then.run();
+                    }));
+                }))));
     }
 
-    private void keepsToItself(Consumer<String> next) {
+    private void keepsToItself(boolean many, Consumer<String> next) {
         String leader = scene.leader;
-        scene.cutOff(Stream.concat(scene.out.stream(), Stream.of(leader)).toList());
         scene.fallen.add(leader);
-        scene.write(scene.random.chance(0.8) ? 1 : 12);
-        scene.script.after(30, () -> next.accept(leader));
+        backlog(List.of(leader), many ? scene.random.pick(BACKLOGS) : 1, () -> next.accept(leader));
+    }
+
+    /// Only these servers get the leader's next entries, and the others are split so that they elect nobody.
+    private void backlog(List<String> servers, int entries, Runnable next) {
+        scene.cutOff(servers);
+        trouble.cutOff(scene.random.shuffled(trouble.others(servers)).subList(0, 2));
+        for (int i = 0; i < entries; i++) {
+            scene.script.after(20 * i, () -> scene.ask(scene.leader, scene.clients.putNewKey()));
+        }
+        scene.script.after(20 * entries + 10, () -> {
+            scene.cutOff(servers);
+            next.run();
+        });
+    }
+
+    /// A leader's log has more uncommitted entries than fit into a batch, and only the last one gets replaced. It
+    /// returns two elections later, so the new leader has to search for the place where their logs differ.
+    void longTail() {
+        scene.elect(() -> {
+            String partner = scene.anyBut(scene.leader);
+            backlog(
+                    List.of(scene.leader, partner),
+                    scene.random.pick(BACKLOGS),
+                    () -> keepsToItself(false, first -> {
+                        scene.cutOff(List.of(first, scene.anyBut(first, partner)));
+                        scene.elect(() -> confirms(() -> {
+                            scene.cutOff(List.of(scene.leader));
+                            then.run();
+                        }));
+                    }));
+        });
+    }
+
+    /// The leader misses a follower's replies, and sends it a snapshot that it doesn't need. A copy arrives after that
+    /// follower has acknowledged a newer entry and restarted, and the next leader depends on it for that entry.
+    void lateSnapshot() {
+        scene.elect(() -> confirms(() -> {
+            String leader = scene.leader;
+            List<String> rest = scene.random.shuffled(trouble.others(List.of(leader)));
+            trouble.link(Kind.LOST, 0, rest.getFirst(), leader);
+            confirms(() -> scene.whenEnded(scene.ask(leader, RaftRequestGenerator.COMPACTION), 100, () -> {
+                int window = scene.timeouts(0.4, 0.7);
+                trouble.heal();
+                trouble.outOf(leader, Kind.TWICE, window, window + 50 + scene.random.nextInt(70));
+                scene.script.after(window, () -> {
+                    scene.cutOff(rest.subList(2, 4));
+                    scene.whenEnded(scene.ask(leader, scene.clients.putNewKey()), 150, () -> {
+                        trouble.mute(List.of(leader));
+                        trouble.crash(rest.subList(0, 1), 2);
+                        scene.script.after(140, () -> {
+                            scene.cutOff(List.of(leader, rest.get(1)));
+                            then.run();
+                        });
+                    });
+                });
+            }));
+        }));
+    }
+
+    /// The leader commits a put, and has time to tell its followers.
+    private void confirms(Runnable next) {
+        scene.whenEnded(
+                scene.ask(scene.leader, scene.clients.putNewKey()),
+                500,
+                () -> scene.script.after(scene.timeouts(0.5, 0.8), next));
     }
 
     /// A leader with a long log and one follower loses its entries, and leads again with a short log. Its replies

@@ -24,6 +24,11 @@ record RaftLivenessChecker(SimulatedRun run) {
     static final int LAG = 500;
 
     private static final int AFTER_TROUBLE = 10_000;
+
+    /// A server may catch up one entry per heartbeat, so each request beyond these extends the deadline.
+    private static final int USUAL_REQUESTS = 40;
+
+    private static final int MILLIS_PER_REQUEST = 200;
     private static final int MESSAGES_PER_SECOND = 500;
     private static final int MESSAGES_PER_REQUEST = 50;
 
@@ -45,7 +50,8 @@ record RaftLivenessChecker(SimulatedRun run) {
     }
 
     private long due() {
-        return isSmooth() ? AFTER_THE_START : (long) run.calmSince() + AFTER_TROUBLE;
+        long backlog = Math.max(0, run.story().requests().size() - USUAL_REQUESTS);
+        return isSmooth() ? AFTER_THE_START : backlog * MILLIS_PER_REQUEST + run.calmSince() + AFTER_TROUBLE;
     }
 
     private List<CompletedRequest> lastRound() {

@@ -84,6 +84,11 @@ final class RaftRequestGenerator {
         return new RequestTemplate(PUT, List.of(key, value));
     }
 
+    /// Unanswered puts to one key would be too many for the linearizability check.
+    RequestTemplate putNewKey() {
+        return put("k" + puts);
+    }
+
     /// Returns an append that sometimes reuses the previous one's text, or another user's sequence number.
     private RequestTemplate append() {
         String user = random.pick(USERS);
@@ -124,7 +129,7 @@ final class RaftRequestGenerator {
         return random.oneIn(5) ? OTHER_KEY : KEY;
     }
 
-    private static RequestTemplate get(String key) {
+    static RequestTemplate get(String key) {
         return new RequestTemplate(GET, List.of(key));
     }
 }

@@ -72,6 +72,24 @@ public record RaftRules(int stage) implements LabRules {
         };
     }
 
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return RaftBurstGenerator.insert(stage, story, at, count, random);
+    }
+
+    /// A copy of an append comes after that many milliseconds, and after another user's append.
+    @Override
+    public List<Probe> beyond(int limit) {
+        if (stage < APPENDS || limit < SILENCE || limit > 2 * Fault.VERY_LONG_MILLIS) {
+            return List.of();
+        }
+        int start = RaftLivenessChecker.AFTER_THE_START;
+        var first = ClientRequest.of(start, 1, "n1", RaftRequestGenerator.APPEND, "y", "A", "ann", 1);
+        ClientRequest copy = first.at(2 * start + limit + limit / 8);
+        return List.of(Probe.of(
+                new Story(SERVERS, 1, List.of(first, copy.with("y", "B", "ben", 1), copy), List.of(), List.of())));
+    }
+
     /// A server crashes just before it renames its snapshot, and compacts again once that snapshot is outdated.
     @Override
     public List<Probe> extremes(SimulatedRun calm) {

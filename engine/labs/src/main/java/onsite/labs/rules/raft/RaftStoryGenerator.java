@@ -57,6 +57,10 @@ final class RaftStoryGenerator {
             plots.comeback();
         } else if (opening == 2) {
             plots.oldNews();
+        } else if (opening == 3 && random.nextBoolean()) {
+            plots.longTail();
+        } else if (opening == 4 && stage >= RaftRules.SNAPSHOTS) {
+            plots.lateSnapshot();
         } else if (opening > 16 && stage >= RaftRules.RESTARTS) {
             plots.rival(random.chance(compactions));
         } else {

@@ -61,9 +61,17 @@ public record RateLimiterRules(int stage) implements LabRules {
     }
 
     /// More than `limit` other users come between a user's tenth request and the eleventh. Only a single server can be
-    /// expected to decide that many in half a second.
+    /// expected to decide that many in half a second. A larger number may be the period of a timer or of the clock,
+    /// or how long a partition lasts until a server gives up on the others.
     @Override
     public List<Probe> beyond(int limit) {
+        if (limit > USERS_MAX && limit <= DAY_MILLIS) {
+            int aligned = 2 * limit - (int) (settings().epoch() % limit);
+            boolean split = stage == 3 && limit <= Fault.VERY_LONG_MILLIS;
+            return List.of(
+                    Probe.of(stories(new StoryRandom(limit)).around(limit, false)),
+                    Probe.of(stories(new StoryRandom(limit)).around(aligned, split)));
+        }
         if (stage > 1 || limit > USERS_MAX) {
             return List.of();
         }
@@ -92,6 +100,11 @@ public record RateLimiterRules(int stage) implements LabRules {
             probes.add(Probe.of(story.build(calm.servers().size())));
         }
         return probes;
+    }
+
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return Optional.of(stories(random).withCrowd(story, at, count));
     }
 
     @Override

@@ -15,6 +15,9 @@ import onsite.labs.world.StoryRandom;
 final class RateLimiterStoryGenerator {
     private static final String ANN = "Ann";
 
+    /// A crowd's clients wait for their replies, so that a slow program isn't overloaded.
+    private static final int CROWD_CLIENTS = 16;
+
     private final StoryRandom random;
     private final int stage;
     private final List<String> servers;
@@ -44,6 +47,40 @@ final class RateLimiterStoryGenerator {
             case 1, 2 -> badLinks();
             case 3 -> stragglers();
             default -> partition();
+        }
+        return story();
+    }
+
+    /// Inserts `count` requests, from as many users or from one, between two volleys in the same second.
+    Story withCrowd(Story base, int from, int count) {
+        at = from;
+        String busy = random.pick(servers);
+        Supplier<String> where = random.nextBoolean() ? () -> busy : anyServers();
+        volley(where, 11);
+        String user = random.pick(List.of(ANN, "Ben", "", "", ""));
+        int millis = random.logUniform(100, 900);
+        for (int i = 0; i < count; i++) {
+            String name = user.isEmpty() ? "User" + i : user;
+            story.request(at + i * millis / count, 12 + i % CROWD_CLIENTS, busy, RateLimiterRules.ALLOW, name);
+        }
+        at = from + 950;
+        volley(where, 11);
+        int clients =
+                base.requests().stream().mapToInt(ClientRequest::client).max().orElse(0);
+        story.replaceRequests(it -> it.by(clients + it.client()));
+        return base.withBurst(from, at - from, story.requests());
+    }
+
+    /// Returns a story in which a user is at the limit on every server just before and after this time.
+    ///
+    /// @param split whether a server is cut off from the start
+    Story around(int time, boolean split) {
+        for (int offset : List.of(10 - time, -1_100, -300, 100, 600)) {
+            at = time + offset;
+            servers.forEach(server -> volley(() -> server, offset < -1_000 ? 1 : 10));
+        }
+        if (split) {
+            story.cutOff(100, at + 100, random.pick(servers));
         }
         return story();
     }
@@ -140,14 +177,14 @@ final class RateLimiterStoryGenerator {
             }
             case 4 -> { // a window that's too long
                 burst(ANN, where, 11);
-                at += 1_230;
+                at += 1_200 + random.logUniform(3, 40);
                 burst(ANN, where, 11);
             }
             default -> { // others in between
                 int first = at;
                 burst(ANN, where, 10);
                 at = first;
-                burst("Ben", where, random.nextInt(1, 12));
+                burst(random.nextBoolean() ? "Ben" : ANN + "a", where, random.nextInt(1, 12));
                 for (int i = random.oneIn(8) ? 40 : 0; i > 0; i--) {
                     ask("User" + i, where.get());
                 }

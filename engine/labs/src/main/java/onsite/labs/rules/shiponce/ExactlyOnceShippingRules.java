@@ -64,9 +64,10 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
 
     @Override
     public List<Probe> beyond(int limit) {
-        return Stream.of(false, true)
+        Stream<Story> duplicates = Stream.of(false, true)
                 .filter(restarts -> stage == 3 || !restarts)
-                .flatMap(restarts -> ShippingStoryGenerator.beyond(limit, stage, restarts).stream())
+                .flatMap(restarts -> ShippingStoryGenerator.beyond(limit, stage, restarts).stream());
+        return Stream.concat(duplicates, ShippingStoryGenerator.backlog(limit).filter(_ -> stage > 1).stream())
                 .map(Probe::of)
                 .toList();
     }
@@ -75,6 +76,22 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
     @Override
     public int waitMillisMax(Story story) {
         return story.requests().stream().filter(it -> it.is(ORDER)).count() == 1 ? DAY_MILLIS : 0;
+    }
+
+    /// During a fault, the burst consists of retries, so nothing piles up.
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        if (story.faults().stream().noneMatch(it -> it.lasts(at))) {
+            return new ShippingStoryGenerator(random, stage).burst(story, at, count);
+        }
+        int millis = count * random.logUniform(200, 2_000);
+        var end = ClientRequest.of(at + millis, story.size() + 1, OrderBroker.NAME, OrderBroker.SIZE);
+        // Without confirmations, each retry would be another message for n2.
+        return Optional.of(story.withBurst(at, millis, List.of(end)))
+                .filter(it -> millis <= waitMillisMax(it))
+                .filter(it -> it.faults().stream()
+                        .noneMatch(fault -> fault.hits(Kind.LOST, OrderBroker.NAME)
+                                && fault.servers().contains(ServerCrashes.SERVER)));
     }
 
     @Override
@@ -91,6 +108,7 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
     @Override
     public boolean isFair(Story story) {
         return story.hasBoundedDelays()
+                && ShippingStoryGenerator.hasFairTiming(story)
                 && (stage > 2 || story.faults().stream().noneMatch(it -> it.hits(Kind.CRASH, OrderBroker.WAREHOUSE)));
     }
 

@@ -1,5 +1,7 @@
 package onsite.labs.rules.shiponce;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summarizingInt;
 import static onsite.labs.rules.shiponce.OrderBroker.WAREHOUSE;
 
 import java.util.ArrayList;
@@ -39,6 +41,11 @@ final class ShippingStoryGenerator {
     private static final int SPACING = 60;
 
     private static final int ORDERS_MAX = 5_000;
+    private static final int BURST_MAX = 1_030;
+    private static final int BACKLOG_MAX = 260;
+
+    /// Any program can work off this many orders in the time that it has to settle.
+    private static final int CROWD_MAX = 120;
 
     private enum Scenario {
         FEW_ORDERS,
@@ -113,6 +120,62 @@ final class ShippingStoryGenerator {
             story.crash(end + 500, end + 502, WAREHOUSE);
         }
         return Optional.of(story.build(2));
+    }
+
+    /// Returns a story in which more than `limit` orders wait for the broker, and n1 restarts before it's back.
+    static Optional<Story> backlog(int limit) {
+        return beyond(limit, 2, false).filter(_ -> limit <= BACKLOG_MAX).map(story -> {
+            int end = story.requests().getLast().at() / 2;
+            var outage = Fault.of(Kind.LOST, 1, end + 2_000, 0, SHOP, BROKER);
+            return story.with(story.requests(), List.of(outage, Fault.crash(end + 500, end + 510, SHOP)));
+        });
+    }
+
+    /// Inserts `count` purchases, which may pile up during an outage. Then servers may restart, and a customer clicks
+    /// again.
+    Optional<Story> burst(Story base, int at, int count) {
+        int customers = random.pick(List.of(1, 12, count));
+        for (int i = 0; i <= count; i++) {
+            purchases.add(order(at + (i + 1) * SPACING, "cat" + i % customers, "" + i / customers, random.pick(ITEMS)));
+        }
+        int end = purchases.getLast().at() + SPACING;
+        for (int i = stage == 1 ? 0 : random.nextInt(3); i > 0; i--) {
+            story.crash(end, end + 10, stage == 3 && random.nextBoolean() ? WAREHOUSE : SHOP);
+            end += 100;
+        }
+        if (stage > 1 && count <= BACKLOG_MAX && !random.oneIn(4)) {
+            switch (random.nextInt(stage + 2)) {
+                case 0, 1, 2 -> story.lose(at, end, SHOP, BROKER);
+                case 3 -> story.lose(at, end, BROKER, WAREHOUSE);
+                default -> story.lose(at, end, WAREHOUSE, BROKER);
+            }
+            end += ExactlyOnceShippingRules.SETTLING + count * SPACING;
+        }
+        clickAgain(random.nextBoolean() ? purchases.getFirst() : random.pick(purchases), end);
+        int clients =
+                base.requests().stream().mapToInt(ClientRequest::client).max().orElse(0);
+        story.replaceRequests(it -> it.by(clients + it.client()));
+        Story longer = base.withBurst(at, end + SPACING - at, story.requests());
+        story.addAll(longer.faults());
+        var all = new ArrayList<>(longer.requests());
+        int over = story.faults().stream()
+                .mapToInt(Fault::until)
+                .reduce(all.getLast().at(), Math::max);
+        all.add(ClientRequest.of(over + 2 * SPACING * all.size(), clients + 1, BROKER, OrderBroker.SIZE));
+        return Optional.of(longer.with(all, story.faults())).filter(_ -> count <= BURST_MAX);
+    }
+
+    /// Whether customers click again within about a minute, and servers get extra time for more than a crowd of orders.
+    static boolean hasFairTiming(Story story) {
+        List<ClientRequest> orders = story.requests().stream()
+                .filter(it -> it.is(ExactlyOnceShippingRules.ORDER))
+                .toList();
+        int end = story.requests().stream().mapToInt(ClientRequest::at).max().orElse(0);
+        var clicks = orders.stream()
+                .collect(groupingBy(it -> it.arguments().subList(0, 2), summarizingInt(ClientRequest::at)));
+        return clicks.values().stream().allMatch(it -> it.getMax() - it.getMin() < Fault.VERY_LONG_MILLIS + 1_000)
+                && (orders.size() <= CROWD_MAX
+                        || story.faults().stream().allMatch(it -> it.until() <= end - orders.size() * SPACING));
     }
 
     private int gap() {

@@ -35,7 +35,7 @@ public record SmallKafkaRules(int stage) implements LabRules {
     /// This many keys must use every partition. A uniform hash misses one in 2 of a million tries.
     static final int MANY_KEYS = 50;
 
-    private static final int VALUES_MAX = 1_024;
+    private static final int VALUES_MAX = 1_100;
 
     @Override
     public Story story(StoryRandom random, int size) {
@@ -76,6 +76,18 @@ public record SmallKafkaRules(int stage) implements LabRules {
             return List.of();
         }
         return first.is(DONE) ? List.of(first) : List.of(first, first.calling(POLL, "audit", "ann"));
+    }
+
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return count > VALUES_MAX
+                ? Optional.empty()
+                : Optional.of(new SmallKafkaStoryGenerator(random, stage).burst(story, at, count));
+    }
+
+    @Override
+    public int waitMillisMax(Story story) {
+        return DAY_MILLIS;
     }
 
     /// One partition gets more than `limit` values, and then a group reads them all.

@@ -25,6 +25,9 @@ final class SmallKafkaStoryGenerator {
     private static final List<String> EVENTS = List.of("placed", "paid", "packed", "canceled");
     private static final int PRODUCER = 1;
 
+    /// A longer burst has no restarts, and no consumers that come and go.
+    private static final int EVENTFUL_MAX = 130;
+
     /// Time for a response, with a sync or two.
     private static final int RESPONSE = 25;
 
@@ -40,6 +43,7 @@ final class SmallKafkaStoryGenerator {
     private final WorkloadAndFaultBuilder story = new WorkloadAndFaultBuilder();
     private final List<Consumer> active = new ArrayList<>();
     private final List<Consumer> gone = new ArrayList<>();
+    private List<String> groups = GROUPS;
     private int at = 10;
     private int keys;
 
@@ -66,11 +70,65 @@ final class SmallKafkaStoryGenerator {
             crash();
             publish(random.nextInt(4));
         }
+        if (random.oneIn(16)) {
+            // Offsets and values outlast a quiet period, even in a group without members.
+            active.forEach(this::consume);
+            List.copyOf(active).stream()
+                    .filter(_ -> stage > 1 && random.nextBoolean())
+                    .forEach(this::leave);
+            at += random.logUniform(3_000, 30_000);
+            publish(random.nextInt(3));
+        }
+        settle();
+        return story.build(1, random.storySeed());
+    }
+
+    /// Inserts many values, and in some stories as many keys, groups, calls of `done`, restarts or membership changes.
+    /// Its groups are new, so they stay within the limit on consumers.
+    Story burst(Story other, int start, int count) {
+        at = start;
+        groups = List.of("billing-0", "billing-1");
+        keys = random.pick(List.of(1, 1, 8, count + 1));
+        int style = random.nextInt(count > EVENTFUL_MAX ? 3 : stage == 4 ? 5 : 4);
+        var first = new Consumer(groups.getFirst(), CONSUMERS.getFirst());
+        join(first);
+        for (int i = 0; i <= count; i++) {
+            ask(PRODUCER, PUBLISH, "order-" + (1 + i % keys), "paid-" + i);
+            switch (style) {
+                case 1 -> consume(first);
+                case 2 -> consume(new Consumer("billing-" + i, first.name));
+                case 3 -> step();
+                case 4 -> crash();
+                default -> {}
+            }
+        }
+        for (int left = style == 0 ? count / 5 + 4 : 0; left > 0; left--) {
+            consume(first);
+        }
+        for (int pass = stage == 4 ? 2 : 1; pass > 0; pass--) {
+            ask(PRODUCER, PUBLISH, "order-1", "packed-1");
+            done(first);
+            List.of(0, 1, count, count + 1).forEach(it -> consume(new Consumer("billing-" + it, first.name)));
+            if (pass > 1) {
+                crash();
+            }
+        }
+        settle();
+        Story longer = other.withBurst(start, at - start, story.requests());
+        story.addAll(longer.faults());
+        return longer.with(longer.requests(), story.faults());
+    }
+
+    private void consume(Consumer consumer) {
+        poll(consumer);
+        ask(consumer, DONE, consumer.group, consumer.name, 0, -1);
+    }
+
+    private void settle() {
         if (active.isEmpty()) {
             join();
         }
         rounds(stage == 1 ? 1 : ConsumerGroup.ROUNDS + 1);
-        return story.build(1, random.storySeed());
     }
 
     private void step() {
@@ -105,7 +163,7 @@ final class SmallKafkaStoryGenerator {
     }
 
     private void join() {
-        String group = GROUPS.get(random.oneIn(stage == 1 ? 2 : 5) ? 1 : 0);
+        String group = groups.get(random.oneIn(stage == 1 ? 2 : 5) ? 1 : 0);
         random.shuffled(stage == 1 ? CONSUMERS.subList(0, 1) : CONSUMERS).stream()
                 .map(name -> new Consumer(group, name))
                 .filter(it -> !active.contains(it))
@@ -208,7 +266,7 @@ final class SmallKafkaStoryGenerator {
 
     private void ask(Consumer consumer, String method, Object... arguments) {
         int place = GROUPS.indexOf(consumer.group) * CONSUMERS.size() + CONSUMERS.indexOf(consumer.name);
-        ask(PRODUCER + 1 + place, method, arguments);
+        ask(GROUPS.contains(consumer.group) ? PRODUCER + 1 + place : PRODUCER, method, arguments);
     }
 
     /// Adds a request, occasionally concurrent with the next one.

@@ -31,6 +31,13 @@ public record BTreeRules(int stage) implements StoreRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new StoreBurstGenerator(random, true, stage > 1)
+                .insert(story, at, count)
+                .filter(it -> StoreBurstGenerator.fits(it, false));
+    }
+
+    @Override
     public LabSettings settings() {
         return StoreRules.settings(stage < 3 ? 96 : 144, stage < 3 ? Set.of() : POWER_FAILURES);
     }

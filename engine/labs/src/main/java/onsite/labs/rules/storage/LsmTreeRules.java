@@ -24,7 +24,15 @@ public record LsmTreeRules(int stage) implements StoreRules {
 
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        return List.of(Probe.of(TreeStoryGenerator.trickle()));
+        Story removes = new StoreBurstGenerator(new StoryRandom(1), true, true).onlyRemoves();
+        return List.of(Probe.of(TreeStoryGenerator.trickle()), Probe.of(removes));
+    }
+
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new StoreBurstGenerator(random, true, true)
+                .insert(story, at, count)
+                .filter(it -> StoreBurstGenerator.fits(it, stage == 1));
     }
 
     @Override

@@ -154,6 +154,11 @@ public record PowerFailureRules(int stage) implements StoreRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new StoreBurstGenerator(random, false, true).insert(story, at, count);
+    }
+
+    @Override
     public LabSettings settings() {
         return StoreRules.settings(stage >= 3 ? 720 : 1_200, stage == 1 ? Set.of(Kind.CRASH) : POWER_FAILURES);
     }

@@ -8,7 +8,7 @@ import onsite.labs.world.StoryRandom;
 
 /// Generates stories (test scenarios) for the LSM tree and B-tree labs, with one request at a time.
 final class TreeStoryGenerator {
-    private static final int KEYS_MAX = 1_200;
+    static final int KEYS_MAX = 1_200;
 
     /// The minimum writes between planned restarts. They outlast an idle period, so timers get to run.
     private static final int LIFE_MIN = 40;

@@ -1,11 +1,10 @@
 package onsite.labs.rules.transactions;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.labs.rules.transactions.IsolationStoryGenerator.Burst;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.HandlerCall;
@@ -33,7 +32,13 @@ public record IsolationRules(int stage) implements LabRules {
     /// The statement says 20 ms.
     static final int PATIENCE = 22;
 
-    private static final int COMMITS_MAX = 1_024;
+    /// In stage 4, nobody uses a transaction that's older than this many milliseconds.
+    static final int AGE_MAX = LIFETIME - 100;
+
+    private static final int BURST_MAX = 1_100;
+
+    /// In stage 4, each transaction may set a timer, and each timer costs a snapshot of the server.
+    private static final int TIMERS_MAX = 300;
 
     private boolean deletes() {
         return stage == 4;
@@ -48,59 +53,73 @@ public record IsolationRules(int stage) implements LabRules {
         return told(random.storySeed(), new IsolationStoryGenerator(random).any(size));
     }
 
-    private Story told(long seed, List<ClientRequest> requests) {
-        return new Story(1, seed, deletes() ? inTime(requests) : requests, List.of(), List.of());
+    private static Story told(long seed, List<ClientRequest> requests) {
+        return new Story(1, seed, requests, List.of(), List.of());
     }
 
-    /// Drops the requests that could arrive after their transaction has expired.
-    private static List<ClientRequest> inTime(List<ClientRequest> requests) {
-        var began = new HashMap<String, Integer>();
-        var kept = new ArrayList<ClientRequest>();
-        int latest = 0;
-        for (ClientRequest request : requests) {
-            int at = Math.max(latest + PATIENCE + 1, request.at());
-            began.putIfAbsent(transaction(request), request.at());
-            if (at - began.getOrDefault(transaction(request), 0) < LIFETIME - 100) {
-                kept.add(request);
-                latest = at;
-            }
-        }
-        return kept;
-    }
-
+    /// In stage 4, requests have to be planned roughly in order, so that [#completed] can tell the time.
     @Override
     public boolean isFair(Story story) {
-        return story.faults().isEmpty()
-                && story.requests().stream().allMatch(it -> it.client() == 1)
-                && (!deletes() || inTime(story.requests()).equals(story.requests()));
+        int latest = 0;
+        for (ClientRequest request : story.requests()) {
+            latest = Math.max(latest, request.at());
+            if (request.client() != 1 || (deletes() && request.at() < latest - PATIENCE)) {
+                return false;
+            }
+        }
+        return story.faults().isEmpty();
     }
 
-    /// Skips a request whose transaction lost its `begin` through shrinking.
+    /// Skips a request whose transaction is about to expire, or lost its `begin` through shrinking.
     @Override
     public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
-        boolean begun = planned.is(BEGIN)
-                || earlier.reversed().stream()
-                        .anyMatch(it -> transaction(it.request()).equals(transaction(planned)));
-        return begun ? Optional.of(planned) : Optional.empty();
+        if (planned.is(BEGIN)) {
+            return Optional.of(planned);
+        }
+        return earlier.reversed().stream()
+                .filter(it -> it.is(BEGIN) && transaction(it.request()).equals(transaction(planned)))
+                .findFirst()
+                .filter(it ->
+                        !deletes() || Math.max(planned.at(), earlier.getLast().end()) - it.start() < AGE_MAX)
+                .map(_ -> planned);
     }
 
-    /// In stage 4, no transaction lives long enough to see many commits.
+    /// Skips stories that repeat a value: with the burst's keys, other orders could explain what the checks reject.
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        List<String> values = story.requests().stream()
+                .filter(it -> it.is(WRITE))
+                .map(it -> it.argument(2))
+                .toList();
+        Burst kind = random.pick(List.of(Burst.values()));
+        if (!allows(count, kind) || Set.copyOf(values).size() < values.size()) {
+            return Optional.empty();
+        }
+        List<ClientRequest> burst = new IsolationStoryGenerator(random).burst(at, count, kind);
+        return Optional.of(story.withBurst(at, burst.getLast().at() - at, burst));
+    }
+
     @Override
     public List<Probe> beyond(int limit) {
-        return deletes() || limit > COMMITS_MAX
-                ? List.of()
-                : Stream.of(true, false)
-                        .map(reads -> Probe.of(
-                                told(1, new IsolationStoryGenerator(new StoryRandom(limit)).beyond(limit, reads))))
-                        .toList();
+        return Stream.of(alone(limit + 2, Burst.COMMITS), alone(limit + 1, Burst.KEYS), alone(limit + 2, Burst.KEYS))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Probe> alone(int count, Burst kind) {
+        var generator = new IsolationStoryGenerator(new StoryRandom(count));
+        return allows(count, kind) ? Optional.of(Probe.of(told(1, generator.burst(1, count, kind)))) : Optional.empty();
+    }
+
+    private boolean allows(int count, Burst kind) {
+        return count <= (deletes() && kind != Burst.KEYS ? TIMERS_MAX : BURST_MAX);
     }
 
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        Probe snapshots = Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).snapshots()));
         return deletes()
-                ? List.of(snapshots, Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).crowd())))
-                : List.of(snapshots);
+                ? List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).crowd())))
+                : List.of();
     }
 
     /// The statement says "minutes".
@@ -121,9 +140,10 @@ public record IsolationRules(int stage) implements LabRules {
                 .build();
     }
 
+    /// A snapshot after each call of a burst would take quadratic time.
     @Override
     public boolean inspects(HandlerCall call) {
-        return deletes();
+        return deletes() && !IsolationStoryGenerator.isBulk(call.arguments());
     }
 
     @Override

@@ -20,6 +20,22 @@ final class IsolationStoryGenerator {
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
     private static final int STEP = 30;
 
+    /// Bursts number their transactions and values from here, so only their names have four digits.
+    private static final int BULK = 1_000;
+
+    private static final Pattern BULK_NAME = Pattern.compile("\\bT\\d{4}");
+
+    /// With more readers of old versions, the search for cycles takes too long.
+    private static final int READERS_MAX = 130;
+
+    /// The quantity that a burst has many of.
+    enum Burst {
+        COMMITS,
+        SNAPSHOTS,
+        OPEN_WRITERS,
+        KEYS
+    }
+
     private final StoryRandom random;
     private final List<ClientRequest> requests = new ArrayList<>();
     private int at;
@@ -33,6 +49,11 @@ final class IsolationStoryGenerator {
 
     IsolationStoryGenerator(StoryRandom random) {
         this.random = random;
+    }
+
+    /// Whether the text names a transaction of a burst.
+    static boolean isBulk(String text) {
+        return BULK_NAME.matcher(text).find();
     }
 
     List<ClientRequest> any(int size) {
@@ -75,44 +96,72 @@ final class IsolationStoryGenerator {
         return requests;
     }
 
-    /// One transaction stays open while more than `limit` others commit: the first changes a key that it writes, and
-    /// the rest another, which it may read.
-    List<ClientRequest> beyond(int limit, boolean reads) {
-        Deque<ClientRequest> slow = transaction(reads ? List.of("b") : List.of(), List.of("a"));
-        play(List.of(transaction(List.of(), List.of("b"))), 1);
-        ask(slow.remove());
-        for (int i = 0; i < limit + 3; i++) {
-            play(List.of(transaction(List.of(), List.of(i == 0 ? "a" : "b"))), 1);
+    /// Four transactions stay open during the burst: two have a conflict, one reads old versions, and one has to
+    /// succeed. It all takes one millisecond, except for a pause in which the server may delete versions.
+    ///
+    /// @param count if it's even, the conflict is on the first of the keys, and otherwise on the last
+    List<ClientRequest> burst(int start, int count, Burst kind) {
+        at = start;
+        transactions = BULK;
+        values = BULK;
+        List<String> keys = numbered(count + 1);
+        List<String> busy = List.of(random.pick(List.of("a", "z")));
+        String contested = count % 2 == 0 ? keys.getFirst() : keys.getLast();
+        List<String> touched = kind == Burst.KEYS ? keys : List.of(contested);
+        var open = new ArrayList<Deque<ClientRequest>>();
+        play(List.of(transaction(List.of(), busy), transaction(List.of(), touched)), 1);
+        open.add(begun(transaction(List.of(), touched)));
+        open.add(begun(transaction(touched, List.of("x"))));
+        open.add(reader(List.of(busy.getFirst(), contested)));
+        open.add(begun(transaction(List.of(), List.of("y"))));
+        play(List.of(transaction(List.of("x"), List.of(contested))), 1);
+        boolean spreads = kind != Burst.SNAPSHOTS && random.nextBoolean();
+        for (int i = 0; i < count && kind != Burst.KEYS; i++) {
+            Deque<ClientRequest> writer = transaction(List.of(), spreads ? List.of("m" + i) : busy);
+            if (kind == Burst.OPEN_WRITERS) {
+                open.add(begun(writer));
+            } else {
+                play(List.of(writer), 1);
+            }
+            if (kind == Burst.SNAPSHOTS && i < READERS_MAX) {
+                open.add(reader(busy));
+            }
         }
-        play(List.of(slow), 1);
+        at += random.pick(List.of(0, OldVersionChecker.GRACE + 100, IsolationRules.AGE_MAX - 1));
+        if (kind == Burst.OPEN_WRITERS && random.oneIn(3)) {
+            open.subList(4, open.size()).forEach(Deque::removeLast); // they never end
+        }
+        play(open, 1);
+        play(List.of(transaction(touched, List.of())), 1);
         return requests;
     }
 
-    /// Every version of a key has a reader of its own, which waits until old versions have had time to be deleted.
-    List<ClientRequest> snapshots() {
-        var readers = new ArrayList<Deque<ClientRequest>>();
-        for (int i = 0; i < 18; i++) {
-            play(List.of(transaction(List.of(), List.of("a"))), 1);
-            readers.add(transaction(List.of("a"), List.of()));
-            ask(readers.getLast().remove());
-        }
-        at += OldVersionChecker.GRACE + 100;
-        play(readers, 1);
-        return requests;
-    }
-
-    /// Many keys, of which a few get new values.
+    /// A thousand keys get a value, and then two more, all at once.
     List<ClientRequest> crowd() {
-        List<String> keys = IntStream.range(0, 800).mapToObj(it -> "k" + it).toList();
-        for (int first = 0; first < keys.size(); first += 100) {
-            play(List.of(transaction(List.of(), keys.subList(first, first + 100))), 1);
+        transactions = BULK;
+        for (int round = 0; round < 3; round++) {
+            play(List.of(transaction(List.of(), numbered(1_000))), 1);
         }
-        play(
-                List.of(transaction(
-                        List.of(),
-                        IntStream.range(0, 16).mapToObj(it -> keys.get(50 * it)).toList())),
-                1);
         return requests;
+    }
+
+    private static List<String> numbered(int count) {
+        return IntStream.range(0, count).mapToObj(it -> "k" + it).toList();
+    }
+
+    /// Begins a transaction that reads later. Returns the remaining steps.
+    private Deque<ClientRequest> reader(List<String> keys) {
+        Deque<ClientRequest> steps = transaction(keys, List.of());
+        ask(steps.remove());
+        return steps;
+    }
+
+    /// Sends the `begin`, and half of the time everything else but the `commit`. Returns the remaining steps.
+    private Deque<ClientRequest> begun(Deque<ClientRequest> steps) {
+        for (int left = random.nextBoolean() ? 1 : steps.size() - 1; left > 0; left--) {
+            ask(steps.remove());
+        }
+        return steps;
     }
 
     /// Adds a dependency cycle: each transaction reads a key that the next one writes.
@@ -193,7 +242,7 @@ final class IsolationStoryGenerator {
     }
 
     private void ask(ClientRequest request) {
-        int step = hurries && random.nextInt(6) > 0 ? 0 : STEP;
+        int step = transactions > BULK || (hurries && random.nextInt(6) > 0) ? 0 : STEP;
         at += pauses && random.oneIn(10) ? random.nextInt(1_100, 4_400) : step;
         requests.add(request.at(at));
     }

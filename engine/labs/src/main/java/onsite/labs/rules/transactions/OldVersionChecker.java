@@ -1,13 +1,15 @@
 package onsite.labs.rules.transactions;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.labs.rules.transactions.IsolationChecker.Transaction;
 import onsite.labs.world.CompletedRequest;
@@ -31,16 +33,23 @@ final class OldVersionChecker {
         var memory = new TreeMap<Integer, String>();
         run.snapshots().forEach(each -> memory.put(each.at(), each.fields()));
         String files = String.join("\n", run.files("n1").values());
-        List<String> written = all.stream().flatMap(it -> it.values.stream()).toList();
-        Stream<Dead> unique = all.stream()
-                .flatMap(each -> dead(each, all))
-                .filter(it -> Collections.frequency(written, it.value) == 1);
+        Map<String, Long> written = all.stream()
+                .flatMap(it -> it.values.stream())
+                .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+        Stream<Dead> unique =
+                all.stream().flatMap(each -> dead(each, all)).filter(it -> written.getOrDefault(it.value, 0L) == 1);
+        // A burst's calls leave no snapshots, so only a later one proves that a value was still there.
+        boolean gaps = all.stream().anyMatch(it -> IsolationStoryGenerator.isBulk(it.name));
+        var found = new HashMap<String, Set<String>>();
         return RuleViolation.earliest(unique.map(dead -> {
             int due = unneeded(dead.since, all) + GRACE;
-            Map.Entry<Integer, String> then = memory.floorEntry(due);
+            Map.Entry<Integer, String> then = gaps ? memory.ceilingEntry(due) : memory.floorEntry(due);
             if (due > run.now()
                     || then == null
-                    || values(then.getValue() + "\n" + files).noneMatch(dead.value::equals)) {
+                    || !found.computeIfAbsent(
+                                    then.getValue(),
+                                    it -> values(it + "\n" + files).collect(Collectors.toSet()))
+                            .contains(dead.value)) {
                 return Optional.empty();
             }
             return RuleViolation.at(due)
@@ -65,8 +74,9 @@ final class OldVersionChecker {
         var dead = new ArrayList<Dead>();
         String how = own.name
                 + (own.number > 0 ? " overwrote it" : own.end.isPresent() ? " didn't commit it" : " has timed out");
+        Set<String> committed = own.number == 0 ? Set.of() : Set.copyOf(own.writes.values());
         own.values.stream()
-                .filter(value -> own.number == 0 || !own.writes.containsValue(value))
+                .filter(value -> !committed.contains(value))
                 .forEach(value -> dead.add(new Dead(value, end(own), how)));
         own.writes.forEach((key, value) -> all.stream()
                 .filter(it -> own.number > 0 && it.number > own.number)

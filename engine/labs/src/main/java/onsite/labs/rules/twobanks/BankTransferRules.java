@@ -42,6 +42,11 @@ public record BankTransferRules(int stage) implements LabRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new TransferStoryGenerator(random, stage).burst(story, at, count);
+    }
+
+    @Override
     public LabSettings settings() {
         return LabSettings.of(stage == 1 ? 900 : 1_200, stage == 1 ? Fault.NETWORK : Fault.NETWORK_AND_SERVERS)
                 .clientTimeoutMillis(2_000)

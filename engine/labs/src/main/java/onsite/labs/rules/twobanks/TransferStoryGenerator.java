@@ -17,6 +17,11 @@ final class TransferStoryGenerator {
     /// How many milliseconds a transfer usually takes.
     private static final int BUSY = 50;
 
+    private static final int BURST_MAX = 1_030;
+
+    /// Banks can settle this many transfers in the time that they have after a fault.
+    private static final int BACKLOG_MAX = 50;
+
     private final StoryRandom random;
     private final boolean crashes;
     private final Optional<String> gone;
@@ -56,6 +61,46 @@ final class TransferStoryGenerator {
         story.sortRequests();
         story.replaceRequests(it -> it.by(++clients));
         return story.build(BANKS.size(), random.storySeed(), last(clients + 1));
+    }
+
+    /// Inserts `count` small transfers from one client, or makes a fault last for as many retries. The first messages
+    /// may come again as late as possible, and banks may restart afterward.
+    Optional<Story> burst(Story base, int at, int count) {
+        List<Fault> active = base.faults().stream()
+                .filter(it -> it.lasts(at) && it.until() != Fault.FOREVER)
+                .toList();
+        if (count > BURST_MAX
+                || active.stream().anyMatch(it -> it.kind() == Kind.PAUSE || it.kind() == Kind.SLOW_DISK)) {
+            return Optional.empty(); // see stall
+        }
+        List<String> two = random.shuffled(BANKS.stream()
+                .filter(bank -> base.faults().stream()
+                        .noneMatch(it -> it.until() == Fault.FOREVER && it.hits(Kind.CRASH, bank)))
+                .toList());
+        int client =
+                base.requests().stream().mapToInt(ClientRequest::client).max().orElse(0) + 1;
+        boolean waits = !active.isEmpty() && (count > BACKLOG_MAX || random.nextBoolean());
+        int gap = waits ? random.logUniform(100, 1_000) : random.logUniform(10, 2 * BUSY);
+        String coordinator = random.pick(BANKS);
+        for (int i = 0; i < count && !waits; i++) {
+            var small = new Transfer(two.get(i % 2), two.get(1 - i % 2), random.nextInt(1, 10));
+            story.add(small.request(at + i * gap, client, coordinator));
+        }
+        if (!waits && random.nextBoolean()) {
+            for (String from : BANKS) {
+                without(from).forEach(to -> story.fault(Kind.TWICE, at, at + 2 * BUSY, Fault.DELAY_MAX, from, to));
+            }
+        }
+        int end = at + count * gap + BUSY;
+        for (int i = crashes ? random.nextInt(3) : 0; i > 0; i--, end += BUSY) {
+            story.crash(end, end + 10, random.pick(BANKS));
+        }
+        story.request(end, client, two.getFirst(), BalanceChecker.METHOD);
+        Story longer = base.withBurst(at, end - at, story.requests());
+        story.addAll(longer.faults());
+        List<ClientRequest> last =
+                base.last().isEmpty() ? ClientRequest.toEach(BANKS.size(), 1, BalanceChecker.METHOD) : base.last();
+        return Optional.of(new Story(base.servers(), base.seed(), longer.requests(), story.faults(), last));
     }
 
     private void transfer(int at, String coordinator) {

@@ -50,6 +50,16 @@ public record UniqueIdsRules(int stage) implements LabRules {
         return List.of(first);
     }
 
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return Optional.of(new UniqueIdsStoryGenerator(random, isSorted()).burst(story, at, count));
+    }
+
+    @Override
+    public int waitMillisMax(Story story) {
+        return DAY_MILLIS;
+    }
+
     /// Crashes a server right after the last ID of a block, and after each of the next two.
     @Override
     public List<Probe> beyond(int limit) {
@@ -86,7 +96,8 @@ public record UniqueIdsRules(int stage) implements LabRules {
 
     @Override
     public boolean isFair(Story story) {
-        return !isSorted() || story.faults().stream().allMatch(it -> isWithinBounds(it, story));
+        return story.requests().size() + story.last().size() <= UniqueIdsStoryGenerator.IDS_MAX
+                && (!isSorted() || story.faults().stream().allMatch(it -> isWithinBounds(it, story)));
     }
 
     private static boolean isWithinBounds(Fault fault, Story story) {

@@ -19,6 +19,7 @@ final class UniqueIdsStoryGenerator {
     static final int BEHIND_MAX = 3_000;
 
     private static final int CLIENTS = 16;
+    private static final int RESTARTS_MAX = 300;
 
     private enum Scenario {
         FEW_IDS,
@@ -57,6 +58,38 @@ final class UniqueIdsStoryGenerator {
         return story.build(SERVERS, random.storySeed(), later ? ClientRequest.toEach(SERVERS, 1, NEW_ID) : List.of());
     }
 
+    /// Inserts many IDs, each in its own millisecond or not, or many restarts, some of them during a recovery. The
+    /// clock
+    /// may jump back to where they began.
+    Story burst(Story into, int start, int count) {
+        at = start;
+        boolean restarts = !sorted && count <= RESTARTS_MAX && random.nextBoolean();
+        int gap = restarts ? 40 : random.pick(List.of(0, 1, 12));
+        for (int i = 0; i < count; i++) {
+            ask(target);
+            at += gap;
+            if (restarts) {
+                story.crash(at, ++at, target);
+                if (random.oneIn(8)) {
+                    at += 1 + random.nextInt(25);
+                    story.crash(at, ++at, target);
+                }
+            }
+        }
+        at += random.pause() + (gap == 0 ? count / 4 : 0);
+        if (sorted && random.nextBoolean()) {
+            story.fault(Fault.Kind.CLOCK, at, at + 5_000, Math.min(at - start, BEHIND_MAX), target);
+        }
+        if (random.nextBoolean()) {
+            crash();
+        }
+        burst();
+        Story.names(SERVERS).forEach(this::ask);
+        Story longer = into.withBurst(start, at - start, story.requests());
+        story.addAll(longer.faults());
+        return longer.with(longer.requests(), story.faults());
+    }
+
     private void step() {
         switch (random.nextInt(8)) {
             case 0 -> Story.names(SERVERS).forEach(this::ask);
@@ -83,7 +116,7 @@ final class UniqueIdsStoryGenerator {
         if (sorted && random.nextBoolean()) {
             story.fault(Fault.Kind.CLOCK, at, at + 30_000, BEHIND_MAX, target);
         }
-        int most = IDS_MAX - 2 * SERVERS - CLIENTS;
+        int most = IDS_MAX - 3 * SERVERS - CLIENTS;
         int atOnce = random.nextBoolean() ? 1 : 4;
         for (int left = random.oneIn(3) ? most : random.logUniform(60, 1_100); left > 0; left--) {
             at += left % atOnce == 0 ? 1 : 0;

@@ -36,13 +36,28 @@ public record FailureDetectorRules(int stage) implements LabRules {
         return new FailureDetectorStoryGenerator(stage, random, size).story();
     }
 
-    /// The most servers for a long time, so that the extra messages hide no steady excess.
+    @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return FailureDetectorStoryGenerator.burst(stage, story, at, count, random);
+    }
+
+    /// The most servers for a long time, so that the extra messages hide no steady excess. And hiccups at each phase of
+    /// the program's heartbeats, because a timeout may be only slightly too short or too long.
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        var story = new WorkloadAndFaultBuilder();
-        story.request(QUIET_MILLIS, "n1", FailureDetectorStoryGenerator.LIST);
-        return List.of(Probe.of(
-                story.build(stage == 1 ? FailureDetectorStoryGenerator.FEW : FailureDetectorStoryGenerator.MANY)));
+        var quiet = new WorkloadAndFaultBuilder();
+        quiet.request(QUIET_MILLIS, "n1", FailureDetectorStoryGenerator.LIST);
+        var probes = new ArrayList<>(List.of(Probe.of(
+                quiet.build(stage == 1 ? FailureDetectorStoryGenerator.FEW : FailureDetectorStoryGenerator.MANY))));
+        int beat = calm.servers().stream()
+                .flatMap(from -> calm.network().timesSent(from, "n3").stream())
+                .filter(it -> it >= FailureDetectorStoryGenerator.NOTICE)
+                .min(Integer::compare)
+                .orElse(FailureDetectorStoryGenerator.NOTICE);
+        for (int offset = 0; offset < 700; offset += 50) {
+            probes.add(Probe.of(FailureDetectorStoryGenerator.slowestNews(stage, beat, offset)));
+        }
+        return probes;
     }
 
     @Override

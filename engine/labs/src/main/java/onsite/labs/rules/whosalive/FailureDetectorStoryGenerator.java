@@ -3,9 +3,11 @@ package onsite.labs.rules.whosalive;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import onsite.labs.rules.toolkit.NetworkFaultBursts;
 import onsite.labs.rules.toolkit.ScenarioSelector;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.SimulatedNetwork;
@@ -90,6 +92,56 @@ final class FailureDetectorStoryGenerator {
         }
         story.sortRequests();
         return story.build(servers.size(), random.storySeed());
+    }
+
+    /// n2 hears of n1 as late as possible: once while n1 lives, and once when it dies right after a heartbeat.
+    ///
+    /// @param offset from that heartbeat to the second hiccup; with 0, the heartbeat itself is late
+    static Story slowestNews(int stage, int beat, int offset) {
+        var story = new WorkloadAndFaultBuilder();
+        List<String> servers = Story.names(FEW);
+        int first = beat + offset - NetworkFaultBursts.LENGTH - NetworkFaultBursts.QUIET;
+        if (stage > 1) {
+            story.lose(1, Fault.FOREVER, "n1", "n2");
+        }
+        servers.forEach(it -> story.cutOff(first, first + NetworkFaultBursts.LENGTH, it));
+        for (int at = first + NetworkFaultBursts.LENGTH; at < beat; at += 25) {
+            story.request(at, 1, "n2", LIST);
+        }
+        story.crash(beat + 1, Fault.FOREVER, "n1");
+        if (offset == 0) {
+            int delay = NetworkFaultBursts.LENGTH - 1 - SimulatedNetwork.MILLISECONDS;
+            servers.subList(1, FEW).forEach(it -> story.delay(beat, beat + 1, delay, "n1", it));
+        } else {
+            story.cutOff(beat + offset, beat + offset + NetworkFaultBursts.LENGTH, "n2");
+        }
+        servers.subList(1, FEW).forEach(it -> story.request(beat + 1 + NOTICE, it, LIST));
+        return story.build(FEW);
+    }
+
+    /// Inserts many requests, hiccups or restarts for one server. Only small clusters can afford the time.
+    static Optional<Story> burst(int stage, Story into, int start, int count, StoryRandom random) {
+        var story = new WorkloadAndFaultBuilder();
+        String server = random.server(into.servers());
+        int kind = random.nextInt(stage == 3 ? 3 : 2);
+        int times = Math.min(count, List.of(200, 24, 12).get(kind));
+        int gap = List.of(5, NetworkFaultBursts.LENGTH + NetworkFaultBursts.QUIET, 1_000)
+                .get(kind);
+        int at = start + gap;
+        for (int i = 0; i < times; i++, at += gap) {
+            if (kind == 1) {
+                story.cutOff(at, at + NetworkFaultBursts.LENGTH, server);
+            } else if (kind == 2) {
+                story.crash(at, at + NetworkFaultBursts.LENGTH, server);
+            }
+            String asked = kind == 0 ? server : random.server(into.servers());
+            story.request(at + Math.min(gap, NetworkFaultBursts.LENGTH), MANY + 1, asked, LIST);
+        }
+        int end = at + (kind == 2 ? NOTICE - NetworkFaultBursts.LENGTH : 0);
+        ClientRequest.toEach(FEW, MANY + 2, LIST).forEach(it -> story.add(it.at(end)));
+        Story longer = into.withBurst(start, end - start, story.requests());
+        story.addAll(longer.faults());
+        return Optional.of(longer.with(longer.requests(), story.faults())).filter(it -> it.servers() == FEW);
     }
 
     private void breakThings() {

@@ -58,6 +58,11 @@ public record WriteBehindRules(int stage) implements LabRules {
     }
 
     @Override
+    public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
+        return new WriteBehindStoryGenerator(random, stage).burst(story, at, count);
+    }
+
+    @Override
     public LabSettings settings() {
         Set<Kind> faults =
                 stage == 1 ? Fault.LINKS : Set.of(Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH, Kind.SLOW_DISK);

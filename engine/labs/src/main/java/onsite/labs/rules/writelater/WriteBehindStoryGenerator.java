@@ -1,8 +1,10 @@
 package onsite.labs.rules.writelater;
 
 import java.util.List;
+import java.util.Optional;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
 import onsite.labs.world.ClientRequest;
+import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -12,6 +14,11 @@ final class WriteBehindStoryGenerator {
     private static final String DB = ViewCountDatabase.NAME;
     private static final List<String> VIDEOS =
             List.of("cats", "dogs", "owls", "bees", "ants", "eels", "yaks", "emus", "cows", "hens", "pigs", "rats");
+
+    /// Before stage 3, batches may pile up during an outage, so it lasts at most this many milliseconds.
+    private static final int OUTAGE_MAX = 9_000;
+
+    private static final int RESTARTS_MAX = 130;
 
     private final StoryRandom random;
     private final int stage;
@@ -44,8 +51,10 @@ final class WriteBehindStoryGenerator {
             views(60, random.nextInt(45, 90));
         } else if (choice < 11) {
             oldResponses();
-        } else if (choice < 21 || (stage == 1 && choice < 34)) {
-            outage(random.nextInt(500, 9_000), random.logUniform(5, 25));
+        } else if (choice < 15) {
+            echoes();
+        } else if (choice < 22 || (stage == 1 && choice < 34)) {
+            outage(random.nextInt(500, OUTAGE_MAX), random.logUniform(5, 25));
         } else if (choice < 34) {
             crashes();
         } else if (choice < 38) {
@@ -59,6 +68,36 @@ final class WriteBehindStoryGenerator {
             story.crash(from, at + 500, DB);
         }
         return story();
+    }
+
+    /// Inserts `count` views: at full speed, or so far apart that each gets a batch, or a restart, of its own.
+    Optional<Story> burst(Story base, int from, int count) {
+        at = from;
+        videos = random.nextBoolean() ? VIDEOS : videos;
+        int gap = random.pick(List.of(1, random.logUniform(1, 300), 300, random.nextInt(300, 1_100)));
+        boolean restarts = stage > 1 && gap >= 300 && count <= RESTARTS_MAX && random.nextBoolean();
+        for (int i = 0; i < count; i++) {
+            views(1, gap);
+            if (restarts) {
+                story.crash(at + gap - 20, at + gap - 10, "n1");
+            }
+        }
+        int last = at;
+        lookAfterASecond();
+        if (random.nextBoolean()) {
+            int start = random.nextBoolean() ? from : random.nextInt(from, last);
+            story.lose(stage < 3 ? Math.max(start, at - OUTAGE_MAX) : start, at, link(random.nextBoolean()));
+        }
+        if (stage > 1 && random.nextBoolean()) {
+            crash(last + random.logUniform(1, 1_000));
+        }
+        int clients =
+                base.requests().stream().mapToInt(ClientRequest::client).max().orElse(0);
+        story.replaceRequests(it -> it.by(clients + it.client()));
+        Story longer = base.withBurst(from, at - from, story.requests());
+        story.addAll(longer.faults());
+        return Optional.of(new Story(1, base.seed(), longer.requests(), story.faults(), story().last()))
+                .filter(all -> stage == 3 || all.faults().stream().allMatch(it -> it.until() - it.at() <= OUTAGE_MAX));
     }
 
     /// Returns the benchmark workload: 1,000 views a second, for two seconds.
@@ -97,6 +136,15 @@ final class WriteBehindStoryGenerator {
         if (stage > 1 && random.nextBoolean()) {
             crash(random.nextInt(from, at));
         }
+        lookAfterASecond();
+    }
+
+    /// Each response comes again as late as possible. By then, a write that's many batches later keeps getting lost.
+    private void echoes() {
+        int from = at;
+        views(24, 100);
+        story.fault(Fault.Kind.TWICE, from, at, Fault.DELAY_MAX, DB, "n1");
+        story.lose(from + random.nextInt(900, 2_300), at + 2_000, "n1", DB);
         lookAfterASecond();
     }
 
