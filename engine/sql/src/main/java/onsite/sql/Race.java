@@ -100,15 +100,14 @@ final class Race {
     /// Lets both run as far as they can while a third client holds a statement's locks. That opens gaps inside a
     /// statement, which no order of statements does.
     void playBehind(String held, String order) throws IOException {
-        postgres.call("judge.step", THIRD + "BEGIN");
-        postgres.call("judge.step", THIRD + held);
+        step(THIRD, List.of("BEGIN", held));
         log.add(THIRD + ": " + held);
         for (Client client : order.startsWith("A") ? clients : clients.reversed()) {
             while (fault.isEmpty() && client.isReady()) {
                 advance(client);
             }
         }
-        postgres.call("judge.step", THIRD + "COMMIT");
+        step(THIRD, List.of("COMMIT"));
         log.add(THIRD + ": COMMIT");
         finish();
     }
@@ -130,22 +129,24 @@ final class Race {
     }
 
     private void advance(Client client) throws IOException {
-        boolean opens = true;
-        while (opens && fault.isEmpty() && client.isReady()) {
+        var turn = new ArrayList<String>();
+        for (boolean opens = true; opens && fault.isEmpty() && client.isReady(); ) {
             Statement statement = statements.get(client.next++);
             opens = opens(statement);
             log.add(client.name + ": " + statement.text());
-            settle(client, postgres.call("judge.step", client.name + statement.bound(client.parameters)));
+            turn.add(statement.bound(client.parameters));
         }
-        wake();
+        if (!turn.isEmpty()) {
+            settle(client, step(client.name, turn));
+        }
+        Client other = clients.get(1 - clients.indexOf(client));
+        if (other.waiting && fault.isEmpty()) {
+            settle(other, postgres.call("judge.step", other.name));
+        }
     }
 
-    private void wake() throws IOException {
-        for (Client client : clients) {
-            if (client.waiting && fault.isEmpty()) {
-                settle(client, postgres.call("judge.step", client.name));
-            }
-        }
+    private String step(String client, List<String> turn) throws IOException {
+        return postgres.call("judge.step", client + String.join("\n;", turn));
     }
 
     private void settle(Client client, String outcome) throws IOException {
@@ -162,7 +163,7 @@ final class Race {
                 Session.requireWithinLimits(new Outcome.Failed(outcome.substring(0, 5), outcome.substring(5), "", ""));
         log.add(client.name + " fails: " + failed.message() + ".");
         if (failed.state().equals(SERIALIZATION_FAILURE)) {
-            postgres.call("judge.step", client.name + "ROLLBACK");
+            step(client.name, List.of("ROLLBACK"));
             client.retries = true;
             client.next = statements.size();
         } else {

@@ -95,26 +95,30 @@ CREATE FUNCTION judge.inspect(query text) RETURNS text LANGUAGE sql AS $$
   SELECT answer FROM judge.dblink('inspector', query) AS t(answer text)
 $$;
 
--- Takes a client's name of one letter, and a statement to send, or none to go on with its last one. Returns once that
--- has ended or waits for a lock: "done", "waiting", or an SQLSTATE and a message.
+-- Takes a client's name of one letter, and statements to send, each but the first after a line break and a semicolon,
+-- or none to go on with its last ones. Returns once those have ended or wait for a lock: "done", "waiting", or an
+-- SQLSTATE and a message.
 CREATE FUNCTION judge.step(request text) RETURNS text LANGUAGE plpgsql AS $$
 DECLARE
   client CONSTANT text := left(request, 1);
   outcome text := 'done';
-  results int;
+  ignored text;
   began CONSTANT timestamptz := clock_timestamp();
 BEGIN
-  IF length(request) > 1 THEN PERFORM judge.dblink_send_query(client, substr(request, 2)); END IF;
-  WHILE judge.dblink_is_busy(client) = 1 LOOP
-    -- Most statements end sooner than the inspector could answer.
-    CONTINUE WHEN length(request) > 1 AND clock_timestamp() < began + interval '1 ms';
-    IF judge.inspect(format('SELECT cardinality(pg_blocking_pids(%s))', current_setting('client.' || client))) <> '0' THEN
-      RETURN 'waiting';
-    END IF;
-  END LOOP;
-  FOR attempt IN 1..2 LOOP -- the second call only reads the end of the results
+  IF length(request) > 1 THEN
+    ignored := judge.dblink_send_query(client, substr(request, 2));
+    ignored := set_config('results.' || client, cardinality(string_to_array(request, E'\n;'))::text, false);
+  END IF;
+  FOR result IN 0..current_setting('results.' || client)::int LOOP -- the last call only reads the end of the results
+    WHILE judge.dblink_is_busy(client) = 1 LOOP
+      -- Most statements end sooner than the inspector could answer.
+      CONTINUE WHEN length(request) > 1 AND clock_timestamp() < began + interval '0.3 ms';
+      IF judge.inspect(format('SELECT cardinality(pg_blocking_pids(%s))', current_setting('client.' || client))) <> '0' THEN
+        RETURN 'waiting';
+      END IF;
+    END LOOP;
     BEGIN
-      SELECT count(*) INTO results FROM judge.dblink_get_result(client) AS t(ignored text);
+      PERFORM FROM judge.dblink_get_result(client) AS t(ignored text);
     EXCEPTION WHEN OTHERS OR query_canceled THEN
       IF SQLERRM NOT LIKE 'remote query result rowtype%' THEN outcome := SQLSTATE || left(SQLERRM, 500); END IF;
     END;

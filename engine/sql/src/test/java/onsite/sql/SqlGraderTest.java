@@ -144,6 +144,15 @@ final class SqlGraderTest {
         assertThat(story(judge.submit(RACE, submission(RACE, path)))).startsWith(start);
     }
 
+    /// The second BEGIN makes PostgreSQL send a warning, and the results so far, before the client waits for a lock.
+    @Tag("slow")
+    @Test
+    void aTurnWithSeveralResultsCanWait() throws Exception {
+        String source = "BEGIN; SET LOCAL work_mem = '8MB';\n" + submission(RACE, REFERENCE);
+
+        assertThat(story(judge.submit(RACE, source))).startsWith("AC Right in all");
+    }
+
     @Tag("slow")
     @Test
     void anIsolationLevelBeforeBeginIsRefusedInsteadOfIgnored() throws Exception {
