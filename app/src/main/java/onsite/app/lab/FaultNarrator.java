@@ -68,7 +68,12 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
             case LATE -> link(fault, "delays", " by " + amount);
             case TWICE -> link(fault, "duplicates", "");
             case SLOW_DISK -> strike(fault, "{}, {}'s syncs take {} longer.", during(fault), fault.server(), amount);
-            case CLOCK -> strike(fault, "{}'s clock jumps back by {}.", fault.server(), amount);
+            case CLOCK ->
+                strike(
+                        fault,
+                        fault.at() == 0 ? "{}'s clock is {} behind." : "{}'s clock jumps back by {}.",
+                        fault.server(),
+                        amount);
             case SAME_LUCK -> strike(fault, "{}, all servers draw the same random numbers.", during(fault));
             case FULL_DISK ->
                 strike(
@@ -128,7 +133,10 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
                 }
             }
             case CUT -> {
-                StyledText words = lasting(fault).isEmpty()
+                List<Fault> ending = replay.faults().stream()
+                        .filter(it -> it.kind() == fault.kind() && it.until() == at)
+                        .toList();
+                StyledText words = lasting(fault).isEmpty() && fault.equals(ending.getLast())
                         ? StyledText.of("The network works again.")
                         : StyledText.of("The network reconnects {}.", storyline.names(fault.servers()));
                 storyline.end(Span.Kind.CUT, fault, tell(at, words));

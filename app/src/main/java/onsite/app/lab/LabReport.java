@@ -96,7 +96,8 @@ record LabReport(LabStage stage, Judgement judgement, TestScope scope) {
                 + StyledText.count(passed.stories(), "story", "stories")
                 + (passed.undecided() == 0
                         ? "."
-                        : ", and couldn't decide " + StyledText.number(passed.undecided()) + " of them.");
+                        : ", but " + StyledText.number(passed.undecided())
+                                + " of them had too many possible outcomes to check.");
         return scope instanceof TestScope.All
                 ? report(Verdict.ACCEPTED, "Accepted", summary, List.of(costs(passed.grades())))
                 : report(Verdict.ACCEPTED, "Samples pass", summary, List.of(new ReportBlock.Paragraph(SAMPLES)));

@@ -256,7 +256,7 @@ record ReplayNarrative(
             case LATE -> one ? "a late message" : "late messages";
             case TWICE -> one ? "a duplicated message" : "duplicated messages";
             case SLOW_DISK -> one ? "a slow disk" : "slow disks";
-            case CLOCK -> one ? "a clock that jumps" : count + " jumps of a clock";
+            case CLOCK -> one ? "a wrong clock" : "wrong clocks";
             case SAME_LUCK -> "servers that draw the same random numbers";
             case FULL_DISK -> "a full disk";
             case TORN -> one ? "a write that's torn in two" : "writes that are torn in two";

@@ -59,7 +59,8 @@ class LabReportTest {
     void undecidedStoriesAreCounted() {
         assertThat(report(judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""), new TestScope.All())
                         .summary())
-                .isEqualTo("Onsite found no bug in 1,500 stories, and couldn't decide 3 of them.");
+                .isEqualTo(
+                        "Onsite found no bug in 1,500 stories, but 3 of them had too many possible outcomes to check.");
     }
 
     @Test

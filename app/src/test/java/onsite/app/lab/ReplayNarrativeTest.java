@@ -83,6 +83,18 @@ class ReplayNarrativeTest {
     }
 
     @Test
+    void aClockThatStartsBehindDoesNotJumpAndTheNetworkHealsOnce() {
+        assertThat(words(told(
+                        QUIET,
+                        List.of(LIKE.at(100)),
+                        Fault.of(Kind.CLOCK, 0, Fault.FOREVER, 25, "n3"),
+                        Fault.of(Kind.CUT, 5, 50, 0, "n2"),
+                        Fault.of(Kind.CUT, 5, 50, 0, "n3"))))
+                .contains("0 n3's clock is 25 ms behind.")
+                .containsSequence("50 The network reconnects n2.", "50 The network works again.");
+    }
+
+    @Test
     void aCutAlsoStopsWhatIsOnItsWay() {
         assertThat(words(told(
                         QUIET,
