@@ -115,7 +115,13 @@ class ProbeTest {
         "power-failure, 2, PYTHON, last-500-records.py, finds nothing",
         "small-kafka, 4, PYTHON, idle-group-expires.py, starting at offset 0",
         "small-kafka, 4, PYTHON, last-200-offsets.py, starting at offset 0",
-        "transactions, 4, PYTHON, read-set-of-100.py, no order explains"
+        "transactions, 4, PYTHON, read-set-of-100.py, no order explains",
+        "ship-once, 2, PYTHON, slow-drain.py, has worked for 5 seconds",
+        "write-later, 3, PYTHON, orphan-snapshots.py, files still hold",
+        "power-failure, 4, PYTHON, partial-snapshot-stays.py, confirmed remove",
+        "lsm-tree, 2, PYTHON, big-merge-drops-tombstones.py, confirmed remove",
+        "lsm-tree, 3, PYTHON, inputs-leak.py, files take",
+        "delayed-jobs, 1, PYTHON, first-128-jobs.py, has been due"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

@@ -3,6 +3,7 @@ package onsite.labs.world;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// A story that's aimed at one program, with a fault that waits for the right moment. Once that has come, the fault
 /// is part of the [recorded story][SimulatedRun#recordedStory] like any other.
@@ -15,25 +16,41 @@ import java.util.Set;
 /// @param swap crashes that wait for a server to replace its files
 public record Probe(Story story, Set<String> triggers, boolean crashesAll, Optional<FileSwap> swap) {
     private static final int CUT_MILLISECONDS = 1_000;
+    private static final int LOOP_CRASHES = 24;
+    private static final int LOOP_DELETES = 3;
 
     /// Crashes a server when it renames or deletes a file, unless it's recovering. It loses what it hasn't synced.
     ///
     /// @param from the earliest time
     /// @param skipped how many of those steps pass first
     /// @param crashes how many of the following ones are hit
-    public record FileSwap(int from, int skipped, int crashes, Moment moment) {
+    /// @param place which step of a call counts, from its end: 1 for the last, and 0 for any
+    public record FileSwap(int from, int skipped, int crashes, Moment moment, int place) {
         public enum Moment {
             BEFORE_RENAMING,
             AFTER_RENAMING,
+            BEFORE_DELETING,
             BEFORE_RENAMING_OR_DELETING
+        }
+
+        public FileSwap(int from, int skipped, int crashes, Moment moment) {
+            this(from, skipped, crashes, moment, 0);
         }
 
         boolean isStep(int now, SimulatedServer server, ServerAction action) {
             return now >= from
                     && !server.cause.equals(HandlerCall.START)
-                    && (action.kind() == ServerAction.Kind.RENAME
-                            || (moment == Moment.BEFORE_RENAMING_OR_DELETING
-                                    && action.kind() == ServerAction.Kind.DELETE));
+                    && matches(action)
+                    && (place == 0 || server.todo.stream().filter(this::matches).count() == place);
+        }
+
+        private boolean matches(ServerAction action) {
+            return switch (moment) {
+                case BEFORE_RENAMING, AFTER_RENAMING -> action.kind() == ServerAction.Kind.RENAME;
+                case BEFORE_DELETING -> action.kind() == ServerAction.Kind.DELETE;
+                case BEFORE_RENAMING_OR_DELETING ->
+                    action.kind() == ServerAction.Kind.RENAME || action.kind() == ServerAction.Kind.DELETE;
+            };
         }
     }
 
@@ -43,6 +60,19 @@ public record Probe(Story story, Set<String> triggers, boolean crashesAll, Optio
 
     public static Probe of(Story story, FileSwap swap) {
         return new Probe(story, Set.of(), false, Optional.of(swap));
+    }
+
+    /// Returns probes that each crash at the same rename or delete again and again, so that leftovers add up.
+    public static List<Probe> crashLoops(Story story) {
+        return IntStream.rangeClosed(0, LOOP_DELETES)
+                .mapToObj(it -> new FileSwap(
+                        0,
+                        0,
+                        LOOP_CRASHES,
+                        it == 0 ? FileSwap.Moment.BEFORE_RENAMING : FileSwap.Moment.BEFORE_DELETING,
+                        it))
+                .map(it -> of(story, it))
+                .toList();
     }
 
     public Probe {

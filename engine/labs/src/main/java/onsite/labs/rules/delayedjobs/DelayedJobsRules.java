@@ -86,9 +86,10 @@ public record DelayedJobsRules(int stage) implements LabRules {
     @Override
     public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
         Phase fate = random.pick(List.of(Phase.values()));
+        var jobs = new JobBurstGenerator(random, stage);
         return count > (fate == Phase.DEAD ? DEAD_MAX : JOBS_MAX)
                 ? Optional.empty()
-                : Optional.of(new JobBurstGenerator(random, stage).insert(story, at, count, fate, 0));
+                : Optional.of(random.oneIn(4) ? jobs.park(story, at, count) : jobs.insert(story, at, count, fate, 0));
     }
 
     /// The scheduler has to remember more than `limit` jobs, or one job for longer than `limit` milliseconds.
@@ -96,12 +97,14 @@ public record DelayedJobsRules(int stage) implements LabRules {
     public List<Probe> beyond(int limit) {
         boolean waits = limit > JOBS_MAX;
         Story empty = new WorkloadAndFaultBuilder().build(1);
-        return (waits ? Stream.of(Phase.values()) : Stream.of(Phase.CANCELED, Phase.FINISHED))
+        Stream<Story> remembered = (waits ? Stream.of(Phase.values()) : Stream.of(Phase.CANCELED, Phase.FINISHED))
                 .filter(_ -> limit <= DAY_MILLIS && (!waits || limit > 2 * JobQueueModel.HOLD))
                 .map(fate -> new JobBurstGenerator(new StoryRandom(limit), stage)
-                        .insert(empty, 10, waits ? 2 : limit + 2, fate, waits ? limit + limit / 8 : 0))
-                .map(Probe::of)
-                .toList();
+                        .insert(empty, 10, waits ? 2 : limit + 2, fate, waits ? limit + limit / 8 : 0));
+        Stream<Story> parked = waits
+                ? Stream.empty()
+                : Stream.of(new JobBurstGenerator(new StoryRandom(limit), stage).park(empty, 10, limit + 1));
+        return Stream.concat(remembered, parked).map(Probe::of).toList();
     }
 
     /// Two customers cancel a job at once, and the server crashes after its first reply.

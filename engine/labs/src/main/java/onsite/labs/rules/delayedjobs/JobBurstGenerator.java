@@ -6,6 +6,8 @@ import java.util.List;
 import onsite.labs.rules.delayedjobs.JobQueueModel.Phase;
 import onsite.labs.rules.toolkit.ServerCrashes;
 import onsite.labs.rules.toolkit.WorkloadAndFaultBuilder;
+import onsite.labs.world.Fault;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -64,6 +66,17 @@ final class JobBurstGenerator {
         Story longer = story.withBurst(start, at - start, burst.requests());
         burst.addAll(longer.faults());
         return longer.with(longer.requests(), burst.faults());
+    }
+
+    /// Inserts many jobs for much later, which come before a few that are due.
+    Story park(Story story, int start, int count) {
+        at = start;
+        for (int i = 0; i < count; i++) {
+            ask(DelayedJobsRules.SCHEDULE, "later-" + i, Fault.VERY_LONG_MILLIS);
+            at += 2 * SimulatedRun.SYNC_MILLISECONDS; // or a scheduler that syncs would fall behind
+        }
+        Story longer = story.withBurst(start, at - start, burst.requests());
+        return new JobBurstGenerator(random, stage).insert(longer, at, 2, Phase.FINISHED, 0);
     }
 
     /// Asks about the jobs that a scheduler would forget first.

@@ -78,6 +78,11 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
         return story.requests().stream().filter(it -> it.is(ORDER)).count() == 1 ? DAY_MILLIS : 0;
     }
 
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        return stage == 1 ? List.of() : List.of(Probe.of(ShippingStoryGenerator.longestBacklog()));
+    }
+
     /// During a fault, the burst consists of retries, so nothing piles up.
     @Override
     public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {

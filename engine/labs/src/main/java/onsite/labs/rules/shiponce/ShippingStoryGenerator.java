@@ -131,6 +131,16 @@ final class ShippingStoryGenerator {
         });
     }
 
+    /// Returns a story in which as many orders wait for the broker as any program has to work off in time.
+    static Story longestBacklog() {
+        var story = new WorkloadAndFaultBuilder();
+        for (int i = 0; i < CROWD_MAX; i++) {
+            story.request(20 + i * SPACING, 1 + i % 20, SHOP, ExactlyOnceShippingRules.ORDER, "ben", "k" + i, "tea");
+        }
+        story.crash(1, 20 + CROWD_MAX * SPACING, BROKER);
+        return story.build(2);
+    }
+
     /// Inserts `count` purchases, which may pile up during an outage. Then servers may restart, and a customer clicks
     /// again.
     Optional<Story> burst(Story base, int at, int count) {

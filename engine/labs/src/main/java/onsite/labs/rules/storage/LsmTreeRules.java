@@ -1,5 +1,6 @@
 package onsite.labs.rules.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,14 @@ public record LsmTreeRules(int stage) implements StoreRules {
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
         Story removes = new StoreBurstGenerator(new StoryRandom(1), true, true).onlyRemoves();
-        return List.of(Probe.of(TreeStoryGenerator.trickle()), Probe.of(removes));
+        var probes = new ArrayList<>(List.of(Probe.of(TreeStoryGenerator.trickle()), Probe.of(removes)));
+        if (stage > 1) {
+            Stream.of(120, 350).map(TreeStoryGenerator::aging).map(Probe::of).forEach(probes::add);
+        }
+        if (stage > 2) {
+            probes.addAll(StoreBurstGenerator.crashLoops(30, 1_000));
+        }
+        return probes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package onsite.labs.rules.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -156,6 +158,31 @@ public record PowerFailureRules(int stage) implements StoreRules {
     @Override
     public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
         return new StoreBurstGenerator(random, false, true).insert(story, at, count);
+    }
+
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var probes = new ArrayList<>(stage < 3 ? List.of() : StoreBurstGenerator.crashLoops(KEYS / 2, 400));
+        if (stage > 3) {
+            Stream.of(300, 700, 1_200).map(PowerFailureRules::squeezed).forEach(probes::add);
+        }
+        return probes;
+    }
+
+    /// Each put finds room for itself, but not for a cleanup. Then a key is removed, and the log has to shrink again.
+    private static Probe squeezed(int room) {
+        var story = new StoreStoryBuilder(new StoryRandom(room));
+        for (int i = 0; i < 8 * KEYS; i++) {
+            if (i >= KEYS && i < 6 * KEYS) {
+                story.add(Kind.FULL_DISK, story.now(), story.now() + StoreStoryBuilder.AFTER_A_WRITE - 1, room);
+            } else if (i == 6 * KEYS) {
+                story.ask("remove", key(0, true));
+                story.restart();
+                story.keys().forEach(it -> story.ask("get", it));
+            }
+            story.put(key(i % KEYS, true), 95, 100);
+        }
+        return Probe.of(story.story());
     }
 
     @Override

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.labs.world.ClientRequest;
+import onsite.labs.world.Probe;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
@@ -38,6 +40,16 @@ record StoreBurstGenerator(StoryRandom random, boolean tree, boolean removes) {
                 .filter(it -> it != Kind.RESTARTS || count <= RESTARTS_MAX)
                 .toList());
         return count > COUNT_MAX ? Optional.empty() : Optional.of(insert(story, at, count, kind));
+    }
+
+    /// Crashes interrupt the cleanups of a small store, whose space limit leaves little room for leftovers.
+    static List<Probe> crashLoops(int keys, int writes) {
+        var story = new StoreStoryBuilder(new StoryRandom(1));
+        IntStream.range(0, writes).forEach(it -> story.put("account-" + (100_000_000_000L + it % keys), 95, 100));
+        story.rest();
+        story.restart();
+        story.keys().forEach(it -> story.ask("get", it));
+        return Probe.crashLoops(story.story());
     }
 
     /// The log fills with removes alone.

@@ -90,6 +90,22 @@ final class TreeStoryGenerator {
         return stories.checked(LabRules.SIZE_MIN);
     }
 
+    /// A store of the largest size loses keys, and their tombstones pass through merges of every size.
+    ///
+    /// @param busy how many keys get new values meanwhile
+    static Story aging(int busy) {
+        var stories = new TreeStoryGenerator(new StoryRandom(busy), true);
+        int keys = 700;
+        for (int i = 0; i < 2_000; i++) {
+            if (i >= keys && i % 32 == 0) {
+                stories.story.ask("remove", job(busy + i / 32));
+            } else {
+                stories.story.put(job(i < keys ? i : i % busy), 95, 100);
+            }
+        }
+        return stories.checked(LabRules.SIZE_MIN);
+    }
+
     /// Returns a key. Depending on the style, keys share a long prefix, differ in length, or are unordered.
     private String key(int number) {
         return style == 0 ? "k" + number : longKey(number);

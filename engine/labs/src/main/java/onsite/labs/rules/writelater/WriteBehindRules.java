@@ -45,6 +45,13 @@ public record WriteBehindRules(int stage) implements LabRules {
         return first.is(VIEW) ? List.of(first, first.calling(VIEWS, first.argument(0))) : List.of();
     }
 
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        return stage < 3
+                ? List.of()
+                : Probe.crashLoops(new WriteBehindStoryGenerator(new StoryRandom(1), stage).steady());
+    }
+
     /// The database is down for more than `limit` milliseconds. Other stories have an outage of a minute.
     @Override
     public List<Probe> beyond(int limit) {

@@ -100,6 +100,15 @@ final class WriteBehindStoryGenerator {
                 .filter(all -> stage == 3 || all.faults().stream().allMatch(it -> it.until() - it.at() <= OUTAGE_MAX));
     }
 
+    /// All videos get views while the database misses every write.
+    Story steady() {
+        videos = VIDEOS;
+        views(120, 100);
+        lookAfterASecond();
+        story.lose(1, at, "n1", DB);
+        return story();
+    }
+
     /// Returns the benchmark workload: 1,000 views a second, for two seconds.
     Story load() {
         videos = VIDEOS;
