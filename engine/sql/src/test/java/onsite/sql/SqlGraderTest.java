@@ -148,7 +148,7 @@ final class SqlGraderTest {
     @Tag("slow")
     @Test
     void aTurnWithSeveralResultsCanWait() throws Exception {
-        String source = "BEGIN; SET LOCAL work_mem = '8MB';\n" + submission(RACE, REFERENCE);
+        String source = "BEGIN; SET TRANSACTION READ WRITE;\n" + submission(RACE, REFERENCE);
 
         assertThat(story(judge.submit(RACE, source))).startsWith("AC Right in all");
     }
