@@ -14,6 +14,7 @@ import onsite.app.lab.NarrativeLine.Weight;
 import onsite.app.lab.StyledText.Tone;
 import onsite.app.text.TextLayout;
 import onsite.labs.world.CompletedRequest.Outcome;
+import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Asked;
 import onsite.labs.world.Replay.Event;
@@ -207,7 +208,14 @@ final class ClientNarrator {
                         client,
                         call(asked),
                         StyledText.millis(asked.end() - asked.start()));
-            case REFUSED -> StyledText.of("Client {} hears that {} is refused.", client, call(asked));
+            case REFUSED ->
+                replay.faults().stream()
+                                .anyMatch(it -> it.hits(Fault.Kind.CRASH, asked.server())
+                                        && it.lasts(asked.start() + 1)
+                                        && asked.end() <= asked.start() + 2)
+                        ? StyledText.of(
+                                "Client {}'s {} fails, because {} is down.", client, call(asked), asked.server())
+                        : StyledText.of("Client {} hears that {} is refused.", client, call(asked));
             case OK ->
                 hasValue(asked)
                         ? StyledText.of("Client {} gets {} for {}.", client, result(asked), call(asked))
