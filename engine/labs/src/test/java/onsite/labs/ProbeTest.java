@@ -121,7 +121,12 @@ class ProbeTest {
         "power-failure, 4, PYTHON, partial-snapshot-stays.py, confirmed remove",
         "lsm-tree, 2, PYTHON, big-merge-drops-tombstones.py, confirmed remove",
         "lsm-tree, 3, PYTHON, inputs-leak.py, files take",
-        "delayed-jobs, 1, PYTHON, first-128-jobs.py, has been due"
+        "delayed-jobs, 1, PYTHON, first-128-jobs.py, has been due",
+        "power-failure, 4, PYTHON, checks-last-append.py, finds nothing",
+        "delayed-jobs, 3, PYTHON, dead-letters-before-sync.py, dead letters",
+        "delayed-jobs, 1, PYTHON, first-32-due.py, due for longer",
+        "group-chat, 3, PYTHON, two-successors.py, show",
+        "raft, 2, PYTHON, ack-of-old-term.py, applies"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

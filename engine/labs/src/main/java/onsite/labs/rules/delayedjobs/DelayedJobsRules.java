@@ -89,7 +89,10 @@ public record DelayedJobsRules(int stage) implements LabRules {
         var jobs = new JobBurstGenerator(random, stage);
         return count > (fate == Phase.DEAD ? DEAD_MAX : JOBS_MAX)
                 ? Optional.empty()
-                : Optional.of(random.oneIn(4) ? jobs.park(story, at, count) : jobs.insert(story, at, count, fate, 0));
+                : Optional.of(
+                        random.oneIn(4)
+                                ? jobs.park(story, at, count, random.nextBoolean())
+                                : jobs.insert(story, at, count, fate, 0));
     }
 
     /// The scheduler has to remember more than `limit` jobs, or one job for longer than `limit` milliseconds.
@@ -101,9 +104,9 @@ public record DelayedJobsRules(int stage) implements LabRules {
                 .filter(_ -> limit <= DAY_MILLIS && (!waits || limit > 2 * JobQueueModel.HOLD))
                 .map(fate -> new JobBurstGenerator(new StoryRandom(limit), stage)
                         .insert(empty, 10, waits ? 2 : limit + 2, fate, waits ? limit + limit / 8 : 0));
-        Stream<Story> parked = waits
-                ? Stream.empty()
-                : Stream.of(new JobBurstGenerator(new StoryRandom(limit), stage).park(empty, 10, limit + 1));
+        Stream<Story> parked = Stream.of(false, true)
+                .filter(_ -> !waits)
+                .map(due -> new JobBurstGenerator(new StoryRandom(limit), stage).park(empty, 10, limit + 1, due));
         return Stream.concat(remembered, parked).map(Probe::of).toList();
     }
 
@@ -116,7 +119,24 @@ public record DelayedJobsRules(int stage) implements LabRules {
         story.add(schedule.calling(CANCEL, "mail").by(2).at(1_000));
         story.add(schedule.calling(CANCEL, "mail").by(3).at(1_000));
         Story all = story.build(1, 1, List.of(schedule.calling(TAKE, "w1")));
-        return stage == 3 ? List.of(Probe.of(all, Probe.address(2, 1), Probe.address(3, 1))) : List.of();
+        return stage == 3
+                ? List.of(Probe.of(all, Probe.address(2, 1), Probe.address(3, 1)), lastFailure(schedule))
+                : List.of();
+    }
+
+    /// A customer lists the dead letters during a job's last failure, and the server crashes after that reply.
+    private static Probe lastFailure(ClientRequest schedule) {
+        var story = new WorkloadAndFaultBuilder();
+        story.add(schedule);
+        int at = 0;
+        for (int attempt = 1; attempt <= JobQueueModel.ATTEMPTS; attempt++) {
+            at += JobQueueModel.HOLD + (attempt == 1 ? 0 : 2 * JobQueueModel.backoff(attempt - 1));
+            story.add(schedule.calling(TAKE, "w1").at(at));
+            story.add(schedule.calling(FAIL, "w1").at(at + 100));
+        }
+        story.add(schedule.calling(DEAD_LETTERS).by(2).at(at + 100));
+        story.add(schedule.calling(DEAD_LETTERS).by(2).at(at + 400));
+        return Probe.of(story.build(1), Probe.address(2, 1));
     }
 
     @Override

@@ -68,15 +68,19 @@ final class JobBurstGenerator {
         return longer.with(longer.requests(), burst.faults());
     }
 
-    /// Inserts many jobs for much later, which come before a few that are due.
-    Story park(Story story, int start, int count) {
+    /// Inserts many jobs for later, and then one that's due first.
+    ///
+    /// @param waits whether the worker only comes once they're all due
+    Story park(Story story, int start, int count, boolean waits) {
         at = start;
-        for (int i = 0; i < count; i++) {
-            ask(DelayedJobsRules.SCHEDULE, "later-" + i, Fault.VERY_LONG_MILLIS);
-            at += 2 * SimulatedRun.SYNC_MILLISECONDS; // or a scheduler that syncs would fall behind
+        int gap = 2 * SimulatedRun.SYNC_MILLISECONDS; // or a scheduler that syncs would fall behind
+        int delay = waits ? count * (step + gap) + 4 * SLACK : Fault.VERY_LONG_MILLIS;
+        for (int i = 0; i <= count; i++, at += gap) {
+            ask(DelayedJobsRules.SCHEDULE, "later-" + i, i < count ? delay : 0);
         }
-        Story longer = story.withBurst(start, at - start, burst.requests());
-        return new JobBurstGenerator(random, stage).insert(longer, at, 2, Phase.FINISHED, 0);
+        at += 2 * SLACK + (waits ? delay : 0);
+        work(0, DelayedJobsRules.FINISH);
+        return story.withBurst(start, at - start, burst.requests());
     }
 
     /// Asks about the jobs that a scheduler would forget first.

@@ -87,20 +87,27 @@ public record GroupChatRules(int stage) implements LabRules {
         if (isLarge()) {
             stories.add(flood(busiest.getLast()));
             busiest.subList(0, 2).forEach(hub -> stories.getLast().cutOff(1, Fault.FOREVER, hub));
-            stories.add(lastWords(busiest.getFirst(), busiest.subList(1, busiest.size())));
+            stories.add(lastWords(busiest.getFirst(), busiest.getLast()));
+            // On a ring, the one who hears it then loses both of its next neighbors.
+            for (List<String> ring : List.of(List.of("n2", "n3", "n4"), List.of("n8", "n7", "n6"))) {
+                stories.add(lastWords(ring.get(1), ring.getFirst()));
+                stories.getLast().cutOff(1, Fault.FOREVER, ring.getLast());
+            }
         }
         return stories.stream()
                 .map(it -> Probe.of(it.build(servers(), 1, ClientRequest.toEach(servers(), 1, READ))))
                 .toList();
     }
 
-    /// Only the last of the others hears of a post before its author is cut off for good, and nobody posts again.
-    private static WorkloadAndFaultBuilder lastWords(String author, List<String> others) {
+    /// Only one server hears of a post before its author is cut off for good, and nobody posts again.
+    private WorkloadAndFaultBuilder lastWords(String author, String hearer) {
         var story = new WorkloadAndFaultBuilder();
         story.request(100, author, POST, GroupChatStoryGenerator.text(0));
-        others.subList(0, others.size() - 1).forEach(other -> story.lose(1, SPREAD, author, other));
+        Story.names(servers()).stream()
+                .filter(it -> !it.equals(author) && !it.equals(hearer))
+                .forEach(other -> story.lose(1, SPREAD, author, other));
         story.cutOff(SPREAD, Fault.FOREVER, author);
-        story.request(SPREAD + 100, others.getLast(), READ);
+        story.request(SPREAD + 100, hearer, READ);
         return story;
     }
 

@@ -106,22 +106,29 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
             String follower = scene.anyBut(first);
             scene.fallen.add(first);
             scene.share(follower, 4, () -> {
-                if (scene.random.chance(0.6)) {
-                    trouble.link(Kind.LATE, scene.timeouts(1.5, 3), follower, first);
+                int delay = scene.random.pick(List.of(0, scene.timeouts(1.5, 3), scene.timeouts(6, 8)));
+                if (delay > 0) {
+                    trouble.link(Kind.LATE, delay, follower, first);
                 }
-                scene.elect(() -> scene.share(first, 1, () -> leadsAgain(scene.leader, follower)));
+                int arrival = scene.run.now() + delay;
+                scene.elect(() -> scene.share(first, 1, () -> leadsAgain(scene.leader, follower, arrival)));
             });
         });
     }
 
-    private void leadsAgain(String second, String follower) {
+    /// @param arrival when the late replies begin to arrive
+    private void leadsAgain(String second, String follower, int arrival) {
         scene.cutOff(List.of(second, follower));
         scene.elect(() -> {
             trouble.heal();
             scene.out = List.of(scene.leader, scene.anyBut(scene.leader, second, follower));
             trouble.mute(scene.out);
-            scene.write(1);
-            then.run();
+            int wait = arrival - scene.run.now();
+            scene.write(wait > 0 ? 4 : 1); // so that its log reaches the index in those replies
+            if (wait > 0) {
+                trouble.mute(trouble.others(scene.out)); // or it would hear of its successor first
+            }
+            scene.script.after(wait > 0 ? wait + 100 : 0, then);
         });
     }
 

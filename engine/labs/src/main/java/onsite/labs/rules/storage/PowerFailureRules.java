@@ -165,8 +165,26 @@ public record PowerFailureRules(int stage) implements StoreRules {
         var probes = new ArrayList<>(stage < 3 ? List.of() : StoreBurstGenerator.crashLoops(KEYS / 2, 400));
         if (stage > 3) {
             Stream.of(300, 700, 1_200).map(PowerFailureRules::squeezed).forEach(probes::add);
+            probes.add(uneven());
         }
         return probes;
+    }
+
+    /// The room left is often enough for the short records of a cleanup, but not for the two long ones.
+    private static Probe uneven() {
+        var random = new StoryRandom(1);
+        var story = new StoreStoryBuilder(random);
+        IntStream.range(0, KEYS).forEach(it -> story.put("k" + it, it == 5 ? 100 : 4, it == 5 ? 100 : 8));
+        for (int i = 1; i <= 240; i++) {
+            int room = random.nextInt(130, 450);
+            story.add(Kind.FULL_DISK, story.now(), story.now() + StoreStoryBuilder.AFTER_A_WRITE - 1, room);
+            story.put("k2", 95, 100);
+            if (i % 15 == 0) {
+                story.restart();
+                story.keys().forEach(it -> story.ask("get", it));
+            }
+        }
+        return Probe.of(story.story());
     }
 
     /// Each put finds room for itself, but not for a cleanup. Then a key is removed, and the log has to shrink again.
