@@ -1,5 +1,6 @@
 package onsite.labs.rules.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,10 @@ import java.util.stream.Stream;
 import onsite.labs.world.BaselineResult;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.Fault;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
+import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -35,6 +38,29 @@ public record BTreeRules(int stage) implements StoreRules {
         return new StoreBurstGenerator(random, true, stage > 1)
                 .insert(story, at, count)
                 .filter(it -> StoreBurstGenerator.fits(it, false));
+    }
+
+    @Override
+    public List<Probe> extremes(SimulatedRun calm) {
+        var stories = new ArrayList<>(List.of(StoreBurstGenerator.oddWords(true)));
+        stories.add(TreeStoryGenerator.drained(700, stage > 1));
+        if (stage > 2) {
+            int[] millis = calm.answers("put").stream().mapToInt(CompletedRequest::millis).sorted().toArray();
+            Stream.of(0, 1).forEach(it -> stories.add(impatient(millis[millis.length / 2], it)));
+        }
+        return stories.stream().map(Probe::of).toList();
+    }
+
+    /// Crashes after every other write, just when an ordinary one is done. That interrupts the rare ones that take
+    /// more syncs, such as those that split or free an inner page.
+    private static Story impatient(int usualMillis, int parity) {
+        int keys = 300;
+        Story story = TreeStoryGenerator.drained(keys, true).map(it -> it.at(4 * it.at()), it -> it);
+        List<Fault> crashes = IntStream.range(0, keys - 1)
+                .mapToObj(it -> story.requests().get(2 * it + parity).at() + usualMillis + 3)
+                .map(at -> Fault.crash(at, at + 2, SERVER))
+                .toList();
+        return story.with(story.requests(), crashes);
     }
 
     @Override

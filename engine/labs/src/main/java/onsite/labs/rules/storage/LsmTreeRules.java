@@ -27,6 +27,8 @@ public record LsmTreeRules(int stage) implements StoreRules {
     public List<Probe> extremes(SimulatedRun calm) {
         Story removes = new StoreBurstGenerator(new StoryRandom(1), true, true).onlyRemoves();
         var probes = new ArrayList<>(List.of(Probe.of(TreeStoryGenerator.trickle()), Probe.of(removes)));
+        probes.add(Probe.of(StoreBurstGenerator.oddWords(true)));
+        probes.add(Probe.of(TreeStoryGenerator.drained(stage == 1 ? 320 : 700, true)));
         if (stage > 1) {
             Stream.of(120, 350).map(TreeStoryGenerator::aging).map(Probe::of).forEach(probes::add);
         }

@@ -163,11 +163,39 @@ public record PowerFailureRules(int stage) implements StoreRules {
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
         var probes = new ArrayList<>(stage < 3 ? List.of() : StoreBurstGenerator.crashLoops(KEYS / 2, 400));
+        probes.add(Probe.of(StoreBurstGenerator.oddWords(false)));
+        probes.add(Probe.of(new StoreBurstGenerator(new StoryRandom(1), false, true).onlyRemoves()));
         if (stage > 3) {
             Stream.of(300, 700, 1_200).map(PowerFailureRules::squeezed).forEach(probes::add);
             probes.add(uneven());
         }
+        if (stage > 4) {
+            Stream.of("put", "get", "remove", "put get", "put remove").forEach(it -> probes.add(rush(it, false)));
+            probes.add(rush("put", true));
+        }
         return probes;
+    }
+
+    /// A crowd sends the same requests for one key. In a mixed one, a kind that has its own sync is too rare to hurt.
+    ///
+    /// @param methods the clients take turns with them
+    private static Probe rush(String methods, boolean full) {
+        var story = new StoreStoryBuilder(new StoryRandom(1));
+        IntStream.range(0, KEYS).forEach(it -> story.put(key(it, true), 95, 100));
+        story.add(Kind.SLOW_DISK, story.now(), story.now() + 3 * PATIENCE, SLOWEST);
+        if (full) {
+            story.add(Kind.FULL_DISK, story.now(), story.now() + 3 * PATIENCE, 0);
+        }
+        String[] turns = methods.split(" ");
+        for (int i = 0; i < 2 * CROWD; i++) {
+            story.next(1 + i % CROWD, 1);
+            if (turns[i % turns.length].equals("put")) {
+                story.put(key(0, true), 95, 100);
+            } else {
+                story.ask(turns[i % turns.length], key(0, true));
+            }
+        }
+        return Probe.of(story.story());
     }
 
     /// The room left is often enough for the short records of a cleanup, but not for the two long ones.

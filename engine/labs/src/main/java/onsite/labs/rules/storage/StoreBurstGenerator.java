@@ -52,7 +52,27 @@ record StoreBurstGenerator(StoryRandom random, boolean tree, boolean removes) {
         return Probe.crashLoops(story.story());
     }
 
-    /// The log fills with removes alone.
+    /// Reads a store that nobody has written to, and then puts words that could pass for markers, bounds or numbers.
+    static Story oddWords(boolean tree) {
+        var story = new StoreStoryBuilder(new StoryRandom(1));
+        List<String> words = List.of(
+                "-", "-1", "0", "007", "1e3", "commit", "del", "end", "nil", "none", "tombstone", "z".repeat(20));
+        for (int round = 0; round < 3; round++) {
+            words.forEach(it -> story.ask("get", it));
+            if (tree) {
+                story.scanAll();
+            }
+            if (round == 0) {
+                words.forEach(it -> story.ask("put", it, it));
+            } else if (round == 1) {
+                IntStream.range(0, 60).forEach(it -> story.put("k" + (tree ? it : 0), 95, 100));
+            }
+            story.restart();
+        }
+        return story.story();
+    }
+
+    /// The log fills with removes alone, and the store is empty whenever it cleans up.
     Story onlyRemoves() {
         return insert(new StoreStoryBuilder(random).story(), 1, 790, Kind.NO_OPS);
     }
@@ -89,7 +109,7 @@ record StoreBurstGenerator(StoryRandom random, boolean tree, boolean removes) {
             switch (kind) {
                 case OVERWRITES -> burst.put(prefix + (1 + i % 2), length, length);
                 case GROWTH, DRAIN -> burst.put(prefix + number, length, length);
-                case NO_OPS -> burst.ask("remove", prefix + 1);
+                case NO_OPS -> burst.ask("remove", prefix + (i == 0 && count % 2 == 0 ? 0 : 1));
                 case QUEUE -> {
                     burst.put(prefix + number, length, length);
                     burst.ask("remove", prefix + (descends ? number + 1 : number - 1));

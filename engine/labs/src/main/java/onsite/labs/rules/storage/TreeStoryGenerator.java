@@ -2,6 +2,7 @@ package onsite.labs.rules.storage;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import onsite.labs.world.LabRules;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
@@ -102,6 +103,28 @@ final class TreeStoryGenerator {
             } else {
                 stories.story.put(job(i < keys ? i : i % busy), 95, 100);
             }
+        }
+        return stories.checked(LabRules.SIZE_MIN);
+    }
+
+    /// A store loses all its keys, and gets new ones. On the way, cold scans cover ranges that never had a key, and
+    /// one that ends where the removed keys begin.
+    ///
+    /// @param removes if false, the store only fills
+    static Story drained(int keys, boolean removes) {
+        var stories = new TreeStoryGenerator(new StoryRandom(keys), removes);
+        StoreStoryBuilder story = stories.story;
+        IntStream.range(0, keys).forEach(it -> story.put(job(it), 95, 100));
+        IntStream.range(2, removes ? keys : 0).forEach(it -> story.ask("remove", job(it)));
+        for (String start : List.of("a", job(0).substring(0, 19), job(keys - 1), "x")) {
+            story.restart();
+            story.ask("scan", start, start.length() < 20 ? start + "2" : "k");
+        }
+        if (removes) {
+            IntStream.range(0, 2).forEach(it -> story.ask("remove", job(it)));
+            story.restart();
+            story.scanAll();
+            IntStream.range(0, keys / 3).forEach(it -> story.put(job(3 * it), 95, 100));
         }
         return stories.checked(LabRules.SIZE_MIN);
     }
