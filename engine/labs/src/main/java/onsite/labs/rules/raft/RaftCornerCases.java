@@ -64,6 +64,42 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
         });
     }
 
+    /// A deposed leader restarts with stale entries. Two elections later, it may get a snapshot that ends before them.
+    void staleTail() {
+        scene.elect(() -> confirms(() -> {
+            List<String> first = List.of(scene.leader);
+            trouble.others(first).forEach(it -> scene.ask(it, RaftRequestGenerator.COMPACTION));
+            backlog(first, 4 + scene.random.nextInt(6), () -> {
+                trouble.crash(first, 2);
+                scene.elect(() -> confirms(() -> {
+                    scene.cutOff(List.of(scene.leader));
+                    then.run();
+                }));
+            });
+        }));
+    }
+
+    /// A follower learns of a term without voting in it, and stores an entry that commits. Then it restarts, and hears
+    /// only from the deposed leader. The next leader depends on it for that entry.
+    void forgottenTerm() {
+        scene.elect(() -> confirms(() -> {
+            List<String> old = List.of(scene.leader, scene.anyBut(scene.leader));
+            scene.cutOff(old);
+            scene.elect(() -> {
+                String absent = scene.anyBut(scene.leader, old.getFirst(), old.getLast());
+                scene.cutOff(old.subList(0, 1));
+                trouble.cutOff(List.of(absent));
+                scene.ask(old.getFirst(), scene.clients.putNewKey());
+                confirms(() -> {
+                    trouble.crash(old.subList(1, 2), 2);
+                    scene.cutOff(trouble.others(List.of(absent, old.getFirst(), old.getLast())));
+                    trouble.add(Kind.CUT, scene.timeouts(1, 1), 0, List.of(absent));
+                    then.run();
+                });
+            });
+        }));
+    }
+
     /// The leader misses a follower's replies, and sends it a snapshot that it doesn't need. A copy arrives after that
     /// follower has acknowledged a newer entry and restarted, and the next leader depends on it for that entry.
     void lateSnapshot() {

@@ -61,6 +61,10 @@ final class RaftStoryGenerator {
             plots.longTail();
         } else if (opening == 4 && stage >= RaftRules.SNAPSHOTS) {
             plots.lateSnapshot();
+        } else if (opening == 5 && stage >= RaftRules.RESTARTS) {
+            plots.forgottenTerm();
+        } else if (opening == 6 && stage >= RaftRules.SNAPSHOTS && random.nextBoolean()) {
+            plots.staleTail();
         } else if (opening > 16 && stage >= RaftRules.RESTARTS) {
             plots.rival(random.chance(compactions));
         } else {
