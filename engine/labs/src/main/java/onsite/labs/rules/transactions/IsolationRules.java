@@ -36,6 +36,7 @@ public record IsolationRules(int stage) implements LabRules {
     static final int AGE_MAX = LIFETIME - 100;
 
     private static final int BURST_MAX = 1_100;
+    private static final int LOOK_ALIKE_STORIES = 12;
 
     /// In stage 4, each transaction may set a timer, and each timer costs a snapshot of the server.
     private static final int TIMERS_MAX = 300;
@@ -117,9 +118,13 @@ public record IsolationRules(int stage) implements LabRules {
 
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        return deletes()
-                ? List.of(Probe.of(told(1, new IsolationStoryGenerator(new StoryRandom(1)).crowd())))
-                : List.of();
+        var random = new StoryRandom(1);
+        Stream<List<ClientRequest>> lookAlikes = IsolationStoryGenerator.LOOK_ALIKES.stream()
+                .flatMap(keys -> Stream.generate(() -> new IsolationStoryGenerator(random).among(keys))
+                        .limit(LOOK_ALIKE_STORIES));
+        Stream<List<ClientRequest>> crowd =
+                deletes() ? Stream.of(new IsolationStoryGenerator(new StoryRandom(1)).crowd()) : Stream.empty();
+        return Stream.concat(lookAlikes, crowd).map(it -> Probe.of(told(1, it))).toList();
     }
 
     /// The statement says "minutes".

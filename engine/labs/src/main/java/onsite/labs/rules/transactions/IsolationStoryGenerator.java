@@ -20,6 +20,14 @@ final class IsolationStoryGenerator {
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
     private static final int STEP = 30;
 
+    /// Keys that sloppy code confuses: by case, by Java's hashCode, as numbers, or by joining and splitting them.
+    static final List<List<String>> LOOK_ALIKES = List.of(
+            List.of("a", "A", "a ", "aa"),
+            List.of("AaAa", "BBBB", "AaBB", "BBAa"),
+            List.of("1", "01", "11", "21"),
+            List.of("a", "a,b", "a:b", "a b"),
+            List.of("a", "a|b", "a/b", "a=b"));
+
     /// Bursts number their transactions and values from here, so only their names have four digits.
     private static final int BULK = 1_000;
 
@@ -81,6 +89,19 @@ final class IsolationStoryGenerator {
             play(all, 2 + random.nextInt(3));
         }
         at += pauses ? random.pick(List.of(0, 1_200, 6_500)) : 0;
+        play(List.of(transaction(keys, List.of())), 1);
+        return requests;
+    }
+
+    /// Random transactions on these keys. Some names begin with others, such as T1 and T11.
+    List<ClientRequest> among(List<String> keys) {
+        var all = new ArrayList<Deque<ClientRequest>>();
+        for (int before : List.of(0, 9, 10, 11, 1, 19, 20, 21)) {
+            transactions = before;
+            all.add(mixed(keys));
+        }
+        Collections.shuffle(all, random);
+        play(all, 4);
         play(List.of(transaction(keys, List.of())), 1);
         return requests;
     }
