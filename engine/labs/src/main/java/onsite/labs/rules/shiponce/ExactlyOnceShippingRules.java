@@ -80,7 +80,8 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
 
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        return stage == 1 ? List.of() : List.of(Probe.of(ShippingStoryGenerator.longestBacklog()));
+        Probe words = Probe.of(ShippingStoryGenerator.similarWords(stage));
+        return stage == 1 ? List.of(words) : List.of(words, Probe.of(ShippingStoryGenerator.longestBacklog()));
     }
 
     /// During a fault, the burst consists of retries, so nothing piles up.

@@ -141,6 +141,25 @@ final class ShippingStoryGenerator {
         return story.build(2);
     }
 
+    /// Returns a story with words that sloppy code confuses: items that look like order numbers or like each other,
+    /// and names that differ only in case or in leading zeros. Everyone clicks before and after the servers restart.
+    static Story similarWords(int stage) {
+        var story = new WorkloadAndFaultBuilder();
+        String before = "ann k1 tea,ann k1 Tea,ann k1 te,Ann k1 tea,ann 7 6,ann 7 06,ann 007 7";
+        int at = 20;
+        for (String round : List.of(before, before + ",ben k1 1,ben k2 2,ben k3 7up,ben k4 Tea")) {
+            for (String click : round.split(",")) {
+                story.request(at, SHOP, ExactlyOnceShippingRules.ORDER, (Object[]) click.split(" "));
+                at += 300;
+            }
+            for (String server : List.of(SHOP, WAREHOUSE).subList(0, stage - 1)) {
+                story.crash(at, at + 10, server);
+            }
+            at += 300;
+        }
+        return story.build(2);
+    }
+
     /// Inserts `count` purchases, which may pile up during an outage. Then servers may restart, and a customer clicks
     /// again.
     Optional<Story> burst(Story base, int at, int count) {
