@@ -1,5 +1,6 @@
 package onsite.labs.rules.writelater;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,9 +48,12 @@ public record WriteBehindRules(int stage) implements LabRules {
 
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
-        return stage < 3
-                ? List.of()
-                : Probe.crashLoops(new WriteBehindStoryGenerator(new StoryRandom(1), stage).steady());
+        var probes = new ArrayList<Probe>();
+        if (stage == 3) {
+            probes.addAll(Probe.crashLoops(new WriteBehindStoryGenerator(new StoryRandom(1), stage).steady()));
+        }
+        probes.add(Probe.of(new WriteBehindStoryGenerator(new StoryRandom(1), stage).flood()));
+        return probes;
     }
 
     /// The database is down for more than `limit` milliseconds. Other stories have an outage of a minute.

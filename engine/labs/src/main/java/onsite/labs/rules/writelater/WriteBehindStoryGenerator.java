@@ -109,6 +109,17 @@ final class WriteBehindStoryGenerator {
         return story();
     }
 
+    /// Views come at full speed for so long that a server that's a little too slow falls behind. In stage 3, they
+    /// pile up for the database.
+    Story flood() {
+        views(stage < 3 ? 5_000 : 9_000, 1); // a story can plan at most 10,000 events
+        lookAfterASecond();
+        if (stage == 3) {
+            story.crash(1, at, DB);
+        }
+        return story();
+    }
+
     /// Returns the benchmark workload: 1,000 views a second, for two seconds.
     Story load() {
         videos = VIDEOS;
