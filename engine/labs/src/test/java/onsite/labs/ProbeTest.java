@@ -126,7 +126,15 @@ class ProbeTest {
         "delayed-jobs, 3, PYTHON, dead-letters-before-sync.py, dead letters",
         "delayed-jobs, 1, PYTHON, first-32-due.py, due for longer",
         "group-chat, 3, PYTHON, two-successors.py, show",
-        "raft, 2, PYTHON, ack-of-old-term.py, applies"
+        "raft, 2, PYTHON, ack-of-old-term.py, applies",
+        "raft, 3, PYTHON, term-unsaved.py, applies",
+        "raft, 5, PYTHON, install-acks-last.py, IndexError",
+        "transactions, 2, PYTHON, glued-names.py, reads",
+        "ship-once, 1, PYTHON, item-any-case.py, although it was for tea",
+        "ship-once, 3, PYTHON, number-among-items.py, shipped",
+        "write-later, 3, PYTHON, capped-catch-up.py, the database has",
+        "raft, 5, PYTHON, half-compacted.py, is still on its disk",
+        "raft, 5, PYTHON, install-keeps-file.py, is still on its disk"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

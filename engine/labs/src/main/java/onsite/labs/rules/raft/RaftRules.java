@@ -13,6 +13,7 @@ import onsite.labs.world.LabSettings;
 import onsite.labs.world.LoggedEvent;
 import onsite.labs.world.Measurement;
 import onsite.labs.world.Probe;
+import onsite.labs.world.Probe.FileSwap.Moment;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -90,18 +91,35 @@ public record RaftRules(int stage) implements LabRules {
                 new Story(SERVERS, 1, List.of(first, copy.with("y", "B", "ben", 1), copy), List.of(), List.of())));
     }
 
-    /// A server crashes just before it renames its snapshot, and compacts again once that snapshot is outdated.
+    /// A server crashes while it compacts, or is down while the others do. Later, it compacts again, with or without
+    /// a newer entry. Two servers take turns, so that one is a follower.
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
+        var probes = new ArrayList<Probe>();
+        int at = 2 * RaftLivenessChecker.AFTER_THE_START;
+        for (String server : stage < SNAPSHOTS ? List.<String>of() : List.of("n1", "n2")) {
+            for (Moment moment : List.of(Moment.BEFORE_RENAMING, Moment.AFTER_RENAMING)) {
+                var swap = new Probe.FileSwap(at, 0, 1, moment);
+                probes.add(Probe.of(compactions(at, List.of(server), server, true), swap));
+                probes.add(Probe.of(compactions(at, List.of(server), server, false), swap));
+            }
+            Story story = compactions(at, Story.names(SERVERS), server, false);
+            probes.add(Probe.of(story.with(story.requests(), List.of(Fault.crash(at - 1_800, at + 600, server)))));
+        }
+        return probes;
+    }
+
+    /// Returns a story with two puts, compactions on the `first` servers, and much later one on the `second`.
+    private Story compactions(int at, List<String> first, String second, boolean putsBetween) {
         var clients = new RaftRequestGenerator(stage, new StoryRandom(1));
         var story = new WorkloadAndFaultBuilder();
-        int start = RaftLivenessChecker.AFTER_THE_START;
-        for (int at : List.of(start, 3 * start)) {
-            story.add(clients.put(RaftRequestGenerator.KEY).request(at, 1, "n2"));
-            story.add(RaftRequestGenerator.COMPACTION.request(at + 1_000, 2, "n1"));
+        for (int put : putsBetween ? List.of(at - 2_000, at - 700, at + 3_000) : List.of(at - 2_000, at - 700)) {
+            story.add(clients.put(RaftRequestGenerator.KEY).request(put, 1, "n3"));
         }
-        var swap = new Probe.FileSwap(start + 1_000, 0, 1, Probe.FileSwap.Moment.BEFORE_RENAMING);
-        return stage < SNAPSHOTS ? List.of() : List.of(Probe.of(story.build(SERVERS, 1, clients.last()), swap));
+        first.forEach(it -> story.request(at, it, RaftRequestGenerator.COMPACT));
+        story.request(at + 4_000, second, RaftRequestGenerator.COMPACT);
+        story.sortRequests();
+        return story.build(SERVERS, 1, clients.last());
     }
 
     @Override

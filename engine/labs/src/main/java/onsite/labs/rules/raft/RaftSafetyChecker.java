@@ -1,6 +1,7 @@
 package onsite.labs.rules.raft;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,17 +171,32 @@ record RaftSafetyChecker(SimulatedRun run) {
     /// Returns the overwritten values of the key without appends. The other key's append responses contain old
     /// values.
     private List<String> overwritten(String server, int before) {
-        var values = new ArrayList<String>();
-        for (LoggedEvent note : notes(run, APPLIES)) {
-            if (note.server().equals(server)
-                    && note.at() < before
-                    && run.faults().stream().allMatch(crash -> crash.until() <= note.at()) // it may apply them again
-                    && isPutOnce(written(note))
-                    && RaftRequestGenerator.KEY.equals(written(note).getFirst())) {
-                values.add(String.valueOf(written(note).getLast()));
-            }
-        }
+        long index = appliedIndex(server, before);
+        List<String> values = notes(run, APPLIES).stream()
+                .filter(it -> number(it) <= index && isPutOnce(written(it)))
+                .filter(it -> RaftRequestGenerator.KEY.equals(written(it).getFirst()))
+                .sorted(Comparator.comparingLong(RaftSafetyChecker::number))
+                .map(it -> String.valueOf(written(it).getLast()))
+                .distinct()
+                .toList();
         return values.subList(0, Math.max(0, values.size() - 1));
+    }
+
+    /// Returns an index that the server had certainly reached. Only what it logs after the crash counts, because it may
+    /// apply entries again. If it logs nothing for seconds, its next entry shows where its own snapshot ended.
+    private long appliedIndex(String server, int before) {
+        int back = run.faults().stream().mapToInt(Fault::until).max().orElse(0);
+        List<LoggedEvent> own = notes(run, APPLIES, RESTORES).stream()
+                .filter(it -> it.server().equals(server) && it.at() >= back)
+                .toList();
+        boolean resumes = run.hasFault(it -> it.hits(Kind.CRASH, server))
+                && back < before - RaftLivenessChecker.AFTER_THE_START
+                && !own.isEmpty()
+                && own.getFirst().event().equals(APPLIES);
+        return own.stream()
+                .filter(it -> it.at() < before)
+                .mapToLong(RaftSafetyChecker::number)
+                .reduce(resumes ? number(own.getFirst()) - 1 : -1, Math::max);
     }
 
     private boolean isPutOnce(List<?> written) {
