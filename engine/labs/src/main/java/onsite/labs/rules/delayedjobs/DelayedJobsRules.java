@@ -17,6 +17,7 @@ import onsite.labs.world.LabRules;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
 import onsite.labs.world.Probe;
+import onsite.labs.world.Probe.FileSwap.Moment;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -99,29 +100,42 @@ public record DelayedJobsRules(int stage) implements LabRules {
     @Override
     public List<Probe> beyond(int limit) {
         boolean waits = limit > JOBS_MAX;
+        int count = limit + 1 + JobQueueModel.ATTEMPTS; // a spare job takes attempts from the last ones
         Story empty = new WorkloadAndFaultBuilder().build(1);
-        Stream<Story> remembered = (waits ? Stream.of(Phase.values()) : Stream.of(Phase.CANCELED, Phase.FINISHED))
+        Stream<Story> remembered = Stream.of(Phase.values())
+                .filter(it -> waits || it == Phase.CANCELED || it == Phase.FINISHED || it == Phase.DEAD)
+                .filter(it -> waits || it != Phase.DEAD || (stage > 1 && limit <= DEAD_MAX))
                 .filter(_ -> limit <= DAY_MILLIS && (!waits || limit > 2 * JobQueueModel.HOLD))
                 .map(fate -> new JobBurstGenerator(new StoryRandom(limit), stage)
-                        .insert(empty, 10, waits ? 2 : limit + 2, fate, waits ? limit + limit / 8 : 0));
+                        .insert(empty, 10, waits ? 2 : count, fate, waits ? limit + limit / 8 : 0));
         Stream<Story> parked = Stream.of(false, true)
                 .filter(_ -> !waits)
                 .map(due -> new JobBurstGenerator(new StoryRandom(limit), stage).park(empty, 10, limit + 1, due));
         return Stream.concat(remembered, parked).map(Probe::of).toList();
     }
 
-    /// Two customers cancel a job at once, and the server crashes after its first reply.
+    /// Jobs flow steadily, with a crash right after a compaction, or every few seconds. And two customers cancel a job
+    /// at once, and the server crashes after its first reply.
     @Override
     public List<Probe> extremes(SimulatedRun calm) {
+        if (stage < 3) {
+            return List.of(Probe.of(flow(AMBIGUOUS_MAX, false)));
+        }
         var story = new WorkloadAndFaultBuilder();
         var schedule = ClientRequest.of(10, 1, ServerCrashes.SERVER, SCHEDULE, "mail", 0);
         story.add(schedule);
         story.add(schedule.calling(CANCEL, "mail").by(2).at(1_000));
         story.add(schedule.calling(CANCEL, "mail").by(3).at(1_000));
         Story all = story.build(1, 1, List.of(schedule.calling(TAKE, "w1")));
-        return stage == 3
-                ? List.of(Probe.of(all, Probe.address(2, 1), Probe.address(3, 1)), lastFailure(schedule))
-                : List.of();
+        return List.of(
+                Probe.of(all, Probe.address(2, 1), Probe.address(3, 1)),
+                lastFailure(schedule),
+                Probe.of(flow(3 * AMBIGUOUS_MAX, false), new Probe.FileSwap(0, 0, 1, Moment.AFTER_RENAMING)),
+                Probe.of(flow(3 * AMBIGUOUS_MAX, true)));
+    }
+
+    private Story flow(int jobs, boolean restarts) {
+        return new JobBurstGenerator(new StoryRandom(1), stage).flow(jobs, restarts);
     }
 
     /// A customer lists the dead letters during a job's last failure, and the server crashes after that reply.

@@ -83,6 +83,30 @@ final class JobBurstGenerator {
         return story.withBurst(start, at - start, burst.requests());
     }
 
+    /// Returns a steady flow of jobs that mostly fail. Whenever a scheduler compacts its log, some are held and some
+    /// wait for each retry. Names differ only in case, in leading zeros, or in length.
+    ///
+    /// @param restarts whether the server restarts every few seconds
+    Story flow(int jobs, boolean restarts) {
+        List<String> prefixes = List.of("job-", "Job-", "", "0");
+        for (int tick = 0; tick < 5 * jobs; tick++) {
+            at = Math.max(at, 10 + 100 * tick);
+            if (tick % 5 == 0) {
+                ask(DelayedJobsRules.SCHEDULE, prefixes.get(tick / 5 % 4) + tick / 20, random.nextInt(2_000));
+            }
+            String worker = "w" + "1".repeat(1 + tick % 12);
+            if (stage > 1) {
+                ask(random.oneIn(8) ? DelayedJobsRules.FINISH : DelayedJobsRules.FAIL, worker);
+            }
+            ask(DelayedJobsRules.TAKE, worker);
+            restartIf(restarts && tick % 16 == 15);
+        }
+        if (stage > 1) {
+            ask(DelayedJobsRules.DEAD_LETTERS);
+        }
+        return burst.build(1);
+    }
+
     /// Asks about the jobs that a scheduler would forget first.
     private void recall(int count, int lead) {
         for (int i : List.of(0, count - 1)) {
