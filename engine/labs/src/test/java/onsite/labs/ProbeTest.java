@@ -110,7 +110,7 @@ class ProbeTest {
         "write-later, 1, PYTHON, ack-by-prefix.py, the database has",
         "write-later, 2, PYTHON, names-wrap.py, the database has",
         "delayed-jobs, 3, PYTHON, 100-dead-letters.py, dead letters",
-        "delayed-jobs, 3, PYTHON, scans-64-jobs.py, due for longer",
+        "delayed-jobs, 3, PYTHON, scans-64-jobs.py, has been due",
         "lsm-tree, 3, PYTHON, removes-never-flush.py, constructor reads",
         "power-failure, 2, PYTHON, last-500-records.py, finds nothing",
         "small-kafka, 4, PYTHON, idle-group-expires.py, starting at offset 0",
@@ -134,7 +134,19 @@ class ProbeTest {
         "ship-once, 3, PYTHON, number-among-items.py, shipped",
         "write-later, 3, PYTHON, capped-catch-up.py, the database has",
         "raft, 5, PYTHON, half-compacted.py, is still on its disk",
-        "raft, 5, PYTHON, install-keeps-file.py, is still on its disk"
+        "raft, 5, PYTHON, install-keeps-file.py, is still on its disk",
+        "power-failure, 5, PYTHON, removes-sync-alone.py, within 2 seconds",
+        "power-failure, 5, PYTHON, full-disk-syncs-each.py, within 2 seconds",
+        "power-failure, 3, PYTHON, tombstone-word.py, finds nothing",
+        "lsm-tree, 2, PYTHON, empty-merge.py, ValueError",
+        "lsm-tree, 2, PYTHON, scan-skips-tombstones.py, such a small range",
+        "b-tree, 1, PYTHON, read-before-root.py, ZeroDivisionError",
+        "b-tree, 1, PYTHON, empty-range.py, in that range",
+        "b-tree, 2, PYTHON, free-list-overflows.py, AssertionError",
+        "b-tree, 3, PYTHON, inner-release-commits.py, KeyError",
+        "delayed-jobs, 3, PYTHON, snapshot-drops-holder.py, arrived in time",
+        "delayed-jobs, 3, PYTHON, snapshot-unsynced.py, KeyError",
+        "delayed-jobs, 1, PYTHON, ignores-case.py, has been due"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

@@ -142,7 +142,7 @@ final class ShippingStoryGenerator {
     }
 
     /// Returns a story with words that sloppy code confuses: items that look like order numbers or like each other,
-    /// and names that differ only in case or in leading zeros. Everyone clicks before and after the servers restart.
+    /// and names that differ only in case or in leading zeros. Everyone clicks before and after a restart.
     static Story similarWords(int stage) {
         var story = new WorkloadAndFaultBuilder();
         String before = "ann k1 tea,ann k1 Tea,ann k1 te,Ann k1 tea,ann 7 6,ann 7 06,ann 007 7";

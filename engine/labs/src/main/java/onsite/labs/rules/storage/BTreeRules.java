@@ -45,7 +45,10 @@ public record BTreeRules(int stage) implements StoreRules {
         var stories = new ArrayList<>(List.of(StoreBurstGenerator.oddWords(true)));
         stories.add(TreeStoryGenerator.drained(700, stage > 1));
         if (stage > 2) {
-            int[] millis = calm.answers("put").stream().mapToInt(CompletedRequest::millis).sorted().toArray();
+            int[] millis = calm.answers("put").stream()
+                    .mapToInt(CompletedRequest::millis)
+                    .sorted()
+                    .toArray();
             Stream.of(0, 1).forEach(it -> stories.add(impatient(millis[millis.length / 2], it)));
         }
         return stories.stream().map(Probe::of).toList();
