@@ -100,8 +100,7 @@ final class KafkaLogChecker {
     }
 
     /// Returns where a node's next final poll starts, if it lags, or if no node has returned the whole log. So
-    /// followers
-    /// may refuse to be polled.
+    /// followers may refuse to be polled.
     OptionalLong finalOffset(String node) {
         long next = finalOffsets.getOrDefault(node, furthestOffset);
         return acknowledged.ceilingKey(next) == null

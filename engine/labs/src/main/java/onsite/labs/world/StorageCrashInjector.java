@@ -8,8 +8,7 @@ import java.util.Set;
 import onsite.labs.world.Fault.Kind;
 
 /// Injects crashes into one run of a [storage lab][LabSettings#isStorageLab], in place of [RandomFaultInjector]: before
-/// or
-/// after any write, sync, rename or reply.
+/// or after any write, sync, rename or reply.
 ///
 /// The rarer a step is, the more likely it's hit. So the sync in a compaction gets nearly as many crashes as the one
 /// after each `put`, whatever the program's design is.

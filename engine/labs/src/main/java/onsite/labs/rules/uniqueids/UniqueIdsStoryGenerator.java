@@ -59,8 +59,7 @@ final class UniqueIdsStoryGenerator {
     }
 
     /// Inserts many IDs, each in its own millisecond or not, or many restarts, some of them during a recovery. The
-    /// clock
-    /// may jump back to where they began.
+    /// clock may jump back to where they began.
     Story burst(Story into, int start, int count) {
         at = start;
         boolean restarts = !sorted && count <= RESTARTS_MAX && random.nextBoolean();
