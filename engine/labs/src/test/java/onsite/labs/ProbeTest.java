@@ -146,7 +146,10 @@ class ProbeTest {
         "b-tree, 3, PYTHON, inner-release-commits.py, KeyError",
         "delayed-jobs, 3, PYTHON, snapshot-drops-holder.py, arrived in time",
         "delayed-jobs, 3, PYTHON, snapshot-unsynced.py, KeyError",
-        "delayed-jobs, 1, PYTHON, ignores-case.py, has been due"
+        "delayed-jobs, 1, PYTHON, ignores-case.py, has been due",
+        "group-chat, 3, PYTHON, one-hop.py, show",
+        "shared-rate-limiter, 2, PYTHON, ids-wrap.py, 11 requests",
+        "raft, 5, PYTHON, install-not-saved.py, applies"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

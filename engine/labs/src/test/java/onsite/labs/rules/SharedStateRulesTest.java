@@ -135,7 +135,7 @@ class SharedStateRulesTest {
         assertThat(judged(rules, secondBurstAt.apply(2_010), SharedStateRulesTest::allowsSlowlyOnN2))
                 .isEmpty();
         assertThat(judged(rules, secondBurstAt.apply(2_009), SharedStateRulesTest::allowsSlowlyOnN2))
-                .hasValue("Ann gets 21 requests through within 1999 ms.");
+                .hasValue("Ann gets 21 requests through within 1,999 ms, so more than 10 in one second.");
     }
 
     @Test

@@ -87,10 +87,11 @@ public record GroupChatRules(int stage) implements LabRules {
         if (isLarge()) {
             stories.add(flood(busiest.getLast()));
             busiest.subList(0, 2).forEach(hub -> stories.getLast().cutOff(1, Fault.FOREVER, hub));
-            stories.add(lastWords(busiest.getFirst(), busiest.getLast()));
+            stories.add(lastWords(List.of(busiest.getFirst(), busiest.getLast())));
+            stories.add(lastWords(List.of(busiest.getLast(), busiest.getFirst(), busiest.get(1))));
             // On a ring, the one who hears it then loses both of its next neighbors.
             for (List<String> ring : List.of(List.of("n2", "n3", "n4"), List.of("n8", "n7", "n6"))) {
-                stories.add(lastWords(ring.get(1), ring.getFirst()));
+                stories.add(lastWords(List.of(ring.get(1), ring.getFirst())));
                 stories.getLast().cutOff(1, Fault.FOREVER, ring.getLast());
             }
         }
@@ -99,15 +100,18 @@ public record GroupChatRules(int stage) implements LabRules {
                 .toList();
     }
 
-    /// Only one server hears of a post before its author is cut off for good, and nobody posts again.
-    private WorkloadAndFaultBuilder lastWords(String author, String hearer) {
+    /// Each of these servers can tell only the next one about a post before it's cut off for good. Nobody posts again.
+    private WorkloadAndFaultBuilder lastWords(List<String> chain) {
         var story = new WorkloadAndFaultBuilder();
-        story.request(100, author, POST, GroupChatStoryGenerator.text(0));
-        Story.names(servers()).stream()
-                .filter(it -> !it.equals(author) && !it.equals(hearer))
-                .forEach(other -> story.lose(1, SPREAD, author, other));
-        story.cutOff(SPREAD, Fault.FOREVER, author);
-        story.request(SPREAD + 100, hearer, READ);
+        story.request(100, chain.getFirst(), POST, GroupChatStoryGenerator.text(0));
+        for (int i = 1; i < chain.size(); i++) {
+            List<String> link = chain.subList(i - 1, i + 1);
+            Story.names(servers()).stream()
+                    .filter(it -> !link.contains(it))
+                    .forEach(other -> story.lose(1, SPREAD, link.getFirst(), other));
+            story.cutOff(SPREAD, Fault.FOREVER, link.getFirst());
+        }
+        story.request(SPREAD + 100, chain.getLast(), READ);
         return story;
     }
 

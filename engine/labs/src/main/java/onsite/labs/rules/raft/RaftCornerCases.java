@@ -102,6 +102,7 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
 
     /// The leader misses a follower's replies, and sends it a snapshot that it doesn't need. A copy arrives after that
     /// follower has acknowledged a newer entry and restarted, and the next leader depends on it for that entry.
+    /// It may crash again while it saves the copy.
     void lateSnapshot() {
         scene.elect(() -> confirms(() -> {
             String leader = scene.leader;
@@ -116,6 +117,10 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
                     scene.whenEnded(scene.ask(leader, scene.clients.putNewKey()), 150, () -> {
                         trouble.mute(List.of(leader));
                         trouble.crash(rest.subList(0, 1), 2);
+                        if (scene.random.nextBoolean()) {
+                            scene.script.after(
+                                    20, () -> trouble.whenWriting(rest.subList(0, 1), 110, it -> trouble.crash(it, 2)));
+                        }
                         scene.script.after(140, () -> {
                             scene.cutOff(List.of(leader, rest.get(1)));
                             then.run();

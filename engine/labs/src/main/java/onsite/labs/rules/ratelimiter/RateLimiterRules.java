@@ -21,6 +21,7 @@ import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
 import onsite.labs.world.Probe;
 import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedNetwork;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
@@ -73,13 +74,26 @@ public record RateLimiterRules(int stage) implements LabRules {
                     Probe.of(stories(new StoryRandom(limit)).around(aligned, split)));
         }
         if (stage > 1 || limit > USERS_MAX) {
-            return List.of();
+            return stage == 2 && limit < SECOND ? List.of(wrapping(limit, "n1"), wrapping(limit, "n2")) : List.of();
         }
         var story = new WorkloadAndFaultBuilder();
         IntStream.range(0, LIMIT).forEach(it -> story.request(10 + it, "n1", ALLOW, "Ann"));
         IntStream.rangeClosed(0, limit).forEach(it -> story.request(50 + it * 500 / limit, "n1", ALLOW, "User" + it));
         story.request(600, "n1", ALLOW, "Ann");
         return List.of(Probe.of(story.build(1)));
+    }
+
+    /// The first answers to a server come again while it waits for those that are `limit` requests later.
+    private static Probe wrapping(int limit, String server) {
+        var story = new WorkloadAndFaultBuilder();
+        int gap = Math.max(1, SECOND / 2 / limit);
+        IntStream.range(0, limit + LIMIT)
+                .forEach(it -> story.request(10 + it * gap, 1 + it % 32, server, ALLOW, "Ann"));
+        int delay = limit * gap - SimulatedNetwork.MILLISECONDS;
+        Story.names(3).stream()
+                .filter(it -> !it.equals(server))
+                .forEach(it -> story.fault(Fault.Kind.TWICE, 1, 20 + LIMIT * gap, delay, it, server));
+        return Probe.of(story.build(3));
     }
 
     /// Every server is busy until a partition heals, and then has just the time that the statement allows.
@@ -152,8 +166,11 @@ public record RateLimiterRules(int stage) implements LabRules {
                 .min(Comparator.comparingInt(List::size))
                 .flatMap(all -> RuleViolation.in(all)
                         .because(
-                                "%s gets %d requests through within %d ms.",
-                                user(all.getFirst()), all.size(), Math.max(1, span(all))));
+                                "%s gets %d requests through within %,d ms%s.",
+                                user(all.getFirst()),
+                                all.size(),
+                                Math.max(1, span(all)),
+                                all.size() > LIMIT + 1 ? ", so more than " + LIMIT + " in one second" : ""));
     }
 
     /// Returns the fewest requests, from `first` on, that exceed the limit for their time span.
