@@ -149,7 +149,8 @@ class ProbeTest {
         "delayed-jobs, 1, PYTHON, ignores-case.py, has been due",
         "group-chat, 3, PYTHON, one-hop.py, show",
         "shared-rate-limiter, 2, PYTHON, ids-wrap.py, 11 requests",
-        "raft, 5, PYTHON, install-not-saved.py, applies"
+        "raft, 5, PYTHON, install-not-saved.py, applies",
+        "growing-cache, 3, PYTHON, reads-until-acked.py, older"
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);

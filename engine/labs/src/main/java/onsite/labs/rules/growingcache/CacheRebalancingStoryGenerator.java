@@ -147,6 +147,10 @@ final class CacheRebalancingStoryGenerator {
             repeatPutsAcrossJoin(at);
             return at + BETWEEN_JOINS;
         }
+        if (stage == 3 && random.oneIn(12)) {
+            readBehindTheMove(at, server);
+            return at + Math.max(BETWEEN_JOINS, NetworkFaultBursts.LENGTH + NetworkFaultBursts.QUIET + 2 * LEAD);
+        }
         int hiccup = troubleJoin(at, server);
         int quiet = hiccup + NetworkFaultBursts.LENGTH + NetworkFaultBursts.QUIET + 2 * LEAD;
         if (!isLast && random.nextBoolean()) {
@@ -232,6 +236,21 @@ final class CacheRebalancingStoryGenerator {
             }
         }
         return at;
+    }
+
+    /// The new server takes puts while nobody hears from it, and a server that doesn't know it yet reads those keys.
+    private void readBehindTheMove(int at, String server) {
+        String slow = random.server(CacheAdmin.FIRST_SERVERS);
+        int delay = NetworkFaultBursts.LENGTH - 2 * SimulatedNetwork.MILLISECONDS;
+        story.delay(at, at + SimulatedNetwork.MILLISECONDS, delay, CacheAdmin.NAME, slow);
+        for (List<String> link : NetworkFaultBursts.links(server, servers, true)) {
+            story.add(new Fault(Fault.Kind.LOST, at, at + NetworkFaultBursts.LENGTH, link, 0, 0));
+        }
+        int client = OPERATOR;
+        for (String key : busyKeys) {
+            story.request(at + 100, ++client, server, PUT, key);
+            story.request(at + 200, client, slow, GET, key);
+        }
     }
 
     /// One server's puts reach the old owners, and come again when the keys have moved and have
