@@ -11,9 +11,6 @@ import onsite.incident.drill.UserJourney;
 /// Builds the annotated timeline of a shift.
 public final class IncidentTimeline {
 
-    /// How many seconds after a failure a status update may still mention it.
-    private static final int RECENT = 60;
-
     /// @param what a sentence without its period
     /// @param note may be empty
     /// @param action present if the step is one
@@ -88,7 +85,7 @@ public final class IncidentTimeline {
                         DebriefPhrases.duration(paged - at));
     }
 
-    /// Checks a status update's accuracy by the journeys selected, not by its text.
+    /// Checks a status update's accuracy by the journeys selected, not by its text. It may look back.
     private String truth(ShiftEvent.Tell tell) {
         if (tell.about().isEmpty()) {
             return "";
@@ -98,7 +95,7 @@ public final class IncidentTimeline {
                 .flatMap(word -> UserJourney.of(word).stream())
                 .toList();
         List<String> invented = named.stream()
-                .filter(journey -> shift.impact().of(journey, at - RECENT, at).bad() == 0)
+                .filter(journey -> shift.impact().of(journey, 0, at).bad() == 0)
                 .map(UserJourney::plural)
                 .toList();
         List<String> omitted = shift.troubled(at).stream()

@@ -283,6 +283,12 @@ class ShiftEvaluationTest {
     }
 
     @Test
+    void anUpdateAfterTheOutageMayNameWhatFailed() {
+        assertThat(notes(Recording.silent().fix().pass(120, 0).tell("buy").end()))
+                .anyMatch(note -> note.startsWith("You named what was affected."));
+    }
+
+    @Test
     void theLastMinuteIgnoresRequestsThatWereAlreadyFailing() {
         Recording over = paged().add(ShiftEvent.Over::new).pass(4, 6).pass(20, 0);
         assertThat(over.shift().objection()).isEmpty();

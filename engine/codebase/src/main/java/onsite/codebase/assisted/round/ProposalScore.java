@@ -45,7 +45,7 @@ record ProposalScore(List<ProposalDecision> decisions) {
         int unread = count(ProposalDecision::countsAsUnread);
         var lines = new ArrayList<String>();
         say(lines, "You caught %s.", count(ProposalDecision::isCaught), "wrong proposal");
-        say(lines, "You checked and kept %s.", count(ProposalDecision::sound), "right proposal");
+        say(lines, "You kept %s.", count(ProposalDecision::sound), "right proposal");
         say(lines, "You kept %s.", missed, "wrong proposal");
         say(lines, "You applied %s after less than a second per changed line.", unread, "proposal");
         say(lines, "You discarded %s.", refused, "right proposal");
