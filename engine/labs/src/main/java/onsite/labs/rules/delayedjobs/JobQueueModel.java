@@ -43,7 +43,7 @@ record JobQueueModel(ServerCrashes downtime, boolean retries) {
         /// Much faster than the default. The check hashes every job for every request.
         @Override
         public int hashCode() {
-            return 31 * latest + phase.ordinal();
+            return 31 * latest + phase.name().hashCode();
         }
 
         Job in(Phase other) {

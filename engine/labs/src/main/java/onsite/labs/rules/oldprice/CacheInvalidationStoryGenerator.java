@@ -71,7 +71,7 @@ final class CacheInvalidationStoryGenerator {
                 .map(it -> it.argument(0))
                 .findFirst()
                 .orElse(product);
-        int start = around == base ? from : random.pick(around.requests()).at() + random.nextInt(100);
+        int start = around.equals(base) ? from : random.pick(around.requests()).at() + random.nextInt(100);
         int plot = random.nextInt(count <= CHANGES_MAX ? 3 : 2);
         int millis = plot == 2 ? 200 * count : random.logUniform(1, plot == 0 ? 12_000 : 900);
         String one = anyServer();

@@ -51,7 +51,7 @@ final class RaftBurstGenerator {
         burst.addAll(longer.faults());
         var last =
                 new ArrayList<>(story.last().isEmpty() ? new RaftRequestGenerator(stage, random).last() : story.last());
-        for (int i : many.ordinal() < Many.KEYS.ordinal() ? List.<Integer>of() : List.of(0, count / 2, count)) {
+        for (int i : many.compareTo(Many.KEYS) < 0 ? List.<Integer>of() : List.of(0, count / 2, count)) {
             if (many != Many.KEYS) {
                 last.add(request(many, i).request(0, CLIENT, servers.getFirst()));
             }
