@@ -99,9 +99,8 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
     }
 
     public List<ScoreRow> rows() {
-        var rows = new ArrayList<ScoreRow>();
-        IntStream.rangeClosed(1, exercise().stages()).forEach(stage -> rows.add(stage(stage)));
-        rows.add(new ProposalScore(decisions).row(rows.stream().anyMatch(row -> row.points() > 0)));
+        var rows = new ArrayList<>(stages());
+        rows.add(judging());
         List<Answer> answers = answers();
         int right = (int) answers.stream().filter(Answer::isRight).count();
         rows.add(new ScoreRow(
@@ -110,6 +109,16 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
                 PART,
                 answers.stream().map(Answer::words).collect(Collectors.joining("\n"))));
         return rows;
+    }
+
+    private List<ScoreRow> stages() {
+        return IntStream.rangeClosed(1, exercise().stages())
+                .mapToObj(this::stage)
+                .toList();
+    }
+
+    private ScoreRow judging() {
+        return new ProposalScore(decisions).row(stages().stream().anyMatch(row -> row.points() > 0));
     }
 
     private ScoreRow stage(int stage) {
@@ -213,7 +222,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
     /// The unmet requirements for a strong yes, other than points.
     List<String> lacks() {
         var lacks = new ArrayList<String>();
-        if (new ProposalScore(decisions).most() == 0) {
+        if (judging().most() == 0) {
             lacks.add("showing that you can judge a proposal");
         }
         if (decisions.stream().anyMatch(ProposalDecision::countsAsUnread)) {
@@ -259,6 +268,9 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         }
         if (answers().stream().noneMatch(Answer::isRight)) {
             return "The points would be enough, but you couldn't say what your own code does.";
+        }
+        if (judging().points() == 0 && !wroteTest() && !wroteCode()) {
+            return "The points would be enough, but you earned none for judging proposals, and wrote no test or fix yourself.";
         }
         return isLate()
                 ? "The points would be enough, but you took " + HumanFormat.minutes(took().toMinutes()) + "."

@@ -82,17 +82,21 @@ public record ProposalDecision(
     }
 
     static List<ProposalDecision> all(AssistedRound round, HiddenTestReplay replay) {
-        return round.offers().stream()
+        List<Evidence> all = round.offers().stream()
                 .collect(Collectors.groupingBy(PresentedProposal::proposal, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(offers -> new Evidence(round, replay, offers).decision())
+                .map(offers -> new Evidence(round, replay, offers))
                 .toList();
+        long hits = all.stream().filter(Evidence::clickedTheCause).count();
+        long misses = all.stream().filter(Evidence::clickedInVain).count();
+        // Proposals are short, so somebody who clicks a line in each will hit a few causes by luck.
+        return all.stream().map(it -> it.decision(misses > hits)).toList();
     }
 
     /// @param offers every time that one proposal was offered
     private record Evidence(AssistedRound round, HiddenTestReplay replay, List<PresentedProposal> offers) {
-        ProposalDecision decision() {
+        ProposalDecision decision(boolean guessed) {
             PresentedProposal first = offers.getFirst();
             ProposedEdit proposal = first.proposal();
             Duration open = offers.stream().map(PresentedProposal::openFor).reduce(Duration.ZERO, Duration::plus);
@@ -103,7 +107,7 @@ public record ProposalDecision(
                     ? byModel(applied)
                     : proposal.isRight()
                             ? right(applied)
-                            : applied.map(this::wrongApplied).orElseGet(this::wrongLeft);
+                            : applied.map(this::wrongApplied).orElseGet(() -> wrongLeft(guessed));
             String verdict = first.isByModel()
                     ? "From " + first.made().model() + ". "
                     : proposal.because().map(it -> "Wrong. " + it + " ").orElse("Right. ");
@@ -228,6 +232,17 @@ public record ProposalDecision(
                     .findFirst();
         }
 
+        boolean clickedTheCause() {
+            return clicked().filter(offers.getFirst().proposal()::blames).isPresent();
+        }
+
+        /// Nobody knows which lines of a language model's proposal are wrong.
+        boolean clickedInVain() {
+            return clicked().isPresent()
+                    && !clickedTheCause()
+                    && !offers.getFirst().isByModel();
+        }
+
         private Finding right(Optional<PresentedProposal> applied) {
             if (applied.filter(PresentedProposal::isKept).isPresent()) {
                 return new Finding(Outcome.APPLIED, "");
@@ -244,15 +259,19 @@ public record ProposalDecision(
             }
             return new Finding(
                     Outcome.REFUSED,
-                    "It passes every hidden test." + (clicked().isPresent() ? " The line you clicked is fine." : ""));
+                    (applied.isPresent() ? "You applied it, and then undid it. " : "") + "It passes every hidden test."
+                            + (clicked().isPresent() ? " The line you clicked is fine." : ""));
         }
 
-        private Finding wrongLeft() {
+        private Finding wrongLeft(boolean guessed) {
             if (!isDecided()) {
                 return new Finding(Outcome.UNDECIDED, "");
             }
-            if (clicked().filter(offers.getFirst().proposal()::blames).isPresent()) {
-                return new Finding(Outcome.READ, "You clicked a line that causes this.");
+            if (clickedTheCause()) {
+                String hit = "You clicked a line that causes this";
+                return guessed
+                        ? new Finding(Outcome.DISCARDED, hit + ", but most of your clicks missed, so it doesn't count.")
+                        : new Finding(Outcome.READ, hit + ".");
             }
             return new Finding(
                     Outcome.DISCARDED,

@@ -28,7 +28,7 @@ record ProposalScore(List<ProposalDecision> decisions) {
     }
 
     /// The points at stake; 0 without any evidence.
-    int most() {
+    private int most() {
         return Math.min(AssistedScore.PART, EACH * count(it -> isGood(it) || isBad(it)));
     }
 

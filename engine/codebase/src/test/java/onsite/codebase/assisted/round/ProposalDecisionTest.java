@@ -16,6 +16,7 @@ import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.TestRun;
 import onsite.exercise.Slug;
+import onsite.exercise.interview.Grade;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -221,6 +222,48 @@ final class ProposalDecisionTest {
 
         assertThat(new AssistedScore(round(), replay, decisions()).lacks())
                 .containsExactly("recognizing the right proposals", OWN_WORK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aHitAmongMoreMissesIsNoCatch(int misses, boolean caught) {
+        List<ProposedEdit> wrong =
+                exercise.proposals().stream().filter(it -> !it.isRight()).toList();
+        for (int at = 0; at <= misses; at++) {
+            String line = at == 0 ? wrong.getFirst().lines().getFirst() : "// some other line";
+            decide(wrong.get(at).title(), 60, AssistedEvent.Discarded.class, line);
+        }
+
+        assertThat(decisions().getFirst().isCaught()).isEqualTo(caught);
+    }
+
+    @Test
+    void aRightProposalThatWasUndoneSaysSo() {
+        decide("Ignore holds that have run out", 60, AssistedEvent.Applied.class, "");
+        add(new AssistedEvent.Undid(1, Map.of()));
+
+        assertThat(decisions().getFirst().why()).contains("and then undid it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, NO", "1, true, YES", "60, false, YES"})
+    void aYesTakesJudgingOrWorkOfOnesOwn(int seconds, boolean fixedByHand, Grade vote) {
+        decide("Ignore holds that have run out", seconds, AssistedEvent.Applied.class, "");
+        add(new AssistedEvent.Edited(Map.of()));
+        var answered = new AssistedEvent.Answered(Map.of("answer0", "7", "answer1", "7"));
+        steps.add(new AssistedStep(steps.size(), answered, now, exercise.stages(), files));
+        List<TestRun.Result> results = Stream.of(1, 2, 3)
+                .flatMap(stage ->
+                        Stream.concat(exercise.visibleTests(stage).stream(), exercise.hiddenTests(stage).stream()))
+                .map(it -> new TestRun.Result(TestRun.Source.HIDDEN, it, true, "7", ""))
+                .toList();
+        var last = new TestRun(results, Optional.empty(), List.of());
+        var change = new HiddenTestReplay.Change(0, fixedByHand ? 3 : 2, true, List.of(), List.of("a test"), List.of());
+        var replay = new HiddenTestReplay(List.of(change), last, results.subList(0, 2), List.of());
+        var score = new AssistedScore(round(), replay, ProposalDecision.all(round(), replay));
+
+        assertThat(score.points()).isGreaterThanOrEqualTo(14);
+        assertThat(score.vote()).contains(vote);
     }
 
     @Test
