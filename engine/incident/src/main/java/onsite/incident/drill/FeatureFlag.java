@@ -21,7 +21,7 @@ public enum FeatureFlag implements KebabCaseEnum {
         return meaning;
     }
 
-    boolean isUsuallyOn() {
+    public boolean isUsuallyOn() {
         return this != STALE_PAGES;
     }
 }

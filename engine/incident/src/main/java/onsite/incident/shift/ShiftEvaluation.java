@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
+import onsite.incident.drill.ActionType;
 import onsite.incident.drill.Drill;
+import onsite.incident.drill.FeatureFlag;
 import onsite.incident.drill.IncidentSignal;
+import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
 
 /// Evaluates a candidate's incident response from the record of a shift.
@@ -205,12 +208,31 @@ public final class ShiftEvaluation {
                 .formatted(DebriefPhrases.duration(acted - knew), idle ? "acted" : "took the action that helped");
     }
 
-    /// Summarizes the customer impact.
+    /// Summarizes the customer impact, and names the features that the candidate left off.
     public String lead() {
         String summary = shift.impact().summary() + ".";
         return knew().map(at -> "%s For %s of them, you had already pinned the evidence."
-                        .formatted(summary, DebriefPhrases.number(shift.impact().suffered(at, shift.now()))))
-                .orElse(summary);
+                                .formatted(
+                                        summary,
+                                        DebriefPhrases.number(shift.impact().suffered(at, shift.now()))))
+                        .orElse(summary)
+                + leftOff();
+    }
+
+    private String leftOff() {
+        List<OperatorAction> done = shift.completedActions().stream()
+                .map(OnCallShift.CompletedAction::action)
+                .toList();
+        List<String> off = Stream.of(FeatureFlag.values())
+                .filter(FeatureFlag::isUsuallyOn)
+                .map(FeatureFlag::id)
+                .filter(flag -> done.lastIndexOf(new OperatorAction(ActionType.SWITCH_OFF, flag))
+                        > done.lastIndexOf(new OperatorAction(ActionType.SWITCH_ON, flag)))
+                .map(flag -> "“" + flag + "”")
+                .toList();
+        return off.isEmpty() || shift.isFromOlderVersion()
+                ? ""
+                : " You left " + HumanFormat.list(off) + " switched off.";
     }
 
     /// Describes the customer impact with times, for the postmortem.

@@ -175,6 +175,18 @@ final class CreditAndLapsesTest {
         assertThat(outcomes(evaluation)).containsExactly(Outcome.HELPED, Outcome.HARMED);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFeatureThatIsStillOffIsNamed(boolean restored) {
+        ShiftEvaluation evaluation = sale().act("switch off sale", 1, OVERCHARGING)
+                .act("deploy orders", 6, FINE)
+                .act(restored ? "switch on sale" : "refund customers", 1, FINE)
+                .pass(20, FINE)
+                .diagnosed();
+
+        assertThat(evaluation.lead().endsWith("You left “sale” switched off.")).isNotEqualTo(restored);
+    }
+
     @Test
     void onlyARefundAfterTheFixLeavesNobodyOvercharged() {
         Recording early = sale().act("refund customers", 1, OVERCHARGING)
