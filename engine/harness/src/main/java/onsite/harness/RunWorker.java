@@ -23,8 +23,7 @@ import java.util.List;
 /// `ready`.
 public final class RunWorker {
     /// Deep recursion is common in interviews, and a real overflow still shows after half a million frames or more.
-    /// Don't raise it: while compiled frames unwind, the JVM holds up to six times their size, which counts against
-    /// the memory limit.
+    /// The part in use counts against the memory limit.
     private static final long STACK_BYTES = 64L << 20;
 
     private RunWorker() {}

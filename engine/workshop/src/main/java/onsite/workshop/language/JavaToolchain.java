@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
 public final class JavaToolchain {
     private static final Logger LOG = LoggerFactory.getLogger(JavaToolchain.class);
     private static final long OVERHEAD_BYTES = 320L << 20;
+
+    /// With reserved pages, HotSpot searches an overflowing stack for `@ReservedStackAccess`, and allocates memory for
+    /// every inlined call on the way. On a large stack, endless recursion then runs out of memory first.
+    static final String NO_RESERVED_STACK = "-XX:StackReservedPages=0";
     private static final long COMPILER_HEAP_BYTES = 192L << 20;
     private static final long AUTHOR_HEAP_BYTES = 512L << 20;
     private static final int THREADS_OF_A_JVM = 40;
@@ -175,6 +179,7 @@ public final class JavaToolchain {
         return List.of(
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
+                NO_RESERVED_STACK,
                 "-Djdk.reflect.useNativeAccessorOnly=true",
                 "-Dfile.encoding=UTF-8",
                 "-Dstdout.encoding=UTF-8",

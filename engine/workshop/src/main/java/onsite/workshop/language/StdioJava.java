@@ -79,6 +79,7 @@ record StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) impl
                 jdk.home().resolve("bin/java").toString(),
                 "-Xmx" + memoryBytes,
                 "-Xss" + STACK_BYTES,
+                JavaToolchain.NO_RESERVED_STACK,
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
