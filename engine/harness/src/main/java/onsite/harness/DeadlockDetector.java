@@ -50,7 +50,8 @@ final class DeadlockDetector implements Runnable {
     /// A snapshot of each thread's wait counters; empty if any thread is runnable or in a timed wait.
     private List<String> waiting() {
         ThreadGroup group = submission.getThreadGroup();
-        if (group == null) {
+        // Allocates nothing while the submission runs, because HeapMeter counts the bytes of every thread.
+        if (group == null || !waits(submission.getState())) {
             return List.of();
         }
         var alive = new Thread[2 * group.activeCount() + 8];
@@ -61,9 +62,7 @@ final class DeadlockDetector implements Runnable {
                 continue;
             }
             ThreadInfo info = threads.getThreadInfo(alive[i].threadId());
-            if (info == null
-                    || (info.getThreadState() != Thread.State.WAITING
-                            && info.getThreadState() != Thread.State.BLOCKED)) {
+            if (info == null || !waits(info.getThreadState())) {
                 return List.of();
             }
             waits.add(info.getThreadId()
@@ -75,5 +74,9 @@ final class DeadlockDetector implements Runnable {
                     + threads.getThreadCpuTime(info.getThreadId()));
         }
         return waits;
+    }
+
+    private static boolean waits(Thread.State state) {
+        return state == Thread.State.WAITING || state == Thread.State.BLOCKED;
     }
 }
