@@ -14,8 +14,6 @@ import onsite.workshop.postgres.PostgresRecipe;
 /// One run of two clients on a real server, statement by statement. Like an application, it starts a client again after
 /// a serialization failure.
 final class Race {
-    private static final String WAITING = "waiting";
-    private static final String DONE = "done";
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String DEADLOCK = "40P01";
     private static final String THIRD = "C";
@@ -44,6 +42,7 @@ final class Race {
     private final List<String> log = new ArrayList<>();
     private Optional<String> fault = Optional.empty();
     private boolean waited;
+    private boolean held;
 
     /// @param parameters of A and of B
     Race(PostgresProcess postgres, List<Statement> statements, List<Map<String, String>> parameters) {
@@ -64,16 +63,18 @@ final class Race {
         return Set.of("begin", "start", "set").contains(statement.verb());
     }
 
-    void reset(Schema schema, Database database) throws IOException {
-        String deletes = schema.tables().reversed().stream()
+    /// Fills the tables for a case's first run, and defines how to [#observe] them.
+    static void load(PostgresProcess postgres, SqlExercise exercise, Database database) throws IOException {
+        String reset = exercise.schema().tables().reversed().stream()
                 .map(table -> "DELETE FROM " + table.name() + ";")
-                .collect(Collectors.joining());
-        postgres.call("judge.inspect", deletes + database.inserts() + "SELECT ''");
+                .collect(Collectors.joining("", "", database.inserts()));
+        List<String> request = List.of(exercise.settings().observe(), reset);
+        postgres.call("judge.load", Exhibit.JSON.writeValueAsString(request));
     }
 
-    Answer observe(String query) throws IOException {
-        return Answer.parse(
-                postgres.call("judge.inspect", "SELECT coalesce(json_agg(t), '[]')::text FROM (" + query + ") t"));
+    /// Returns the state, and resets the tables for the next run.
+    Answer observe() throws IOException {
+        return Answer.parse(postgres.call("judge.inspect", "SELECT observe_and_reset()"));
     }
 
     /// Plays the given turns. After those, a client keeps its turn until it waits or ends.
@@ -99,15 +100,17 @@ final class Race {
 
     /// Lets both run as far as they can while a third client holds a statement's locks. That opens gaps inside a
     /// statement, which no order of statements does.
-    void playBehind(String held, String order) throws IOException {
-        step(THIRD, List.of("BEGIN", held));
-        log.add(THIRD + ": " + held);
+    void playBehind(String locking, String order) throws IOException {
+        step(THIRD, "BEGIN\n;" + locking);
+        log.add(THIRD + ": " + locking);
+        held = true;
         for (Client client : order.startsWith("A") ? clients : clients.reversed()) {
             while (fault.isEmpty() && client.isReady()) {
                 advance(client);
             }
         }
-        step(THIRD, List.of("COMMIT"));
+        held = false;
+        step(THIRD, "COMMIT");
         log.add(THIRD + ": COMMIT");
         finish();
     }
@@ -128,42 +131,46 @@ final class Race {
         }
     }
 
+    /// Plays a client's turn. Once the other has ended, nothing can come between its statements, so they travel
+    /// together: a round trip takes longer than most statements.
     private void advance(Client client) throws IOException {
-        var turn = new ArrayList<String>();
-        for (boolean opens = true; opens && fault.isEmpty() && client.isReady(); ) {
-            Statement statement = statements.get(client.next++);
-            opens = opens(statement);
-            log.add(client.name + ": " + statement.text());
-            turn.add(statement.bound(client.parameters));
-        }
-        if (!turn.isEmpty()) {
-            settle(client, step(client.name, turn));
-        }
         Client other = clients.get(1 - clients.indexOf(client));
+        if (fault.isEmpty() && client.isReady()) {
+            boolean last = !held && !other.waiting && !other.isReady();
+            var turn = new ArrayList<Statement>();
+            do {
+                turn.add(statements.get(client.next++));
+            } while (client.isReady() && (opens(turn.getLast()) || (last && !opens(statements.get(client.next)))));
+            String sql = turn.stream().map(it -> it.bound(client.parameters)).collect(Collectors.joining("\n;"));
+            String[] outcome = step(client.name, sql);
+            int ran = outcome.length == 1 ? turn.size() : Integer.parseInt(outcome[0]);
+            turn.stream().limit(ran).forEach(it -> log.add(client.name + ": " + it.text()));
+            settle(client, outcome);
+        }
         if (other.waiting && fault.isEmpty()) {
-            settle(other, postgres.call("judge.step", other.name));
+            settle(other, step(other.name, ""));
         }
     }
 
-    private String step(String client, List<String> turn) throws IOException {
-        return postgres.call("judge.step", client + String.join("\n;", turn));
+    private String[] step(String client, String sql) throws IOException {
+        return postgres.call("judge.step", client + sql).split(" ", 3);
     }
 
-    private void settle(Client client, String outcome) throws IOException {
-        boolean waits = outcome.equals(WAITING);
-        if (waits != client.waiting && (waits || outcome.equals(DONE))) {
+    private void settle(Client client, String[] outcome) throws IOException {
+        boolean waits = outcome[0].equals("waiting");
+        if (outcome.length > 1) {
+            fail(client, Session.requireWithinLimits(new Outcome.Failed(outcome[1], outcome[2], "", "")));
+        } else if (waits != client.waiting) {
             log.add(client.name + (waits ? " waits for a lock." : " goes on."));
         }
         client.waiting = waits;
         waited |= waits;
-        if (waits || outcome.equals(DONE)) {
-            return;
-        }
-        var failed =
-                Session.requireWithinLimits(new Outcome.Failed(outcome.substring(0, 5), outcome.substring(5), "", ""));
+    }
+
+    private void fail(Client client, Outcome.Failed failed) throws IOException {
         log.add(client.name + " fails: " + failed.message() + ".");
         if (failed.state().equals(SERIALIZATION_FAILURE)) {
-            step(client.name, List.of("ROLLBACK"));
+            step(client.name, "ROLLBACK");
             client.retries = true;
             client.next = statements.size();
         } else {

@@ -133,11 +133,13 @@ final class RaceTrial implements Trial {
     }
 
     private Optional<Finding> play(Session own, Script script, int index) throws IOException {
+        WrittenCase written = exercise.cases().get(index);
+        Race.load(own.postgres(), exercise, written.database());
         // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
         var prefixes = new ArrayDeque<>(List.of("A", "B"));
         while (!prefixes.isEmpty()) {
             String prefix = prefixes.remove();
-            Race race = start(own, script, index);
+            var race = new Race(own.postgres(), script.statements(), parameters(written));
             prefixes.addAll(race.play(prefix));
             Optional<Finding> failure = verdict(race, index, prefix.length() == 1 ? prefix : "AB", true);
             if (failure.isPresent()) {
@@ -146,7 +148,7 @@ final class RaceTrial implements Trial {
         }
         for (String held : exercise.settings().held()) {
             for (String order : List.of("AB", "BA")) {
-                Race race = start(own, script, index);
+                var race = new Race(own.postgres(), script.statements(), parameters(written));
                 race.playBehind(held, order);
                 Optional<Finding> failure = verdict(race, index, "AB", false);
                 if (failure.isPresent()) {
@@ -157,18 +159,11 @@ final class RaceTrial implements Trial {
         return Optional.empty();
     }
 
-    private Race start(Session own, Script script, int index) throws IOException {
-        WrittenCase written = exercise.cases().get(index);
-        var race = new Race(own.postgres(), script.statements(), parameters(written));
-        race.reset(exercise.schema(), written.database());
-        orders++;
-        return race;
-    }
-
     /// @param firsts the clients that may count as the first
     /// @param alone whether no third client took part
     private Optional<Finding> verdict(Race race, int index, String firsts, boolean alone) throws IOException {
         WrittenCase written = exercise.cases().get(index);
+        orders++;
         var results = new ArrayList<Exhibit>();
         String sentence;
         if (race.fault().isPresent()) {
@@ -176,7 +171,7 @@ final class RaceTrial implements Trial {
         } else if (alone && written.independent() && race.waited()) {
             sentence = "One client waits for the other, although they have nothing in common.";
         } else {
-            Answer state = race.observe(exercise.settings().observe());
+            Answer state = race.observe();
             List<Answer> both = key.states().get(index);
             List<Answer> allowed =
                     firsts.chars().mapToObj(name -> both.get(name - 'A')).toList();

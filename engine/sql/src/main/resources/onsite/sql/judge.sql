@@ -95,32 +95,45 @@ CREATE FUNCTION judge.inspect(query text) RETURNS text LANGUAGE sql AS $$
   SELECT answer FROM judge.dblink('inspector', query) AS t(answer text)
 $$;
 
+-- Takes [a query for the state, statements that reset the tables], and runs them as a function on the server. Later
+-- calls of that function need one round trip and no planning.
+CREATE FUNCTION judge.load(request text) RETURNS text LANGUAGE sql AS $$
+  SELECT judge.inspect(format(
+    'CREATE OR REPLACE FUNCTION observe_and_reset() RETURNS text LANGUAGE plpgsql AS %L; SELECT observe_and_reset()',
+    format(
+      $body$DECLARE "the state" text := (SELECT coalesce(json_agg(t), '[]') FROM (%s) t); BEGIN %s RETURN "the state"; END$body$,
+      request::json ->> 0, request::json ->> 1)))
+$$;
+
 -- Takes a client's name of one letter, and statements to send, each but the first after a line break and a semicolon,
--- or none to go on with its last ones. Returns once those have ended or wait for a lock: "done", "waiting", or an
--- SQLSTATE and a message.
+-- or none to go on with its last ones. Returns once those have ended or wait for a lock: "done", "waiting", or the
+-- failed statement's number, SQLSTATE and message. It never sleeps, because the time limit counts this process's CPU.
 CREATE FUNCTION judge.step(request text) RETURNS text LANGUAGE plpgsql AS $$
 DECLARE
   client CONSTANT text := left(request, 1);
+  statements CONSTANT int := cardinality(string_to_array(substr(request, 2), E'\n;'));
+  -- Most statements end sooner than the inspector could answer.
+  ask_at CONSTANT timestamptz := clock_timestamp() + statements * interval '0.3 ms';
   outcome text := 'done';
   ignored text;
-  began CONSTANT timestamptz := clock_timestamp();
 BEGIN
-  IF length(request) > 1 THEN
+  IF statements > 0 THEN
     ignored := judge.dblink_send_query(client, substr(request, 2));
-    ignored := set_config('results.' || client, cardinality(string_to_array(request, E'\n;'))::text, false);
+    ignored := set_config('results.' || client, statements::text, false);
   END IF;
-  FOR result IN 0..current_setting('results.' || client)::int LOOP -- the last call only reads the end of the results
+  FOR result IN 1..current_setting('results.' || client)::int + 1 LOOP -- the last call only reads the end of the results
     WHILE judge.dblink_is_busy(client) = 1 LOOP
-      -- Most statements end sooner than the inspector could answer.
-      CONTINUE WHEN length(request) > 1 AND clock_timestamp() < began + interval '0.3 ms';
-      IF judge.inspect(format('SELECT cardinality(pg_blocking_pids(%s))', current_setting('client.' || client))) <> '0' THEN
+      CONTINUE WHEN clock_timestamp() < ask_at;
+      IF judge.inspect(format('SELECT pg_blocking_pids(%s)', current_setting('client.' || client))) <> '{}' THEN
         RETURN 'waiting';
       END IF;
     END LOOP;
     BEGIN
       PERFORM FROM judge.dblink_get_result(client) AS t(ignored text);
     EXCEPTION WHEN OTHERS OR query_canceled THEN
-      IF SQLERRM NOT LIKE 'remote query result rowtype%' THEN outcome := SQLSTATE || left(SQLERRM, 500); END IF;
+      IF SQLERRM NOT LIKE 'remote query result rowtype%' THEN
+        outcome := concat_ws(' ', result, SQLSTATE, left(SQLERRM, 500));
+      END IF;
     END;
   END LOOP;
   RETURN outcome;

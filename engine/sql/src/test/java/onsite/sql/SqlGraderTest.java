@@ -153,6 +153,16 @@ final class SqlGraderTest {
         assertThat(story(judge.submit(RACE, source))).startsWith("AC Right in all");
     }
 
+    /// Only the second client fails, and it sends all its statements at once.
+    @Tag("slow")
+    @Test
+    void theStoryEndsAtTheStatementThatFailed() throws Exception {
+        String source = "BEGIN; SELECT 1 / sum(stock) FROM products; UPDATE products SET stock = 0; COMMIT";
+
+        assertThat(story(judge.submit(RACE, source)))
+                .contains("A: COMMIT\nB: BEGIN\nB: SELECT 1 / sum(stock) FROM products\nB fails: division by zero.");
+    }
+
     @Tag("slow")
     @Test
     void anIsolationLevelBeforeBeginIsRefusedInsteadOfIgnored() throws Exception {

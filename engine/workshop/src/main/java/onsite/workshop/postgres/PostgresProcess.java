@@ -33,6 +33,7 @@ public final class PostgresProcess implements AutoCloseable {
     private final List<SandboxedProcess> processes = new ArrayList<>();
 
     private final Optional<PrivateNetwork> network;
+    private final byte[] buffer = new byte[1 << 16];
     private volatile Optional<Future<?>> watchdog = Optional.empty();
     private volatile Optional<Duration> exceeded = Optional.empty();
 
@@ -137,7 +138,6 @@ public final class PostgresProcess implements AutoCloseable {
 
     private String reply() throws IOException {
         var reply = new StringBuilder();
-        byte[] buffer = new byte[1 << 16];
         while (reply.indexOf(PROMPT, Math.max(0, reply.length() - PROMPT.length())) < 0) {
             int read = processes.getFirst().output().read(buffer);
             if (read < 0) {
