@@ -13,6 +13,7 @@ parameters:
 observe: |
   SELECT p.name AS product, p.stock, o.customer_id, o.quantity
   FROM products p LEFT JOIN orders o ON o.product_id = p.id
+  ORDER BY p.id, o.customer_id, o.quantity
 hints:
   - Submit the starter, and read what happened. What does B see while A hasn't committed?
   - A transaction alone doesn't help. Both clients can still read the same stock.

@@ -9,8 +9,9 @@ parameters:
   payment: int
   cents: int
 observe: |
-  SELECT p.id AS payment_id, p.cents AS paid_cents, r.cents AS refunded_cents
+  SELECT p.id AS payment_id, p.cents AS paid_cents, r.cents AS refund_cents
   FROM payments p LEFT JOIN refunds r ON r.payment_id = p.id
+  ORDER BY p.id, r.cents
 hints:
   - Submit the starter, and read what happened. Which refunds does each client add up?
   - You can't lock a refund that doesn't exist yet. Which row do both clients have in common?

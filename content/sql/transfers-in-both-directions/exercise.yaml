@@ -9,7 +9,7 @@ parameters:
   sender: int
   receiver: int
   cents: int
-observe: SELECT id, balance_cents FROM accounts
+observe: SELECT id, balance_cents FROM accounts ORDER BY id
 held:
   - SELECT id FROM accounts WHERE id = 1 FOR UPDATE
   - SELECT id FROM accounts WHERE id = 2 FOR UPDATE

@@ -100,11 +100,11 @@ final class Race {
 
     /// Lets both run as far as they can while a third client holds a statement's locks. That opens gaps inside a
     /// statement, which no order of statements does.
-    void playBehind(String locking, String order) throws IOException {
+    void playBehind(String locking, int first) throws IOException {
         step(THIRD, "BEGIN\n;" + locking);
-        log.add(THIRD + ": " + locking);
+        log.add(THIRD + ": BEGIN; " + locking);
         held = true;
-        for (Client client : order.startsWith("A") ? clients : clients.reversed()) {
+        for (Client client : first == 0 ? clients : clients.reversed()) {
             while (fault.isEmpty() && client.isReady()) {
                 advance(client);
             }
@@ -148,7 +148,11 @@ final class Race {
             settle(client, outcome);
         }
         if (other.waiting && fault.isEmpty()) {
-            settle(other, step(other.name, ""));
+            String[] outcome = step(other.name, "");
+            if (client.waiting && outcome[0].equals("done")) {
+                settle(client, step(client.name, "")); // a deadlock's victim fails before the other goes on
+            }
+            settle(other, outcome);
         }
     }
 

@@ -81,8 +81,7 @@ final class RaceTrial implements Trial {
                 return failure.get();
             }
         }
-        String sentence = "Right in all " + orders + " interleavings of two clients.";
-        return Finding.accepted(count, sentence, List.of());
+        return Finding.accepted(count, "Right in all " + orders + " interleavings of two clients.", List.of());
     }
 
     private static int turns(Script script) {
@@ -119,7 +118,7 @@ final class RaceTrial implements Trial {
         }
         boolean inside = false;
         for (Statement statement : script.statements()) {
-            if (!inside && statement.startsWith("set")) {
+            if (!inside && statement.startsWith("set transaction")) {
                 throw script.rejected(statement.offset(1, Map.of()), "In PostgreSQL, this only works after BEGIN.");
             }
             inside = isInsideAfter(statement, inside);
@@ -137,26 +136,21 @@ final class RaceTrial implements Trial {
         Race.load(own.postgres(), exercise, written.database());
         // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
         var prefixes = new ArrayDeque<>(List.of("A", "B"));
-        while (!prefixes.isEmpty()) {
+        Optional<Finding> failure = Optional.empty();
+        while (failure.isEmpty() && !prefixes.isEmpty()) {
             String prefix = prefixes.remove();
             var race = new Race(own.postgres(), script.statements(), parameters(written));
             prefixes.addAll(race.play(prefix));
-            Optional<Finding> failure = verdict(race, index, prefix.length() == 1 ? prefix : "AB", true);
-            if (failure.isPresent()) {
-                return failure;
-            }
+            failure = verdict(race, index, prefix.length() == 1 ? prefix : "AB", true);
         }
         for (String held : exercise.settings().held()) {
-            for (String order : List.of("AB", "BA")) {
+            for (int first = 0; first < 2 && failure.isEmpty(); first++) {
                 var race = new Race(own.postgres(), script.statements(), parameters(written));
-                race.playBehind(held, order);
-                Optional<Finding> failure = verdict(race, index, "AB", false);
-                if (failure.isPresent()) {
-                    return failure;
-                }
+                race.playBehind(held, first);
+                failure = verdict(race, index, "AB", false);
             }
         }
-        return Optional.empty();
+        return failure;
     }
 
     /// @param firsts the clients that may count as the first
@@ -169,7 +163,7 @@ final class RaceTrial implements Trial {
         if (race.fault().isPresent()) {
             sentence = race.fault().get();
         } else if (alone && written.independent() && race.waited()) {
-            sentence = "One client waits for the other, although they have nothing in common.";
+            sentence = "One client waits for the other, although they work on different rows.";
         } else {
             Answer state = race.observe();
             List<Answer> both = key.states().get(index);

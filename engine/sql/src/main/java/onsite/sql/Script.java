@@ -12,6 +12,7 @@ record Script(String source, List<Statement> statements) {
     private static final String EXTENSION = "create extension (if not exists )?(btree_gist|citext|'')";
     private static final String STEP =
             "select|with|insert|update|delete|merge|lock|begin|start transaction|set transaction|commit|end";
+    private static final String FIRST_STEP = STEP + "|set session characteristics";
 
     /// Leaves out what makes no difference here: the extensions are installed, and nobody else writes to a table.
     static Script of(String source) {
@@ -44,7 +45,7 @@ record Script(String source, List<Statement> statements) {
                 case QUERY -> last && reads;
                 case SPEED -> last ? reads : statement.startsWith(INDEX);
                 case SCHEMA -> statement.startsWith(DEFINITION);
-                case RACE -> statement.startsWith(STEP);
+                case RACE -> statement.startsWith(statement.equals(statements.getFirst()) ? FIRST_STEP : STEP);
             };
             if (!fits) {
                 throw rejected(statement.offset(1, Map.of()), form);

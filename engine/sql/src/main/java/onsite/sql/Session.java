@@ -95,7 +95,8 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
             case "53200" -> throw PostgresLimitException.memory();
             case "53100", "53400" -> throw PostgresLimitException.disk();
             case "57014" ->
-                throw new PostgresLimitException(Verdict.TIME_LIMIT_EXCEEDED, "A statement ran for too long.");
+                throw new PostgresLimitException(
+                        Verdict.TIME_LIMIT_EXCEEDED, "Your SQL is too slow, or waits for a lock that nobody releases.");
             default -> failed;
         };
     }

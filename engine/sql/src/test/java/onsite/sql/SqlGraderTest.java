@@ -136,7 +136,6 @@ final class SqlGraderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             accepted/RepeatableRead    | AC Right in all
-            wrong_answer/SharedLock    | WA A and B deadlock
             wrong_answer/SkipsLocked   | WA In this order
             wrong_answer/LocksTheTable | WA One client waits
             """)
@@ -151,6 +150,14 @@ final class SqlGraderTest {
         String source = "BEGIN; SET TRANSACTION READ WRITE;\n" + submission(RACE, REFERENCE);
 
         assertThat(story(judge.submit(RACE, source))).startsWith("AC Right in all");
+    }
+
+    @Tag("slow")
+    @Test
+    void nobodyGoesOnBeforeTheVictimOfADeadlockFails() throws Exception {
+        String story = story(judge.submit(RACE, submission(RACE, "wrong_answer/SharedLock")));
+
+        assertThat(story).startsWith("WA A and B deadlock").doesNotContainPattern("(?s)goes on.*deadlock detected");
     }
 
     /// Only the second client fails, and it sends all its statements at once.
