@@ -84,7 +84,7 @@ public record Answer(List<String> columns, List<List<Value>> rows) {
 
     boolean matches(Answer expected, boolean ordered) {
         List<List<Value>> mine = arrangedLike(expected).rows;
-        return ordered ? mine.equals(expected.rows) : sorted(mine).equals(sorted(expected.rows));
+        return mine.equals(expected.rows) || (!ordered && sorted(mine).equals(sorted(expected.rows)));
     }
 
     private static List<String> sorted(List<List<Value>> rows) {

@@ -12,7 +12,7 @@ import onsite.workshop.sandbox.CacheFile;
 /// Runs an exercise's reference, and keeps its answers in the cache, which no sandbox can see.
 record AnswerKeys(SqlExercise exercise, ProgramRunner runner) {
     /// Raise it when cases are generated or stored differently.
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     interface Maker<K> {
         K make() throws IOException;

@@ -23,11 +23,19 @@ final class SchemaTrial implements Trial {
     private static final int BATCH = 30;
     private static final long STEP_WEIGHT = 1_000_000;
 
-    record Step(String template, Map<String, Value> values) {
-        String sql() {
+    /// Sending and reading the rows would take most of the time, so it leaves them out if their digest is as expected.
+    private static final String OBSERVE = """
+            PREPARE observe(bytea) AS
+            SELECT digest, CASE digest WHEN $1 THEN '[]' ELSE state END
+            FROM (SELECT coalesce(json_agg(t), '[]')::text FROM (%s) t) AS tables(state), sha224(convert_to(state, 'UTF8')) AS digest""";
+
+    /// @param sql the template with its values
+    record Step(String template, Map<String, Value> values, String sql) {
+        static Step of(String template, Map<String, Value> values) {
             var literals = new HashMap<String, String>();
             values.forEach((name, value) -> literals.put(name, value.sql()));
-            return Statement.split(template).getFirst().bound(literals);
+            return new Step(
+                    template, values, Statement.split(template).getFirst().bound(literals));
         }
     }
 
@@ -35,14 +43,18 @@ final class SchemaTrial implements Trial {
     /// doesn't. Both are right.
     ///
     /// @param refusal empty if it was accepted
-    /// @param state after it
-    record Effect(String refusal, String constraint, Answer state) {
+    /// @param digest of the tables after it, as a literal
+    /// @param rows as JSON, unless the digest was as expected
+    record Effect(String refusal, String constraint, String digest, String rows) {
         boolean refused() {
             return !refusal.isEmpty();
         }
 
-        boolean matches(Effect expected) {
-            return refused() == expected.refused() && (refused() || state.matches(expected.state, false));
+        boolean matches(Effect expected) throws IOException {
+            return refused() == expected.refused()
+                    && (refused()
+                            || digest.equals(expected.digest)
+                            || Answer.parse(rows).matches(Answer.parse(expected.rows), false));
         }
     }
 
@@ -79,13 +91,14 @@ final class SchemaTrial implements Trial {
         if (session.ask(exercise.settings().observe()) instanceof Outcome.Failed failed) {
             throw new RejectedException("Onsite can't read your tables: " + failed.message() + ".");
         }
+        session.apply(OBSERVE.replace("%s", exercise.settings().observe())).required();
     }
 
     /// A step has at most one bad value, because a second would hide a missing constraint.
     private List<Step> draw(int seed) {
         if (seed == 0) {
             return Statement.split(exercise.file("example.sql")).stream()
-                    .map(it -> new Step(it.text(), Map.of()))
+                    .map(it -> Step.of(it.text(), Map.of()))
                     .toList();
         }
         var random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -101,19 +114,20 @@ final class SchemaTrial implements Trial {
             if (random.nextInt(3) == 0 && !nonsense.isEmpty()) {
                 values.put(victim, pick(nonsense, random));
             }
-            story.add(new Step(template, values));
+            story.add(Step.of(template, values));
         }
         return story;
     }
 
-    /// Looking at the tables takes most of the time, so it skips that where a step is known to be refused.
+    /// Doesn't look at the tables after a step that's known to be refused.
     private List<Call> job(Story story) {
         var job = new ArrayList<Call>();
         for (int at = 0; at < story.steps().size(); at++) {
-            boolean refused =
-                    at < story.expected().size() && story.expected().get(at).refused();
+            boolean known = at < story.expected().size();
+            boolean refused = known && story.expected().get(at).refused();
+            String digest = known ? story.expected().get(at).digest() : "NULL";
             job.add(Call.command(story.steps().get(at).sql()));
-            job.add(refused ? Call.command("") : Call.query(exercise.settings().observe()));
+            job.add(refused ? Call.command("") : Call.query("EXECUTE observe(" + digest + ")"));
         }
         return job;
     }
@@ -130,10 +144,14 @@ final class SchemaTrial implements Trial {
             for (int at = 0; at < outcomes.size(); at += 2) {
                 Optional<Outcome.Failed> failed = outcomes.get(at).failure();
                 String idle = outcomes.get(at).equals(new Outcome.Changed(0)) ? "it changes nothing" : "";
+                List<Value> seen = outcomes.get(at + 1).answer().rows().stream()
+                        .findFirst()
+                        .orElse(List.of(Value.NULL, Value.text("[]")));
                 effects.add(new Effect(
                         failed.map(Outcome.Failed::message).orElse(idle),
                         failed.map(Outcome.Failed::constraint).orElse(""),
-                        outcomes.get(at + 1).answer()));
+                        seen.getFirst().sql(),
+                        seen.getLast().shown()));
             }
             all.add(effects);
         }
@@ -162,7 +180,7 @@ final class SchemaTrial implements Trial {
     }
 
     /// Returns the story up to its first difference, if it has one.
-    private Optional<List<Step>> compare(Story story, List<Effect> actual, int passed) {
+    private Optional<List<Step>> compare(Story story, List<Effect> actual, int passed) throws IOException {
         for (int at = 0; at < actual.size(); at++) {
             if (!actual.get(at).matches(story.expected().get(at))) {
                 List<Step> steps = story.steps().subList(0, at + 1);
@@ -173,7 +191,7 @@ final class SchemaTrial implements Trial {
         return Optional.empty();
     }
 
-    private Finding describe(Story story, List<Effect> effects, int last, int passed) {
+    private Finding describe(Story story, List<Effect> effects, int last, int passed) throws IOException {
         Effect expected = story.expected().get(last);
         Effect actual = effects.get(last);
         String listing = IntStream.rangeClosed(0, last)
@@ -185,7 +203,7 @@ final class SchemaTrial implements Trial {
         String sentence;
         if (actual.refused() == expected.refused()) {
             sentence = "After " + which + ", your tables hold the wrong rows.";
-            exhibits.addAll(actual.state().beside(expected.state()));
+            exhibits.addAll(Answer.parse(actual.rows()).beside(Answer.parse(expected.rows())));
         } else if (actual.refused()) {
             sentence = "Your schema refuses " + which + ", although it breaks no rule: " + actual.refusal() + ".";
         } else {
@@ -229,7 +247,7 @@ final class SchemaTrial implements Trial {
                     var values = new LinkedHashMap<>(step.values());
                     values.put(name, value);
                     var simpler = new ArrayList<>(story);
-                    simpler.set(at, new Step(step.template(), values));
+                    simpler.set(at, Step.of(step.template(), values));
                     all.add(simpler);
                 }
             }
