@@ -4,10 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import onsite.sql.Session.Call;
+import onsite.workshop.postgres.PostgresPool;
 
 /// Runs two copies of a transaction in every order of their statements. The tables must end as if the reference had run
 /// for one client, and then for the other.
@@ -21,12 +27,17 @@ final class RaceTrial implements Trial {
     /// @param states for each case, after A then B, and after B then A
     record Key(List<List<Answer>> states) {}
 
+    /// @param turns how many had to be chosen to bring it about
+    private record Failure(Finding finding, int turns) {}
+
     private final SqlExercise exercise;
     private final Key key;
-    private int orders;
+    private final PostgresPool pool;
+    private final AtomicInteger orders = new AtomicInteger();
 
     RaceTrial(AnswerKeys keys) throws IOException {
         exercise = keys.exercise();
+        pool = keys.runner().postgres();
         key = keys.get(Key.class, () -> {
             var states = new ArrayList<List<Answer>>();
             try (Session trusted = keys.trusted(false)) {
@@ -75,10 +86,12 @@ final class RaceTrial implements Trial {
         own.postgres().limit(LIMIT);
         Script explicit = withCommits(submitted);
         Script script = turns(explicit) <= TURNS_MAX ? explicit : submitted;
-        for (int at = 0; at < count; at++) {
-            Optional<Finding> failure = play(own, script, at);
-            if (failure.isPresent()) {
-                return failure.get();
+        try (Session second = Session.open(pool, Race.recipe(exercise, "B"), LIMIT)) {
+            for (int at = 0; at < count; at++) {
+                Optional<Failure> failure = playBoth(own, second, script, at);
+                if (failure.isPresent()) {
+                    return failure.get().finding();
+                }
             }
         }
         return Finding.accepted(count, "Right in all " + orders + " interleavings of two clients.", List.of());
@@ -131,41 +144,58 @@ final class RaceTrial implements Trial {
         }
     }
 
-    private Optional<Finding> play(Session own, Script script, int index) throws IOException {
-        WrittenCase written = exercise.cases().get(index);
-        Race.load(own.postgres(), exercise, written.database());
-        // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
-        var prefixes = new ArrayDeque<>(List.of("A", "B"));
-        Optional<Finding> failure = Optional.empty();
-        while (failure.isEmpty() && !prefixes.isEmpty()) {
-            String prefix = prefixes.remove();
-            var race = new Race(own.postgres(), script.statements(), parameters(written));
-            prefixes.addAll(race.play(prefix));
-            failure = verdict(race, index, prefix.length() == 1 ? prefix : "AB", true);
+    /// Plays the orders that A starts beside those that B starts, and returns the failure that's easier to follow.
+    private Optional<Failure> playBoth(Session own, Session second, Script script, int index) throws IOException {
+        var fromB = new FutureTask<>(() -> play(second, script, index, "B"));
+        Thread.ofPlatform().daemon().name("racing-sql").start(fromB);
+        try {
+            return Stream.concat(play(own, script, index, "A").stream(), fromB.get().stream())
+                    .min(Comparator.comparingInt(Failure::turns));
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
         }
-        for (String held : exercise.settings().held()) {
-            for (int first = 0; first < 2 && failure.isEmpty(); first++) {
-                var race = new Race(own.postgres(), script.statements(), parameters(written));
-                race.playBehind(held, first);
-                failure = verdict(race, index, "AB", false);
+    }
+
+    private Optional<Failure> play(Session session, Script script, int index, String first) throws IOException {
+        WrittenCase written = exercise.cases().get(index);
+        var race = new Race(session.postgres(), script.statements(), parameters(written));
+        race.load(exercise, written.database());
+        // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
+        var prefixes = new ArrayDeque<>(List.of(first));
+        while (!prefixes.isEmpty()) {
+            String prefix = prefixes.remove();
+            Race.Run run = race.play(prefix, "");
+            prefixes.addAll(run.branches());
+            Optional<Finding> wrong = verdict(run, index, prefix.equals(first) ? first : "AB", true);
+            if (wrong.isPresent()) {
+                return Optional.of(new Failure(wrong.get(), prefix.length()));
             }
         }
-        return failure;
+        for (String held : exercise.settings().held()) {
+            Optional<Finding> wrong = verdict(race.play(first, held), index, "AB", false);
+            if (wrong.isPresent()) {
+                return Optional.of(new Failure(wrong.get(), Integer.MAX_VALUE));
+            }
+        }
+        return Optional.empty();
     }
 
     /// @param firsts the clients that may count as the first
     /// @param alone whether no third client took part
-    private Optional<Finding> verdict(Race race, int index, String firsts, boolean alone) throws IOException {
+    private Optional<Finding> verdict(Race.Run run, int index, String firsts, boolean alone) throws IOException {
         WrittenCase written = exercise.cases().get(index);
-        orders++;
+        orders.incrementAndGet();
         var results = new ArrayList<Exhibit>();
         String sentence;
-        if (race.fault().isPresent()) {
-            sentence = race.fault().get();
-        } else if (alone && written.independent() && race.waited()) {
+        if (run.fault().isPresent()) {
+            sentence = run.fault().get();
+        } else if (alone && written.independent() && run.waited()) {
             sentence = "One client waits for the other, although they work on different rows.";
         } else {
-            Answer state = race.observe();
+            Answer state = Answer.parse(run.state());
             List<Answer> both = key.states().get(index);
             List<Answer> allowed =
                     firsts.chars().mapToObj(name -> both.get(name - 'A')).toList();
@@ -181,7 +211,7 @@ final class RaceTrial implements Trial {
             }
         }
         var exhibits = new ArrayList<>(exhibits(exercise, written));
-        exhibits.add(Exhibit.listing("What happened", race.log()));
+        exhibits.add(Exhibit.listing("What happened", run.story()));
         exhibits.addAll(results);
         return Optional.of(Finding.wrong(
                 index, sentence, exhibits, written.database().rows().size()));

@@ -16,7 +16,8 @@ import onsite.workshop.postgres.PostgresRecipe;
 
 /// A fresh database with an exercise's empty tables, and the functions of `judge.sql`.
 record Session(PostgresProcess postgres) implements AutoCloseable {
-    static final String TEMPLATE = MySqlHabits.FUNCTIONS + Jars.resource("/onsite/sql/judge.sql");
+    static final String TEMPLATE =
+            MySqlHabits.FUNCTIONS + Jars.resource("/onsite/sql/judge.sql") + Jars.resource("/onsite/sql/race.sql");
     static final String SEARCH_PATH = "public, mysql, extensions";
 
     private static final Pattern POSITION = Pattern.compile("(?m) at character (\\d{1,9})$");

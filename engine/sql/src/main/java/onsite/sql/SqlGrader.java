@@ -30,21 +30,21 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     Session open() throws IOException {
-        return Session.open(workshop.get().postgres(), recipe(), LIMIT);
+        return Session.open(workshop.get().postgres(), recipes().getFirst(), LIMIT);
     }
 
-    private PostgresRecipe recipe() {
+    private List<PostgresRecipe> recipes() {
         SqlExercise.Kind kind = exercise.settings().kind();
         return kind == SqlExercise.Kind.RACE
-                ? Race.recipe(exercise)
-                : Session.recipe(exercise, kind == SqlExercise.Kind.SPEED);
+                ? List.of(Race.recipe(exercise, "A"), Race.recipe(exercise, "B"))
+                : List.of(Session.recipe(exercise, kind == SqlExercise.Kind.SPEED));
     }
 
     @Override
     public void prepare(Language language) {
         ProgramRunner runner = workshop.get();
         if (runner.toolchain(Language.SQL).isPresent()) {
-            runner.postgres().prepare(recipe());
+            recipes().forEach(runner.postgres()::prepare);
             Thread.ofPlatform().daemon().name("preparing-sql").start(() -> {
                 try {
                     var _ = Trial.of(exercise, runner);
@@ -87,7 +87,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
                 return Judgement.compileError(
                         submission, List.of(e.error), count, Timings.since(began), runner.sandbox());
             } finally {
-                runner.postgres().prepare(recipe());
+                recipes().forEach(runner.postgres()::prepare);
             }
         } catch (IOException e) {
             if (Thread.interrupted()) {

@@ -143,6 +143,17 @@ final class SqlGraderTest {
         assertThat(story(judge.submit(RACE, submission(RACE, path)))).startsWith(start);
     }
 
+    /// Four turns each have 70 orders where nobody waits, and 8 in each of the 10 cases where the first turn locks the
+    /// other out. All 11 cases also have 4 runs behind a third client.
+    @Tag("slow")
+    @Test
+    void noOrderIsLeftOut() throws Exception {
+        String slug = "transfers-in-both-directions";
+
+        assertThat(story(judge.submit(slug, submission(slug, REFERENCE))))
+                .startsWith("AC Right in all " + (70 + 10 * 8 + 11 * 4) + " interleavings");
+    }
+
     /// The second BEGIN makes PostgreSQL send a warning, and the results so far, before the client waits for a lock.
     @Tag("slow")
     @Test
@@ -217,6 +228,18 @@ final class SqlGraderTest {
     void aQueryThatTakesTooMuchGetsASentenceAndHarmsNothing(String source, String start) throws Exception {
         assertThat(story(judge.sample(QUERY, source))).startsWith(start);
         assertThat(story(judge.sample(QUERY, submission(QUERY, REFERENCE)))).startsWith("AC");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT pg_advisory_lock(1)",
+                "SELECT sum(a + b) FROM generate_series(1, 99999) a, generate_series(1, 99999) b"
+            })
+    void aTransactionThatNeverEndsGetsASentenceAndHarmsNothing(String source) throws Exception {
+        assertThat(story(judge.sample(RACE, source))).startsWith("TLE Your SQL is too slow, or waits for a lock");
+        assertThat(story(judge.sample(RACE, submission(RACE, REFERENCE)))).startsWith("AC");
     }
 
     @Tag("long")

@@ -66,11 +66,10 @@ public final class PostgresProcess implements AutoCloseable {
     /// Limits the CPU time of everything from now on. A busy machine doesn't use it up.
     public void limit(Duration cpu) {
         stopWatching();
-        SandboxedProcess process = processes.getFirst();
-        long cpuEnd = process.cpuNanos() + cpu.toNanos();
+        long cpuEnd = cpuNanos() + cpu.toNanos();
         long wallEnd = System.nanoTime() + WALL_FACTOR * cpu.toNanos();
         Runnable check = () -> {
-            boolean spent = process.cpuNanos() > cpuEnd;
+            boolean spent = cpuNanos() > cpuEnd;
             if (spent || System.nanoTime() - wallEnd > 0) {
                 exceeded = Optional.of(cpu).filter(_ -> spent);
                 stopWatching();
@@ -79,6 +78,10 @@ public final class PostgresProcess implements AutoCloseable {
         };
         watchdog = Optional.of(ForkJoinPool.commonPool()
                 .scheduleWithFixedDelay(check, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    private long cpuNanos() {
+        return processes.stream().mapToLong(SandboxedProcess::cpuNanos).sum();
     }
 
     private void stopWatching() {
