@@ -17,17 +17,15 @@ final class Race {
 
     /// @param branches the prefixes of the runs that depart from this one at a later turn
     /// @param code the SQLSTATE of an error that the application can't recover from; may be empty
+    /// @param error who failed, and why
     /// @param state the tables at the end, for [Answer#parse]
-    record Run(List<String> log, List<String> branches, boolean waited, String code, String message, String state) {
+    record Run(List<String> log, List<String> branches, boolean waited, String code, String error, String state) {
         /// A sentence about the error, if there was one.
         Optional<String> fault() {
             return switch (code) {
                 case "" -> Optional.empty();
                 case DEADLOCK -> Optional.of("A and B deadlock: each waits for a lock that the other holds.");
-                default ->
-                    log.reversed().stream()
-                            .filter(it -> it.endsWith(message + "."))
-                            .findFirst();
+                default -> Optional.of(error + ".");
             };
         }
 
@@ -55,7 +53,7 @@ final class Race {
                                 .toList());
     }
 
-    /// @param first the client that starts on this server; the pool keeps one spare for each recipe
+    /// @param first the client that starts; it only makes the recipes differ, so that the pool keeps a spare of each
     static PostgresRecipe recipe(SqlExercise exercise, String first) {
         String schema = Value.text(exercise.schema().sql() + "\n").sql();
         var setup = new ArrayList<>(List.of("CALL judge.open(" + schema + ") -- " + first));
@@ -77,7 +75,8 @@ final class Race {
         postgres.call("judge.load", Exhibit.JSON.writeValueAsString(request));
     }
 
-    /// Plays the given turns. After those, a client keeps its turn until it waits or ends.
+    /// Plays the given turns. After those, a client keeps its turn until it waits or ends. A run with a
+    /// [Run#fault] leaves transactions open, so it must be the server's last.
     ///
     /// @param prefix a client's name for each turn, such as `ABB`
     /// @param locking may be empty; a third client holds this statement's locks until neither can go on. That opens
@@ -86,7 +85,7 @@ final class Race {
         String request =
                 Exhibit.JSON.writeValueAsString(Map.of("script", script, "prefix", prefix, "locking", locking));
         Run run = Exhibit.JSON.readValue(postgres.call("judge.play", request), Run.class);
-        Session.requireWithinLimits(new Outcome.Failed(run.code(), run.message(), "", ""));
+        Session.requireWithinLimits(new Outcome.Failed(run.code(), run.error(), "", ""));
         return run;
     }
 }

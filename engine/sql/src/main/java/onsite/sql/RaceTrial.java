@@ -13,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import onsite.sql.Session.Call;
+import onsite.workshop.postgres.PostgresLimitException;
 import onsite.workshop.postgres.PostgresPool;
 
 /// Runs two copies of a transaction in every order of their statements. The tables must end as if the reference had run
@@ -27,8 +28,8 @@ final class RaceTrial implements Trial {
     /// @param states for each case, after A then B, and after B then A
     record Key(List<List<Answer>> states) {}
 
-    /// @param turns how many had to be chosen to bring it about
-    private record Failure(Finding finding, int turns) {}
+    /// @param passed the runs of the same case before it on its server
+    private record Failure(Finding finding, int passed) {}
 
     private final SqlExercise exercise;
     private final Key key;
@@ -146,11 +147,12 @@ final class RaceTrial implements Trial {
 
     /// Plays the orders that A starts beside those that B starts, and returns the failure that's easier to follow.
     private Optional<Failure> playBoth(Session own, Session second, Script script, int index) throws IOException {
-        var fromB = new FutureTask<>(() -> play(second, script, index, "B"));
+        var earliest = new AtomicInteger(Integer.MAX_VALUE);
+        var fromB = new FutureTask<>(() -> play(second, script, index, "B", earliest));
         Thread.ofPlatform().daemon().name("racing-sql").start(fromB);
         try {
-            return Stream.concat(play(own, script, index, "A").stream(), fromB.get().stream())
-                    .min(Comparator.comparingInt(Failure::turns));
+            return Stream.concat(play(own, script, index, "A", earliest).stream(), fromB.get().stream())
+                    .min(Comparator.comparingInt(Failure::passed));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (InterruptedException e) {
@@ -159,25 +161,31 @@ final class RaceTrial implements Trial {
         }
     }
 
-    private Optional<Failure> play(Session session, Script script, int index, String first) throws IOException {
+    /// @param earliest the lowest [Failure#passed] on either server; no later run is needed
+    private Optional<Failure> play(Session session, Script script, int index, String first, AtomicInteger earliest)
+            throws IOException {
         WrittenCase written = exercise.cases().get(index);
         var race = new Race(session.postgres(), script.statements(), parameters(written));
         race.load(exercise, written.database());
         // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
         var prefixes = new ArrayDeque<>(List.of(first));
-        while (!prefixes.isEmpty()) {
-            String prefix = prefixes.remove();
-            Race.Run run = race.play(prefix, "");
-            prefixes.addAll(run.branches());
-            Optional<Finding> wrong = verdict(run, index, prefix.equals(first) ? first : "AB", true);
-            if (wrong.isPresent()) {
-                return Optional.of(new Failure(wrong.get(), prefix.length()));
+        var held = new ArrayDeque<>(exercise.settings().held());
+        for (int passed = 0; passed <= earliest.get() && !(prefixes.isEmpty() && held.isEmpty()); passed++) {
+            Optional<Finding> wrong;
+            try {
+                if (prefixes.isEmpty()) {
+                    wrong = verdict(race.play(first, held.remove()), index, "AB", false);
+                } else {
+                    Race.Run run = race.play(prefixes.remove(), "");
+                    prefixes.addAll(run.branches());
+                    wrong = verdict(run, index, passed == 0 ? first : "AB", true);
+                }
+            } catch (PostgresLimitException e) {
+                wrong = Optional.of(new Finding(e.verdict(), index, String.valueOf(e.getMessage()), List.of(), 0));
             }
-        }
-        for (String held : exercise.settings().held()) {
-            Optional<Finding> wrong = verdict(race.play(first, held), index, "AB", false);
             if (wrong.isPresent()) {
-                return Optional.of(new Failure(wrong.get(), Integer.MAX_VALUE));
+                earliest.accumulateAndGet(passed, Math::min);
+                return Optional.of(new Failure(wrong.get(), passed));
             }
         }
         return Optional.empty();

@@ -30,6 +30,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     Session open() throws IOException {
+        recipes().stream().skip(1).forEach(workshop.get().postgres()::prepare); // so that they start side by side
         return Session.open(workshop.get().postgres(), recipes().getFirst(), LIMIT);
     }
 

@@ -49,6 +49,7 @@ CREATE TYPE judge.outcome AS (waiting boolean, number int, code text, message te
 CREATE FUNCTION judge.step(client text, statements text[] = '{}', may_wait boolean = true)
 RETURNS judge.outcome LANGUAGE plpgsql AS $$
 DECLARE
+  slow_at CONSTANT timestamptz := clock_timestamp() + interval '5 ms';
   outcome judge.outcome;
   ignored text;
 BEGIN
@@ -60,6 +61,7 @@ BEGIN
     WHILE may_wait AND judge.dblink_is_busy(client) = 1 LOOP
       outcome.waiting := judge.inspect('EXECUTE blockers_of_' || client) <> '{}';
       IF outcome.waiting THEN RETURN outcome; END IF;
+      IF clock_timestamp() > slow_at THEN PERFORM pg_sleep(0.002); END IF; -- asking counts toward the time limit
     END LOOP;
     BEGIN
       PERFORM FROM judge.dblink_get_result(client) AS t(ignored text);
@@ -79,7 +81,7 @@ CREATE TYPE judge.script AS (written text[], opens boolean[], a text[], b text[]
 -- A run so far. The first three have an element for each client: A is 1, and B is 2. `code` is the SQLSTATE of an
 -- error that ended the run.
 CREATE TYPE judge.race AS (
-  remaining int[], waiting boolean[], retries boolean[], held boolean, waited boolean, log text[], code text, message text);
+  remaining int[], waiting boolean[], retries boolean[], held boolean, waited boolean, log text[], code text, error text);
 
 CREATE FUNCTION judge.letter(client int) RETURNS text IMMUTABLE RETURN chr(64 + client);
 
@@ -88,16 +90,18 @@ RETURN race.remaining[client] > 0 AND NOT race.waiting[client];
 
 -- Records an outcome. Like an application, a client starts over after a serialization failure, and after no other error.
 CREATE FUNCTION judge.settle(INOUT race judge.race, client int, outcome judge.outcome) LANGUAGE plpgsql AS $$
+DECLARE
+  error CONSTANT text := judge.letter(client) || ' fails: ' || outcome.message;
 BEGIN
   IF outcome.code IS NOT NULL THEN
-    race.log := race.log || format('%s fails: %s.', judge.letter(client), outcome.message);
+    race.log := race.log || (error || '.');
     IF outcome.code = '40001' THEN
       PERFORM judge.step(judge.letter(client), '{ROLLBACK}', false);
       race.retries[client] := true;
       race.remaining[client] := 0;
     ELSE
       race.code := outcome.code;
-      race.message := outcome.message;
+      race.error := error;
     END IF;
   ELSIF outcome.waiting <> race.waiting[client] THEN
     race.log := race.log || (judge.letter(client) || CASE WHEN outcome.waiting THEN ' waits for a lock.' ELSE ' goes on.' END);
@@ -106,7 +110,7 @@ BEGIN
   race.waited := race.waited OR outcome.waiting;
 END $$;
 
--- Whether neither this client nor a third one will run anything more.
+-- Whether neither this client nor a third one will run anything before the other has ended.
 CREATE FUNCTION judge.is_gone(race judge.race, client int) RETURNS boolean IMMUTABLE
 RETURN race.remaining[client] = 0 AND NOT race.waiting[client] AND NOT race.held;
 
@@ -129,7 +133,7 @@ BEGIN
     outcome := judge.step(
       judge.letter(client), (CASE client WHEN 1 THEN script.a ELSE script.b END)[head:tail],
       may_wait => race.held OR NOT alone AND race.remaining[other] < total);
-    FOR ran IN head..least(tail, head + outcome.number - 1) LOOP
+    FOR ran IN head..coalesce(head + outcome.number - 1, tail) LOOP
       race.log := race.log || (judge.letter(client) || ': ' || script.written[ran]);
     END LOOP;
     race := judge.settle(race, client, outcome);
@@ -161,7 +165,7 @@ BEGIN
   END LOOP;
 END $$;
 
--- Plays one run, and resets the tables. `Race.play` describes the request, and `Race.Run` the answer.
+-- Plays one run, and resets the tables unless it failed. `Race.play` describes the request, and `Race.Run` the answer.
 CREATE FUNCTION judge.play(request text) RETURNS text LANGUAGE plpgsql AS $$
 DECLARE
   given CONSTANT jsonb := request;
@@ -195,6 +199,6 @@ BEGIN
   END IF;
   race := judge.finish(race, script);
   RETURN json_build_object(
-    'log', race.log, 'branches', branches, 'waited', race.waited, 'code', race.code, 'message', race.message,
+    'log', race.log, 'branches', branches, 'waited', race.waited, 'code', race.code, 'error', race.error,
     'state', CASE race.code WHEN '' THEN judge.inspect('SELECT observe_and_reset()') ELSE '[]' END);
 END $$;

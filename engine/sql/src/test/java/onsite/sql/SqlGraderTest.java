@@ -154,6 +154,16 @@ final class SqlGraderTest {
                 .startsWith("AC Right in all " + (70 + 10 * 8 + 11 * 4) + " interleavings");
     }
 
+    /// A fails at once if it starts. If B starts, A waits in vain for the lock that B never releases.
+    @Tag("long")
+    @Test
+    void aTimeoutOnOneServerDoesNotHideAnErrorOnTheOther() throws Exception {
+        String source = "SELECT pg_advisory_lock(1); SELECT 1 / (:sender - 1)";
+
+        assertThat(story(judge.sample("transfers-in-both-directions", source)))
+                .startsWith("WA A fails: division by zero.");
+    }
+
     /// The second BEGIN makes PostgreSQL send a warning, and the results so far, before the client waits for a lock.
     @Tag("slow")
     @Test
@@ -235,7 +245,7 @@ final class SqlGraderTest {
     @ValueSource(
             strings = {
                 "SELECT pg_advisory_lock(1)",
-                "SELECT sum(a + b) FROM generate_series(1, 99999) a, generate_series(1, 99999) b"
+                "SELECT (SELECT sum(id + a + b) FROM generate_series(1, 99999) a, generate_series(1, 99999) b) FROM products"
             })
     void aTransactionThatNeverEndsGetsASentenceAndHarmsNothing(String source) throws Exception {
         assertThat(story(judge.sample(RACE, source))).startsWith("TLE Your SQL is too slow, or waits for a lock");

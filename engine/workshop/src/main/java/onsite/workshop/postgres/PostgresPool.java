@@ -15,7 +15,7 @@ import onsite.workshop.sandbox.SharedLibraries;
 
 /// Hands out fresh databases, and keeps one ready for each of the latest recipes. Thread-safe.
 public final class PostgresPool implements AutoCloseable {
-    private static final int SPARES_MAX = 3;
+    private static final int SPARES_MAX = 4;
     private static final long SPARE_MINUTES = 30;
 
     private final PostgresInstallation installation;
@@ -45,6 +45,7 @@ public final class PostgresPool implements AutoCloseable {
 
     /// Starts a database for the next [#take] in the background, unless one is waiting.
     public synchronized void prepare(PostgresRecipe recipe) {
+        remove(recipe).ifPresent(waiting -> spares.putLast(recipe, waiting));
         if (closed || spares.containsKey(recipe)) {
             return;
         }
