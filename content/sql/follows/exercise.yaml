@@ -15,8 +15,8 @@ steps:
   follow someone else: UPDATE follows SET followed_id = :followed WHERE follower_id = :follower AND followed_id = :user
   delete a user: DELETE FROM users WHERE id = :user
 values:
-  follower: [1, 2, 3, 1, 2, 2000000000]
-  followed: [2, 1, 3, 2, 1, 2000000000]
+  follower: [1, 2, 3, 1, 2, 11, 2000000000]
+  followed: [2, 1, 3, 2, 1, 11, 2000000000]
   user: [1, 2, 3, 1, 2, 2000000000]
 nonsense:
   follower: [null, 999]

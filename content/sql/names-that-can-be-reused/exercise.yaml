@@ -17,7 +17,7 @@ steps:
 values:
   id: [1, 2, 3, 4, 5, 2000000000]
   team: [1, 1, 2, 1, 1, 2, 2000000000]
-  name: [ann, ann, bob, ann, ann, ann, ann, bob, Ann, a, a_name_of_thirty_characters_30]
+  name: [ann, ann, bob, ann, ann, ann, ann, bob, Ann, a, 2pac, _x, a_name_of_thirty_characters_30]
   time: [2025-03-10 12:00, 2025-03-11 18:30, 2025-03-10 12:00, 2025-03-11 18:30, 2015-01-01 00:00, 2035-12-31 23:59:59]
 nonsense:
   id: [null]

@@ -15,7 +15,7 @@ steps:
   forget a guest: DELETE FROM guests WHERE id = :guest
   book a new room for a new guest: WITH room AS (INSERT INTO rooms (id) VALUES (2000000000)), guest AS (INSERT INTO guests (id) VALUES (2000000000)) INSERT INTO bookings (code, room_id, guest_id, check_in, check_out, price_cents, status) VALUES (:code, 2000000000, 2000000000, :from, :to, :price, :status)
 values:
-  code: [A, B, C, D, E, a, ABCDE12345]
+  code: [A, B, C, D, E, a, 12345ABCDE]
   room: [101, 102]
   guest: [1, 2]
   from: [2025-07-01, 2025-07-02, 2025-07-03, 2025-07-01, 2025-07-02, 2025-07-03, 2015-01-01, 2035-12-30]
@@ -29,7 +29,7 @@ nonsense:
   from: [null]
   to: [null, 2025-06-30]
   price: [null, -1]
-  status: [null, maybe]
+  status: [null, pending, Confirmed, unconfirmed]
 # What to say when a constraint of the reference refuses a statement, and the submission doesn't.
 rules:
   one_code: Two bookings can't have the same code.

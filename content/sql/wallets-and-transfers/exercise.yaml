@@ -19,7 +19,7 @@ steps:
   close an account: DELETE FROM accounts WHERE id = :account
   open two accounts and transfer: WITH opened AS (INSERT INTO accounts (id, currency, balance_cents) VALUES (2000000000, :new_currency, 0), (2000000001, :new_currency, 0)) INSERT INTO transfers (request_key, sender_id, receiver_id, currency, cents) VALUES (:key, 2000000000, 2000000001, :new_currency, :cents)
 values:
-  key: [A, B, C, A, A, B, a, a-key-of-20-chars-20]
+  key: [A, B, C, A, A, B, a, 20-chars-long-key-20]
   sender: [1, 2, 1, 2, 4]
   receiver: [3, 2, 1, 3, 5]
   currency: [EUR, EUR, EUR, USD]
@@ -37,8 +37,8 @@ nonsense:
 rules:
   no_debt: A balance can't be negative.
   once_per_request: A sender can use each request key only once.
-  real_sender: A transfer's sender must exist and have the transfer's currency.
-  real_receiver: A transfer's receiver must exist and have the transfer's currency.
+  real_sender: A transfer's sender must exist and have the transfer's currency, and can't be deleted or switch currencies later.
+  real_receiver: A transfer's receiver must exist and have the transfer's currency, and can't be deleted or switch currencies later.
   two_accounts: A transfer needs two different accounts.
   positive_amount: A transfer moves at least one cent.
 hints:

@@ -87,7 +87,7 @@ final class SchemaTrial implements Trial {
 
     private void define(Session session, Script script) throws IOException {
         session.apply(exercise.example().database().inserts()).required();
-        session.define(script, script.statements());
+        session.defineSchema(script);
         if (session.ask(exercise.settings().observe()) instanceof Outcome.Failed failed) {
             throw new RejectedException("Onsite can't read your tables: " + failed.message() + ".");
         }

@@ -34,8 +34,11 @@ record Scratchpad(SqlExercise exercise, Session session) {
             session.apply(exercise.example().database().inserts()).required();
         }
         if (kind == Kind.SCHEMA || kind == Kind.RACE) {
-            session.define(script, kind == Kind.SCHEMA ? script.statements() : List.of());
-            statements.addAll(kind == Kind.RACE ? RaceTrial.body(script) : List.of());
+            if (kind == Kind.SCHEMA) {
+                session.defineSchema(script);
+            } else {
+                statements.addAll(RaceTrial.body(script));
+            }
             statements.addAll(Statement.split(exercise.settings().observe()));
         } else {
             session.define(script, script.indexes());

@@ -8,10 +8,11 @@ import onsite.exercise.Language;
 /// A submission's statements, in the form that its kind of exercise takes.
 record Script(String source, List<Statement> statements) {
     private static final String INDEX = "create (unique )?index";
-    private static final String DEFINITION = INDEX + "|create (table|type|domain)|alter table|comment on";
-    private static final String EXTENSION = "create extension (if not exists )?(btree_gist|citext|'')";
-    private static final String STEP =
-            "select|with|insert|update|delete|merge|lock|begin|start transaction|set transaction|commit|end";
+    private static final String BRACKET = "begin|start transaction|commit|end";
+    private static final String DEFINITION =
+            INDEX + "|(create|alter|drop) (table|type|domain|sequence|index)|comment on|insert|" + BRACKET;
+    private static final String EXTENSION = "create extension (if not exists )?(btree_gist|citext|pgcrypto|'')";
+    private static final String STEP = "select|with|insert|update|delete|merge|lock|set transaction|" + BRACKET;
     private static final String FIRST_STEP = STEP + "|set session characteristics";
 
     /// Leaves out what makes no difference here: the extensions are installed, and nobody else writes to a table.
@@ -33,8 +34,8 @@ record Script(String source, List<Statement> statements) {
         String form = switch (kind) {
             case QUERY -> "Write one SELECT.";
             case SPEED -> "Write any number of CREATE INDEX statements, then one SELECT.";
-            case SCHEMA -> "Create only tables, types, indexes and constraints. Triggers and functions aren't allowed.";
-            case RACE -> "Use only BEGIN, SET TRANSACTION, SELECT, INSERT, UPDATE, DELETE, LOCK and COMMIT.";
+            case SCHEMA -> "This statement isn't allowed. Use tables, types, indexes and constraints.";
+            case RACE -> "Use only BEGIN, SET TRANSACTION, SELECT, INSERT, UPDATE, DELETE, MERGE, LOCK and COMMIT.";
         };
         for (Statement statement : statements) {
             boolean last = statement.equals(query());
@@ -63,6 +64,11 @@ record Script(String source, List<Statement> statements) {
     /// The statements before the [#query].
     List<Statement> indexes() {
         return statements.subList(0, statements.size() - 1);
+    }
+
+    /// A schema's statements, without the transaction that a migration puts around them.
+    List<Statement> definitions() {
+        return statements.stream().filter(it -> !it.startsWith(BRACKET)).toList();
     }
 
     RejectedException rejected(int offset, String message) {

@@ -123,6 +123,11 @@ record Session(PostgresProcess postgres) implements AutoCloseable {
         }
     }
 
+    void defineSchema(Script script) throws IOException {
+        define(script, script.definitions());
+        apply("SELECT extensions.let_time_pass()").required();
+    }
+
     /// Gives a speed exercise's large tables the place of the small ones.
     void useLargeTables() throws IOException {
         postgres.execute("ALTER SCHEMA public RENAME TO small; ALTER SCHEMA large RENAME TO public");

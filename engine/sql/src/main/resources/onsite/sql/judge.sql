@@ -6,6 +6,7 @@ CREATE SCHEMA extensions;
 GRANT USAGE ON SCHEMA extensions TO PUBLIC;
 CREATE EXTENSION btree_gist SCHEMA extensions;
 CREATE EXTENSION citext SCHEMA extensions;
+CREATE FUNCTION extensions.uuid_generate_v4() RETURNS uuid RETURN gen_random_uuid(); -- what schemas want from uuid-ossp
 CREATE EXTENSION dblink SCHEMA judge;
 ALTER SCHEMA public OWNER TO candidate;
 ALTER ROLE candidate SET search_path = public, mysql, extensions;
@@ -64,3 +65,27 @@ END $$;
 
 ALTER FUNCTION judge.run OWNER TO candidate;
 ALTER FUNCTION judge.locate OWNER TO candidate;
+
+-- The clock stands still in a transaction, so a key with `created_at DEFAULT now()` would seem to refuse duplicates.
+-- This gives each row another day in such columns. The days are in the past, where a CHECK would expect them.
+CREATE SEQUENCE extensions.days_ago INCREMENT -1 MINVALUE 0 MAXVALUE 60 CYCLE;
+GRANT USAGE ON extensions.days_ago TO candidate;
+CREATE FUNCTION extensions.let_time_pass() RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  clock CONSTANT text := '\m(now|transaction_timestamp|statement_timestamp|clock_timestamp)\(\)|(CURRENT_|LOCAL)TIMESTAMP(\(\d\))?';
+  change text;
+BEGIN
+  FOR change IN
+    SELECT DISTINCT format('ALTER TABLE %s ALTER %I SET DEFAULT %s', adrelid::regclass, attname, moving)
+    FROM pg_attrdef
+    JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum)
+    JOIN pg_index ON indrelid = adrelid AND (indisunique OR indisexclusion) AND strpos(pg_get_indexdef(indexrelid), attname) > 0,
+      pg_get_expr(adbin, adrelid) AS written,
+      replace(
+        regexp_replace(written, clock, $sql$(\& - nextval('days_ago') * interval '1 day')$sql$),
+        'CURRENT_DATE', $sql$(CURRENT_DATE - nextval('days_ago')::int)$sql$) AS moving
+    WHERE moving <> written
+  LOOP
+    EXECUTE change;
+  END LOOP;
+END $$;

@@ -134,6 +134,30 @@ final class SqlGraderTest {
 
     @Tag("slow")
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "timestamptz DEFAULT now()",
+                "timestamp(0) DEFAULT CURRENT_TIMESTAMP(0)",
+                "date DEFAULT CURRENT_DATE + 1",
+                "bigint DEFAULT extract(epoch FROM now())"
+            })
+    void theTimeInAKeyDoesNotKeepDuplicatesOut(String column) throws Exception {
+        String source = submission("follows", "wrong_answer/TimeInTheKey").replace("timestamptz DEFAULT now()", column);
+
+        assertThat(story(judge.sample("follows", source))).startsWith("WA").contains("the same user twice");
+    }
+
+    @Tag("slow")
+    @Test
+    void aSchemaMayBeAMigrationOrFillALookupTable() throws Exception {
+        assertThat(story(judge.sample("follows", submission("follows", "accepted/Migration"))))
+                .startsWith("AC");
+        assertThat(story(judge.sample(SCHEMA, submission(SCHEMA, "accepted/LookupTable"))))
+                .startsWith("AC");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             accepted/RepeatableRead    | AC Right in all
             wrong_answer/SkipsLocked   | WA In this order

@@ -1,0 +1,17 @@
+-- Different products can share a lock.
+BEGIN;
+
+SELECT pg_advisory_xact_lock(:product % 16);
+
+SELECT stock FROM products WHERE id = :product FOR UPDATE;
+
+INSERT INTO orders (customer_id, product_id, quantity)
+SELECT :customer, id, :quantity
+FROM products
+WHERE id = :product AND stock >= :quantity;
+
+UPDATE products
+SET stock = stock - :quantity
+WHERE id = :product AND stock >= :quantity;
+
+COMMIT;
