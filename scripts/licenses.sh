@@ -47,16 +47,11 @@ for jar in "$jars"/*.jar; do
     fi
 done
 
-# What Onsite's own jars contain of other projects.
-mkdir "$output/icons" "$output/gods"
-cp "$root/app/src/main/resources/onsite/icons/LICENSE" "$output/icons"
-sed '/^-- .* --$/,$d' "$root/engine/workshop/src/main/resources/onsite/workshop/language/gods.txt" >"$output/gods/LICENSE"
-
 cat >"$output/README.md" <<'END'
 # Licenses
 
 Onsite and its exercises are under the [Apache License 2.0](../LICENSE). Each folder here has the licenses of one library in `lib`, whose source code is
-on Maven Central. `icons` and `gods` are for what Onsite's own jars include. `runtime` is a build of OpenJDK, under the GPL 2 with the Classpath Exception: its
+on Maven Central, or for `gods` in the jar itself. `runtime` is a build of OpenJDK, under the GPL 2 with the Classpath Exception: its
 licenses are in `runtime/legal`, and `runtime/release` names the version, whose source code is at <https://openjdk.org>.
 END
 exit $status

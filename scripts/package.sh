@@ -96,9 +96,19 @@ swap_postgres() {
         refuse "Maven couldn't download PostgreSQL for $platform."
 }
 
+has_gods() { compgen -G "$folder/lib/gods-v2*.jar" >/dev/null; }
+
+# A build without Go lacks this library, but whoever installs the package may have Go.
+add_gods() {
+    has_gods || "$root/scripts/gods.sh" "$folder/lib" >/dev/null ||
+        refuse "Go couldn't download the library gods. Check your connection, and try again."
+    has_gods || refuse "Packing needs Go, to download the library gods. Install Go 1.19 or newer."
+}
+
 copy_program() {
     cp "$root/app/target/app-1.jar" "$root"/app/target/onsite/lib/*.jar "$folder/lib"
     swap_postgres
+    add_gods
     # Native code for other platforms is half of all libraries.
     zip -qd "$folder"/lib/sqlite-jdbc-*.jar 'org/sqlite/native/*' -x "org/sqlite/native/$sqlite/*"
     zip -qd "$folder"/lib/onnxruntime-*.jar 'ai/onnxruntime/native/*' -x "ai/onnxruntime/native/$onnx/*"

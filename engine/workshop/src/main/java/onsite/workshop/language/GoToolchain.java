@@ -86,12 +86,14 @@ final class GoToolchain implements AutoCloseable {
     private final GoRelease release;
     private final Path folder;
     private final SetupProcess setup = new SetupProcess(Language.GO);
+    private final GoGodsSources gods;
 
     /// @param cache the judge's folder
     GoToolchain(GoRelease release, Path cache) {
         this.release = release;
         int contents = (Jars.resource("harness.go") + COMMON).hashCode();
         this.folder = cache.toAbsolutePath().resolve("go-" + release.version() + "-" + Integer.toHexString(contents));
+        this.gods = new GoGodsSources(release, folder.resolveSibling("gods"), setup);
     }
 
     private Path root() {
@@ -115,7 +117,7 @@ final class GoToolchain implements AutoCloseable {
                 importcfg.append(importcfg(compiledStandard(path)));
             }
         }
-        for (String path : GoGodsCollections.neededBy(sources, release)) {
+        for (String path : GoGodsCollections.neededBy(sources, release, gods)) {
             Path archive = compiledGods(path, importcfg.toString());
             importcfg.append("packagefile %s=%s\n".formatted(path, archive));
         }
@@ -182,7 +184,7 @@ final class GoToolchain implements AutoCloseable {
         Path archive = home.resolve("package.a");
         CacheFile.makeOnce(archive, () -> {
             var sources = new ArrayList<Path>();
-            for (var file : GoGodsCollections.files(path).entrySet()) {
+            for (var file : gods.files(path).entrySet()) {
                 sources.add(Files.writeString(home.resolve(file.getKey()), file.getValue()));
             }
             Path imports = Files.writeString(home.resolve("importcfg"), importcfg);

@@ -1,0 +1,8 @@
+module onsite/gods
+
+go 1.19
+
+require (
+	github.com/emirpasic/gods v1.18.1
+	github.com/emirpasic/gods/v2 v2.0.0-alpha
+)

@@ -1,0 +1,35 @@
+#!/bin/sh
+# Downloads the library gods for Go solutions into a folder of jars. Go verifies it against our go.sum.
+# A module's archive is a zip file, so Java can read it from the class path, unchanged.
+#
+#   scripts/gods.sh FOLDER
+set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P)
+output=$(CDPATH='' cd -- "$1" && pwd -P)
+
+find_go() {
+    for go in "${ONSITE_GO:+$ONSITE_GO/bin/go}" "${ONSITE_GO:-}" "$(command -v go)" \
+        /usr/local/go/bin/go /usr/lib/golang/bin/go /usr/lib/go-*/bin/go; do
+        if [ -f "$go" ] && [ -x "$go" ]; then return 0; fi
+    done
+    return 1
+}
+
+if ! find_go; then
+    echo "Go isn't installed, so its library gods is left out."
+    exit 0
+fi
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cp "$root"/engine/workshop/src/main/resources/onsite/workshop/language/gods/go.* "$work"
+cd "$work"
+unset GOROOT
+export GO111MODULE=on GOFLAGS=-mod=mod GOTOOLCHAIN=local GOWORK=off
+"$go" mod download -json github.com/emirpasic/gods github.com/emirpasic/gods/v2 >modules.json || {
+    grep '"Error"' modules.json >&2
+    exit 1
+}
+sed -n 's/.*"Zip": "\(.*\)",$/\1/p' modules.json | while read -r archive; do
+    cat "$archive" >"$output/gods-$(basename "$archive" .zip).jar"
+done
