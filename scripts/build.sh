@@ -17,24 +17,6 @@ stale() {
         -newer "$built/stamp" -print 2>/dev/null | head -n 1)" ]
 }
 
-# The programs that Onsite needs to build and run, as far as this script can install them.
-provide_missing() {
-    [ -n "$missing" ] || return 0
-    # shellcheck disable=SC2086
-    provide $missing || true
-    find_jdk 2>/dev/null || exit 2
-}
-
-check_maven() {
-    command -v mvn >/dev/null 2>&1 || exit 2 # how to install it was said above
-    maven_version=$(mvn -B -v 2>/dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')
-    case $maven_version in
-        '') refuse "Maven doesn't start with the JDK in $JAVA_HOME. To see why, run: JAVA_HOME='$JAVA_HOME' mvn -v" ;;
-        [12].* | 3.[0-5] | 3.[0-5].* | 3.6.[0-2])
-            refuse "Maven $maven_version is too old: put 3.6.3 or newer on your PATH." ;;
-    esac
-}
-
 check_folder() {
     mkdir -p "$built" 2>/dev/null && [ -w "$built" ] ||
         refuse "Onsite has to be built, but you can't write to $root. Clone it into a folder of your own."
@@ -75,19 +57,20 @@ build() {
     mv "$built/began" "$built/stamp"
 }
 
-missing=
-if stale; then
-    [ "${1:-}" != --train-in-background ] || exit 0 # never build beside the server that runs this build
+if [ "${1:-}" = mcp ]; then
+    # An app waits only seconds for an answer. The last build will do, because it passes each call on to the server.
+    [ -f "$root/app/target/app-1.jar" ] && [ -d "$built/lib" ] ||
+        refuse "Onsite isn't built yet. Run $root/onsite in a terminal, and then connect again."
+    find_jdk || exit 2
+elif stale; then
+    # Never build unseen, or beside the server that runs this build.
+    case ${1:-} in --train-in-background | --train-after) exit 0 ;; esac
     check_before_waiting
     check_folder
-    find_jdk || missing=jdk
-    command -v mvn >/dev/null 2>&1 || missing="$missing maven"
-    provide_missing
-    check_maven
+    require_build_tools provide
     in_turn build
 else
-    find_jdk || missing=jdk
-    provide_missing
+    find_jdk || { provide jdk && find_jdk; } || exit 2
 fi
 java=$JAVA_HOME/bin/java
 

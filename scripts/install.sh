@@ -1,5 +1,8 @@
 # Installs what a fresh machine lacks. Sourced by ./onsite and ./check after jdk.sh; POSIX sh.
 
+maven_release=3.9.11
+maven_sha256=4b7195b6a4f5c81af4c0212677a32ee8143643401bc6e1e8412e6b06ea82beac
+
 # The system's package manager, or nothing.
 package_manager() {
     for manager in apt-get dnf zypper pacman apk brew; do
@@ -48,8 +51,8 @@ has_package() {
     esac
 }
 
-# Installs programs as root on Debian and its derivatives. Elsewhere prints the command that installs
-# them and returns 1.
+# Installs programs as root on Debian and its derivatives. Elsewhere, it offers to download the JDK and Maven;
+# for the rest, it prints the command that installs them and returns 1.
 provide() {
     manager=$(package_manager)
     automatic=
@@ -58,14 +61,14 @@ provide() {
         apt-get update -q >/dev/null 2>&1 || true
     fi
     packages=
-    lacking_jdk=
+    downloads=
     for program in "$@"; do
         package=$(package_of "$manager" "$program")
-        if [ "$program" = jdk ] && ! has_package "$manager" "$package"; then
-            lacking_jdk=yes
-        else
-            packages="$packages $package"
-        fi
+        case $program:$automatic in
+            jdk: | maven:) downloads="$downloads $program" ;;
+            jdk:yes) if has_package "$manager" "$package"; then packages="$packages $package"; else downloads=jdk; fi ;;
+            *) packages="$packages $package" ;;
+        esac
     done
     provided=0
     if [ -n "$packages" ] && [ -n "$automatic" ]; then
@@ -87,17 +90,28 @@ provide() {
         say "To install what's missing, run: $(install_command "$manager")$packages"
         provided=1
     fi
-    if [ -n "$lacking_jdk" ]; then
-        offer_jdk || provided=1
-    fi
+    # shellcheck disable=SC2086
+    [ -z "$downloads" ] || offer_downloads $downloads || provided=1
     return $provided
 }
 
-# Ends the script unless a JDK and Maven are there. Installs nothing.
-require_build_tools() {
-    find_jdk && command -v mvn >/dev/null && return 0
-    say "Building needs JDK $jdk_needed and Maven. ./onsite tells you how to get them."
-    exit 2
+# Ends the script unless a JDK and a recent Maven are there, or the function gets them. Sets maven_version.
+require_build_tools() { # provide | offer_downloads
+    missing=
+    find_jdk || missing=jdk
+    command -v mvn >/dev/null 2>&1 || missing="$missing maven"
+    # shellcheck disable=SC2086
+    [ -z "$missing" ] || { "$1" $missing && find_jdk; } || exit 2
+    maven_version=$(mvn -B -v 2>/dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p') || true
+    case $maven_version in
+        '')
+            say "Maven doesn't start with the JDK in $JAVA_HOME. To see why, run: JAVA_HOME='$JAVA_HOME' mvn -v"
+            exit 2 ;;
+        [12].* | 3.[0-5] | 3.[0-5].* | 3.6.[0-2])
+            say "Maven $maven_version is too old: Onsite needs 3.6.3 or newer."
+            offer_downloads maven || exit 2
+            maven_version=$maven_release ;;
+    esac
 }
 
 # Installs those of the programs that are missing, as far as provide can, and fails if any is left.
@@ -123,21 +137,43 @@ provide_for_tests() {
     [ -z "$lacking" ] || { provide $lacking && find_jdk; }
 }
 
-# Asks whether to download a JDK, if there is a terminal to ask in.
-offer_jdk() {
-    say "This system has no package for JDK $jdk_needed. Onsite can download Temurin $jdk_needed (about 200 MB) into $jdk_downloads."
+# Asks once whether to download these programs, if there is a terminal to ask in.
+offer_downloads() { # [jdk] [maven]
+    offered=
+    for program in "$@"; do
+        case $program in
+            jdk) offered="${offered:+$offered and }JDK $jdk_needed from Adoptium (about 200 MB)" ;;
+            maven) offered="${offered:+$offered and }Maven $maven_release from Apache (9 MB)" ;;
+        esac
+    done
+    say "Onsite can download $offered into $jdk_downloads, without sudo."
     answer=${ONSITE_DOWNLOAD_JDK:-}
     if [ -z "$answer" ] && [ -t 0 ] && [ -t 2 ]; then
-        printf 'Download it? [Y/n] ' >&2
+        printf 'Download? [Y/n] ' >&2
         read -r answer || answer=no
         answer=${answer:-yes}
     fi
     case $answer in
-        [yY]*) download_jdk ;;
+        [yY]*) ;;
         *)
-            say "To download it, run: ONSITE_DOWNLOAD_JDK=yes $0"
+            say "To download, run: ONSITE_DOWNLOAD_JDK=yes $0"
+            suggest_packages "$@"
             return 1 ;;
     esac
+    for program in "$@"; do download "$program" || return 1; done
+    use_downloaded_maven
+}
+
+# Prints the command that installs these programs, if the system has packages for all of them.
+suggest_packages() {
+    manager=$(package_manager)
+    suggested=
+    for program in "$@"; do
+        package=$(package_of "$manager" "$program")
+        has_package "$manager" "$package" || return 0
+        suggested="$suggested $package"
+    done
+    say "Or run: $(install_command "$manager")$suggested"
 }
 
 fetch() {
@@ -201,9 +237,48 @@ provide_chat_model() {
         mv "$chat/model.part" "$chat/model.gguf" && rm -r "$chat/original"
 }
 
-# Downloads the newest Temurin, checks its checksum, and puts it where find_jdk looks.
-# ONSITE_TEMURIN names another server with the same interface.
-download_jdk() {
+# Puts a program where jdk.sh looks for it. A failed or interrupted download leaves nothing behind.
+download() ( # jdk | maven
+    unfinished=$jdk_downloads/part.$$
+    mkdir -p "$unfinished" 2>/dev/null || {
+        say "Can't write to $jdk_downloads. Change its permissions, or set ONSITE_HOME to another folder."
+        exit 1
+    }
+    trap 'rm -rf "$unfinished"' EXIT
+    trap 'exit 1' HUP INT TERM
+    chmod 700 "$(dirname "$jdk_downloads")"
+    case $1 in
+        jdk) name=temurin-$jdk_needed && fetch_jdk "$unfinished" ;;
+        maven) name=maven && fetch_maven "$unfinished" ;;
+    esac || exit 1
+    set -- "$unfinished"/unpacked/*
+    [ ! -d "$1/Contents/Home" ] || set -- "$1/Contents/Home" # on a Mac
+    rm -rf "${jdk_downloads:?}/$name"
+    mv "$1" "$jdk_downloads/$name"
+)
+
+# Downloads an archive, verifies it, and unpacks it into FOLDER/unpacked.
+fetch_archive() { # ADDRESS SHA256 FOLDER
+    fetch "$1" "$3/archive.tar.gz" || {
+        say "The download failed. Check your connection, and run $0 again."
+        return 1
+    }
+    [ "$(sha256_of "$3/archive.tar.gz")" = "$2" ] || {
+        say "The download is damaged: its checksum is wrong. It wasn't installed; run $0 again."
+        return 1
+    }
+    mkdir "$3/unpacked" && tar -xzf "$3/archive.tar.gz" -C "$3/unpacked"
+}
+
+# Apache's archive keeps every release. ONSITE_APACHE names a mirror.
+fetch_maven() { # FOLDER
+    say "downloading Maven $maven_release"
+    binaries=${ONSITE_APACHE:-https://archive.apache.org/dist}/maven/maven-3/$maven_release/binaries
+    fetch_archive "$binaries/apache-maven-$maven_release-bin.tar.gz" "$maven_sha256" "$1"
+}
+
+# Fetches the newest Temurin. ONSITE_TEMURIN names another server with the same interface.
+fetch_jdk() { # FOLDER
     jdk_os=linux
     [ ! -f /etc/alpine-release ] || jdk_os=alpine-linux
     [ "$(uname -s)" != Darwin ] || jdk_os=mac
@@ -212,23 +287,6 @@ download_jdk() {
         aarch64 | arm64) jdk_cpu=aarch64 ;;
         *) jdk_cpu=$(uname -m) ;;
     esac
-    mkdir -p "$jdk_downloads" && chmod 700 "$(dirname "$jdk_downloads")"
-    jdk_part=$jdk_downloads/part.$$
-    mkdir "$jdk_part"
-    if fetch_jdk "$jdk_part"; then
-        rm -rf "$jdk_downloads/temurin-$jdk_needed"
-        unpacked=$(echo "$jdk_part"/unpacked/*)
-        [ ! -d "$unpacked/Contents/Home" ] || unpacked=$unpacked/Contents/Home # on a Mac
-        mv "$unpacked" "$jdk_downloads/temurin-$jdk_needed"
-        rm -rf "$jdk_part"
-        say "Temurin $jdk_needed is in $jdk_downloads"
-    else
-        rm -rf "$jdk_part"
-        return 1
-    fi
-}
-
-fetch_jdk() {
     query="architecture=$jdk_cpu&image_type=jdk&os=$jdk_os&vendor=eclipse"
     fetch "${ONSITE_TEMURIN:-https://api.adoptium.net}/v3/assets/latest/$jdk_needed/hotspot?$query" "$1/assets" || {
         say "Can't reach Temurin's server. Check your connection, or install a JDK $jdk_needed yourself."
@@ -242,13 +300,5 @@ fetch_jdk() {
         return 1
     }
     say "downloading Temurin $jdk_needed"
-    fetch "$link" "$1/jdk.tar.gz" || {
-        say "The download failed. Run $0 again."
-        return 1
-    }
-    [ "$(sha256_of "$1/jdk.tar.gz")" = "$checksum" ] || {
-        say "The download is damaged: its checksum is wrong. Nothing was installed; run $0 again."
-        return 1
-    }
-    mkdir "$1/unpacked" && tar -xzf "$1/jdk.tar.gz" -C "$1/unpacked"
+    fetch_archive "$link" "$checksum" "$1"
 }

@@ -1,6 +1,13 @@
-# Finds a JDK 25 or newer. Sourced by ./onsite and ./check; POSIX sh.
+# Finds a JDK 25 or newer, and the Maven that Onsite has downloaded. Sourced by ./onsite and ./check; POSIX sh.
 jdk_needed=25
 jdk_downloads=${ONSITE_HOME:-$HOME/.onsite}/jdk # where install.sh puts what it downloads
+case $jdk_downloads in /*) ;; *) jdk_downloads=$PWD/$jdk_downloads ;; esac
+homebrew_prefixes="/opt/homebrew /usr/local /home/linuxbrew/.linuxbrew"
+
+use_downloaded_maven() {
+    [ ! -x "$jdk_downloads/maven/bin/mvn" ] || export PATH="$jdk_downloads/maven/bin:$PATH"
+}
+use_downloaded_maven
 
 # The feature release of the JDK in a folder, or nothing when there is no JDK.
 jdk_release() {
@@ -18,13 +25,13 @@ jdk_on_path() {
     java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p'
 }
 
-# Homebrew links none of its JDKs into the PATH or /Library/Java.
+# Homebrew links none of its JDKs into the PATH or /Library/Java. Apps from the Dock don't even find `brew`.
 jdk_of_homebrew() {
-    command -v brew >/dev/null 2>&1 || return 0
-    jdk_kegs=$(brew --prefix 2>/dev/null)/opt
-    for jdk_keg in "$jdk_kegs/openjdk@$jdk_needed" "$jdk_kegs/openjdk"; do
-        for jdk_inside in libexec/openjdk.jdk/Contents/Home libexec; do # macOS, Linux
-            if [ -x "$jdk_keg/$jdk_inside/bin/javac" ]; then echo "$jdk_keg/$jdk_inside" && return 0; fi
+    for jdk_prefix in "$(brew --prefix 2>/dev/null)" $homebrew_prefixes; do
+        for jdk_keg in "$jdk_prefix/opt/openjdk@$jdk_needed" "$jdk_prefix/opt/openjdk"; do
+            for jdk_inside in libexec/openjdk.jdk/Contents/Home libexec; do # macOS, Linux
+                if [ -x "$jdk_keg/$jdk_inside/bin/javac" ]; then echo "$jdk_keg/$jdk_inside" && return 0; fi
+            done
         done
     done
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `scripts/install.sh` on Debian with a package manager that logs its arguments, or on a simulated Mac,
-/// and with a server on this machine in place of Temurin's.
+/// and with a server on this machine in place of Temurin's and Apache's.
 @Timeout(60)
 class FreshMachineTest {
     @TempDir
@@ -35,9 +35,15 @@ class FreshMachineTest {
     private HttpServer temurin;
     private byte[] archive;
     private String checksum;
+    private byte[] maven;
+    private String mavenChecksum;
 
     @BeforeEach
-    void serveJdk() throws Exception {
+    void serveJdkAndMaven() throws Exception {
+        program(folder.resolve("maven/apache-maven/bin/mvn"), "echo Apache Maven 3.9.99");
+        pack(folder.resolve("maven"));
+        maven = archive;
+        mavenChecksum = checksum;
         Path jdk = Files.createDirectories(folder.resolve("packed/jdk-25+1"));
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         program(jdk.resolve("bin/java"), "exit 0");
@@ -51,6 +57,11 @@ class FreshMachineTest {
                     : described().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        temurin.createContext("/maven/maven-3/", exchange -> {
+            exchange.sendResponseHeaders(200, maven.length);
+            exchange.getResponseBody().write(maven);
             exchange.close();
         });
         temurin.start();
@@ -116,12 +127,15 @@ class FreshMachineTest {
     private String run(String commands, Map<String, String> environment) throws Exception {
         var builder = new ProcessBuilder("/bin/sh", "-c", """
                         . scripts/jdk.sh; . scripts/install.sh; say() { echo "$*"; }
+                        maven_sha256=%s; homebrew_prefixes=
                         %s; echo "exit $?"
-                        """.formatted(commands));
+                        """.formatted(mavenChecksum, commands));
         builder.directory(Path.of("..").toFile()).redirectErrorStream(true);
         builder.environment().put("PATH", folder + "/bin:" + System.getenv("PATH"));
         builder.environment().put("ONSITE_HOME", folder.resolve("home").toString());
         builder.environment().put("ONSITE_TEMURIN", address());
+        builder.environment().put("ONSITE_APACHE", address());
+        builder.environment().remove("ONSITE_DOWNLOAD_JDK");
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
@@ -145,7 +159,12 @@ class FreshMachineTest {
     @Test
     void othersGetALineToCopyAndNothingIsDownloadedUnasked() throws Exception {
         assertThat(provide(1000, Map.of()))
-                .contains("run: sudo apt-get install -y maven bubblewrap\n", "run: ONSITE_DOWNLOAD_JDK=yes", "exit 1");
+                .contains(
+                        "run: sudo apt-get install -y bubblewrap\n",
+                        "JDK 25 from Adoptium",
+                        "from Apache",
+                        "run: ONSITE_DOWNLOAD_JDK=yes",
+                        "exit 1");
         assertThat(folder.resolve("asked")).doesNotExist();
         assertThat(folder.resolve("home")).doesNotExist();
     }
@@ -155,7 +174,8 @@ class FreshMachineTest {
     @ValueSource(strings = {"libexec/openjdk.jdk/Contents/Home", "libexec"})
     void followingTheAdviceForHomebrewIsEnough(String inKeg) throws Exception {
         program(folder.resolve("mac/brew"), "echo '" + folder + "/home brew'");
-        assertThat(onAMac("jdk_needed=99; find_jdk || provide jdk")).contains("run: brew install openjdk@99\n");
+        assertThat(onAMac("jdk_needed=99; find_jdk || ONSITE_DOWNLOAD_JDK=no provide jdk"))
+                .contains("run: brew install openjdk@99\n");
 
         Path jdk = folder.resolve("home brew/opt/openjdk@99").resolve(inKeg);
         program(jdk.resolve("bin/java"), "exit 0");
@@ -170,10 +190,39 @@ class FreshMachineTest {
         Files.move(folder.resolve("packed/jdk-25+1"), inBundle.resolve("Home"));
         pack(folder.resolve("bundle"));
 
-        assertThat(onAMac("provide jdk maven"))
-                .contains("Install these first: maven\n", "downloading Temurin 25", "exit 1");
+        assertThat(onAMac("provide jdk maven")).contains("downloading Maven", "downloading Temurin 25", "exit 0");
         assertThat(asked).singleElement().asString().contains("architecture=aarch64", "os=mac");
         assertThat(downloaded()).isExecutable();
+    }
+
+    @Test
+    void homebrewsJdkIsFoundWithoutBrewOnThePath() throws Exception {
+        Path jdk = folder.resolve("homebrew/opt/openjdk@99/libexec/openjdk.jdk/Contents/Home");
+        program(jdk.resolve("bin/java"), "exit 0");
+        program(jdk.resolve("bin/javac"), "echo javac 99.0.1");
+
+        assertThat(onAMac("jdk_needed=99; homebrew_prefixes=" + folder + "/homebrew; find_jdk && echo $JAVA_HOME"))
+                .isEqualTo(jdk + "\nexit 0\n");
+    }
+
+    @Test
+    void oneYesGetsAnOrdinaryAccountBothToolsForGood() throws Exception {
+        program(folder.resolve("bin/id"), "echo 1000");
+        program(folder.resolve("bin/apt-cache"), "echo Package");
+
+        assertThat(run("provide jdk maven && mvn", Map.of("ONSITE_DOWNLOAD_JDK", "yes")))
+                .containsOnlyOnce("can download")
+                .endsWith("Maven 3.9.99\nexit 0\n");
+        assertThat(downloaded()).isExecutable();
+        assertThat(run("mvn", Map.of())).contains("3.9.99");
+        assertThat(folder.resolve("asked")).doesNotExist();
+    }
+
+    @Test
+    void aDamagedMavenIsNotInstalled() throws Exception {
+        maven[maven.length / 2] ^= 1;
+        assertThat(onAMac("provide maven")).contains("its checksum is wrong", "exit 1");
+        assertThat(folder.resolve("home/jdk")).isEmptyDirectory();
     }
 
     @Test

@@ -25,6 +25,7 @@ class LauncherTest {
     private Path folder;
 
     private Path root;
+    private String training = "no";
 
     @BeforeEach
     void copyLauncher() throws IOException {
@@ -135,6 +136,8 @@ class LauncherTest {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("ONSITE_HOME", folder + "/home");
         builder.environment().put("XDG_CACHE_HOME", folder + "/cache");
+        builder.environment().put("ONSITE_TRAINING", training);
+        builder.environment().remove("ONSITE_DOWNLOAD_JDK");
         return builder.start();
     }
 
@@ -174,10 +177,40 @@ class LauncherTest {
     void aPackageIsTrainedOnceForEachBuild() throws Exception {
         pack("1");
         assertThat(launch("--help")).isEqualTo("exit 0");
-        assertThat(launch("doctor")).contains("preparing").endsWith("quick\nexit 0");
+        assertThat(launch("--train")).contains("preparing").endsWith("exit 0");
+        assertThat(launch("--train")).isEqualTo("exit 0");
         assertThat(launch("doctor")).isEqualTo("quick\nexit 0");
         pack("2");
-        assertThat(launch("doctor")).contains("preparing");
+        assertThat(launch("--train")).contains("preparing");
+    }
+
+    @Test
+    void aFirstCommandEndsBeforeItsTrainingBegins() throws Exception {
+        packWithSlowTraining();
+        training = "";
+
+        assertThat(launch("judge", "a.py")).isEqualTo("exit 0");
+
+        String[] began =
+                output(new ProcessBuilder("cat", folder + "/began").start()).split("\\s");
+        ProcessHandle trainer = ProcessHandle.of(Long.parseLong(began[0]))
+                .flatMap(ProcessHandle::parent)
+                .orElseThrow();
+        Files.writeString(folder.resolve("finish"), "\n");
+        trainer.onExit().get();
+        assertThat(began[1]).isIn("19", "20");
+        assertThat(launch("judge", "a.py")).isEqualTo("judge.aot\nexit 0");
+    }
+
+    @Test
+    void mcpNeverWaitsForABuild() throws Exception {
+        maven("3.9.9", "");
+        assertThat(launch("mcp")).contains("isn't built yet", "exit 2");
+
+        Files.createDirectories(root.resolve("app/target/onsite/lib"));
+        Files.createFile(root.resolve("app/target/app-1.jar"));
+        assertThat(launch("mcp")).as("Java starts with the empty jar").contains("onsite.app.Main");
+        assertThat(folder.resolve("built")).doesNotExist();
     }
 
     @Test
