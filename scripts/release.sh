@@ -38,3 +38,4 @@ while IFS= read -r line; do
 done <"$root/scripts/release/onsite.rb" >onsite.rb
 sed "s|^published=\$|published=$address|" "$root/scripts/release/install.sh" >install.sh
 for file in onsite-* onsite.rb install.sh; do echo "$(sha256_of "$file")  $file"; done >SHA256SUMS
+say "Homebrew installs only from a tap: commit onsite.rb as Formula/onsite.rb to a repository called homebrew-NAME."

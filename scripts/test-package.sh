@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the packages, installs them, and judges a solution in four languages with each. Leaves nothing
+# Makes the packages, installs them, and judges a solution in each language with each. Leaves nothing
 # installed. Only root can install the .deb; for others, it's just unpacked.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -8,7 +8,8 @@ say() { echo "packages: $*" >&2; }
 . scripts/install.sh
 . scripts/commit.sh
 fail() { say "FAILED: $*"; exit 1; }
-provide_for_tests jdk maven bubblewrap python3 go zip unzip || exit 2
+provide_for_tests jdk maven bubblewrap python3 go g++ node zip unzip || exit 2
+export ONSITE_TRAINING=no # it would outlive the packages
 
 work=$(mktemp -d)
 installed=
@@ -24,17 +25,18 @@ clean_up() {
 }
 trap clean_up EXIT
 
-judge() { # LAUNCHER FILE [EXERCISE FOLDER]
+judge() { # LAUNCHER FILE
     local status=0
     XDG_CACHE_HOME="$work/a cache" ONSITE_HOME="$work/some data" JAVA_HOME=/nowhere \
-        "$1" judge --problem "${3:-two-sum}" "content/${4:-problems/two-sum}/submissions/accepted/$2" >"$work/verdict" 2>&1 </dev/null || status=$?
+        "$1" judge --problem two-sum "content/problems/two-sum/submissions/accepted/$2" >"$work/verdict" 2>&1 </dev/null || status=$?
     [ $status = 0 ] || { cat "$work/verdict"; fail "$1 doesn't accept $2"; }
 }
 
 try() { # NAME LAUNCHER
-    for file in Solution.java solution.py solution.go; do judge "$2" $file; done
-    judge "$2" Solution.sql sql:monthly-leaderboard sql/monthly-leaderboard
-    echo "$1: accepts Java, Python, Go and SQL"
+    # Go can't find gods anywhere but in the package.
+    XDG_CACHE_HOME="$work/a cache" ONSITE_HOME="$work/some data" JAVA_HOME=/nowhere GOPROXY=off GOMODCACHE="$work/no modules" \
+        scripts/test-languages.sh "$2" >/dev/null || fail "$1 doesn't accept every language"
+    echo "$1: accepts all six languages and SQL"
 }
 
 has_cache() { compgen -G "$work/a cache/onsite/*/$1.aot" >/dev/null; }
@@ -66,7 +68,8 @@ try_first_start() { # LAUNCHER
 
 check_licenses() { # FOLDER
     local file
-    for file in "$1"/licenses/{README.md,asm-[0-9]*/asm.txt,logback-core-*/EPL-2.0.txt} "$1/runtime/legal/java.base"; do
+    for file in "$1"/licenses/{README.md,asm-[0-9]*/asm.txt,logback-core-*/EPL-2.0.txt} \
+        "$1"/licenses/{gods-v1*/*/*/*,gods-v2*/*/*/*/*,lucide-static/*/*/*/*/*}/LICENSE "$1/runtime/legal/java.base"; do
         [ -s "$file" ] || fail "there's no $file"
     done
 }

@@ -1,8 +1,9 @@
 # Tests every change on Linux and macOS. A tag such as v1.2 also makes a release.
 #
-# Repository variables, both optional:
+# Repository variables, all optional:
 #   RELEASE_ADDRESS  serves each release in a folder named after its tag; default: this repository's releases
 #   IMAGE            REGISTRY/OWNER/NAME to push the image to, with the secrets REGISTRY_USER and REGISTRY_PASSWORD
+#   TAP              OWNER/homebrew-NAME, the repository that gets the Homebrew formula, with the secret TAP_TOKEN
 name: CI
 
 on:
@@ -45,6 +46,7 @@ jobs:
         run: brew install bash gnu-tar
       # With CI set, a skipped test fails, and some tests need root or Linux.
       - run: env -u CI ./check
+      # Judges a solution in each language, so C++ runs on macOS, too.
       - run: env -u CI ./check packages
       - if: github.ref_type == 'tag'
         run: ./onsite package
@@ -71,11 +73,9 @@ jobs:
       - run: docker build -f Containerfile -t onsite .
       - name: Judge a solution in each language
         run: |
-          docker run -d --name onsite onsite
+          docker run -d --network none --name onsite onsite
           timeout 120 sh -c 'until docker exec onsite onsite-health; do sleep 2; done'
-          for file in Solution.java solution.py solution.go; do
-            docker exec onsite onsite judge --problem two-sum "content/problems/two-sum/submissions/accepted/$file"
-          done
+          docker exec -i onsite sh -s onsite <scripts/test-languages.sh
       - if: github.ref_type == 'tag'
         run: docker save onsite | gzip >"onsite-image-$PROCESSOR.tar.gz"
         shell: bash
@@ -109,6 +109,16 @@ jobs:
         run: |
           scripts/release.sh target/release "$TAG" "$ADDRESS/$TAG"
           gh release create "$TAG" --verify-tag --generate-notes target/release/*
+      - name: Update the Homebrew tap
+        if: vars.TAP
+        env:
+          TAP: ${{ vars.TAP }}
+          GH_TOKEN: ${{ secrets.TAP_TOKEN }}
+        run: |
+          formula=repos/$TAP/contents/Formula/onsite.rb
+          previous=$(gh api "$formula" --jq .sha) || previous=
+          gh api --method PUT "$formula" -f message="Update Onsite to $TAG" \
+            -f content="$(base64 -w0 target/release/onsite.rb)" ${previous:+-f sha="$previous"}
       - name: Push the image
         if: vars.IMAGE
         env:
