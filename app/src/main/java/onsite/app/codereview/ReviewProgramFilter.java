@@ -158,7 +158,8 @@ final class ReviewProgramFilter {
         Judgement all = judge.judge(problem, code, new TestScope.All(), JudgingListener.NONE);
         if (program.flaw() == Flaw.SLOW) {
             return all.complexity()
-                    .filter(_ -> all.verdict() == Verdict.TIME_LIMIT_EXCEEDED)
+                    .filter(_ -> all.verdict() == Verdict.TIME_LIMIT_EXCEEDED
+                            || all.followUp().filter(Judgement.FollowUp::slow).isPresent())
                     .flatMap(MeasuredComplexity::measured)
                     .filter(growth -> ProgramReview.degree(growth)
                             > ProgramReview.degree(problem.complexity().time()))

@@ -86,8 +86,9 @@ public final class SubmissionRater {
             Duration spent = solving.spent(attempt);
             Optional<Boolean> complexityRight =
                     changed && attempt.stated() ? isComplexityRight(attempt.id()) : Optional.empty();
+            boolean bruteForce = changed && isBruteForce(attempt);
             Optional<RatedAttempt> rated =
-                    solving.evidence(attempt, complexityRight).map(RatingRule::rate);
+                    solving.evidence(attempt, complexityRight, bruteForce).map(RatingRule::rate);
             if (changed) {
                 done.add(new PracticeEntry(
                         attempt.id().text(),
@@ -116,6 +117,16 @@ public final class SubmissionRater {
                         .replace(" submissions", " submissions for one stage")
                         .replace("the editorial", "the reference solution")
                 : rated.reason();
+    }
+
+    private boolean isBruteForce(Attempt attempt) {
+        return attempt.verdict().equals(Verdict.ACCEPTED.code())
+                && journal.history()
+                        .find(attempt.id())
+                        .flatMap(StoredSubmission::judgement)
+                        .flatMap(Judgement::followUp)
+                        .filter(Judgement.FollowUp::bruteForce)
+                        .isPresent();
     }
 
     private Optional<Boolean> isComplexityRight(SubmissionId id) {
@@ -172,7 +183,7 @@ public final class SubmissionRater {
         }
 
         /// Empty unless the submission solves the exercise for the first time on its day.
-        Optional<AttemptEvidence> evidence(Attempt attempt, Optional<Boolean> complexityRight) {
+        Optional<AttemptEvidence> evidence(Attempt attempt, Optional<Boolean> complexityRight, boolean bruteForce) {
             if (submissions.isEmpty()) {
                 firstAt = attempt.at();
             }
@@ -205,7 +216,8 @@ public final class SubmissionRater {
                         opened.contains(Help.EDITORIAL),
                         time(attempt, most),
                         first ? expected : expected.dividedBy(2),
-                        complexityRight));
+                        complexityRight,
+                        bruteForce));
                 solvedAt = attempt.at();
             }
             submissions.clear();

@@ -85,6 +85,13 @@ public record JudgementJson(
         long size();
     }
 
+    interface FollowUp {
+        /// Omitted if it's false, as in all judgements of older versions.
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean bruteForce();
+    }
+
     interface Counterexample {
         /// Missing in judgements of older versions.
         @JsonSetter(nulls = Nulls.AS_EMPTY)

@@ -42,6 +42,7 @@ import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.Counterexample;
+import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
@@ -68,6 +69,7 @@ public final class RecordJson {
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .addMixIn(Counterexample.class, JudgementJson.Counterexample.class)
+            .addMixIn(FollowUp.class, JudgementJson.FollowUp.class)
             .addMixIn(MeasuredMemory.class, JudgementJson.Memory.class)
             .addMixIn(MeasuredMemory.Amount.class, JudgementJson.Amount.class)
             .build();

@@ -78,7 +78,12 @@ public record Judgement(
     /// @param slow whether the code needs to be faster
     /// @param failure the input or the line that raises the question; empty if only the measured
     ///   growth does
-    public record FollowUp(String question, boolean slow, Optional<Failure> failure) {}
+    /// @param bruteForce whether the code is slow because its complexity is worse than the usual solution's
+    public record FollowUp(String question, boolean slow, Optional<Failure> failure, boolean bruteForce) {
+        public FollowUp(String question, boolean slow, Optional<Failure> failure) {
+            this(question, slow, failure, false);
+        }
+    }
 
     /// A Judge Error: Onsite or the machine failed, so the submission has no real verdict.
     public static Judgement error(Submission submission, String message, String sandbox) {

@@ -2,10 +2,13 @@ package onsite.tests;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Factory methods for test values. Import statically.
 public final class Values {
+    private static final double CLOSE_RATIO = 1.65;
+
     private Values() {}
 
     public static int[] ints(int... values) {
@@ -79,6 +82,38 @@ public final class Values {
         int[] sizes = Arrays.copyOf(doubling(largest / 128 * 2, 5), 6);
         sizes[5] = largest;
         return sizes;
+    }
+
+    /// Adds the largest size of the known task to a family's ascending sizes. It replaces a close neighbor,
+    /// which would say little about growth. The last two sizes stay if they're larger, so that Python gets a
+    /// follow-up test, too.
+    public static int[] including(int knownMax, int[] sizes) {
+        IntStream.Builder kept = IntStream.builder().add(knownMax);
+        for (int i = 0; i < sizes.length; i++) {
+            boolean isClose = Math.max(sizes[i], knownMax) < CLOSE_RATIO * Math.min(sizes[i], knownMax);
+            boolean isNeeded = sizes[i] > knownMax && i >= sizes.length - 2;
+            if (!isClose || isNeeded) {
+                kept.add(sizes[i]);
+            }
+        }
+        return kept.build().sorted().toArray();
+    }
+
+    /// Whether every number is between `low` and `high`, inclusive.
+    public static boolean allBetween(int[] values, int low, int high) {
+        return Arrays.stream(values).allMatch(value -> value >= low && value <= high);
+    }
+
+    public static boolean allBetween(int[][] rows, int low, int high) {
+        return Arrays.stream(rows).allMatch(row -> allBetween(row, low, high));
+    }
+
+    public static boolean allBetween(ListValue list, int low, int high) {
+        return allBetween(list.values(), low, high);
+    }
+
+    public static boolean allBetween(TreeValue tree, int low, int high) {
+        return tree.levels().stream().allMatch(value -> value == null || (value >= low && value <= high));
     }
 
     /// @param message a sentence for a candidate, such as "nums has 2 to 10,000 numbers"

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.Complexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -22,7 +23,7 @@ import onsite.workshop.run.RunLog;
 /// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
 /// version that breaks it, or else a ban that it violates, or else a better time complexity.
 ///
-/// Follow-up tests run in a separate process, so they can't change the verdict. The first failure ends that run.
+/// Follow-up tests run in a separate process, so failing one can't change the verdict. The first failure ends that run.
 record FollowUpQuestionFinder(
         FunctionSubmissionRunner runner,
         UnoptimizedJavaRunner quickRuns,
@@ -41,6 +42,9 @@ record FollowUpQuestionFinder(
 
     /// How much caches and garbage collection usually add from one size to the next.
     private static final double SLOWDOWN_MAX = 1.4;
+
+    /// A copy of a smaller input is too small to measure, so only the follow-up tests show whether code works in place.
+    private static final int WEIGHABLE_SIZE_MIN = 2_000;
 
     /// @param passed the run of the standard tests, plus the follow-up tests if the code passed all of them
     /// @param broken the run of the follow-up tests, if one failed
@@ -64,22 +68,58 @@ record FollowUpQuestionFinder(
         if (tests.isEmpty()) {
             return new Asked(known, Optional.empty(), Optional.empty(), banEnforcer.followUp(known));
         }
-        List<TestCase> smallFirst =
-                tests.stream().sorted(Comparator.comparing(TestCase::isSized)).toList();
-        JudgedRun run = run(known, smallFirst, cpuLimit);
+        List<TestCase> smallFirst = tests.stream()
+                .sorted(Comparator.comparing((TestCase test) -> test.kind() == TestCase.Kind.EXTREME)
+                        .thenComparing(TestCase::isSized))
+                .toList();
+        Tried tried = tryOn(known, smallFirst, cpuLimit);
+        if (tried.verdict() != Verdict.ACCEPTED) {
+            Tried worst = hiddenSlowness(known, tried, cpuLimit).orElse(tried);
+            return new Asked(known, Optional.of(worst.run()), worst.growth(), Optional.empty());
+        }
+        JudgedRun all = known.followedBy(tried.run());
+        if (known.cases().stream().allMatch(test -> test.size() < WEIGHABLE_SIZE_MIN)) {
+            banEnforcer.enforce(all);
+        }
+        return all.conclusion().verdict() == Verdict.ACCEPTED
+                ? new Asked(all, Optional.empty(), Optional.empty(), banEnforcer.followUp(all))
+                : Asked.nothing(all);
+    }
+
+    /// @param growth if that had to be measured
+    private record Tried(JudgedRun run, Optional<MeasuredComplexity> growth) {
+        Verdict verdict() {
+            return run.conclusion().verdict();
+        }
+    }
+
+    private Tried tryOn(JudgedRun known, List<TestCase> tests, Duration cpuLimit)
+            throws IOException, InterruptedException, BrokenPackageException {
+        JudgedRun run = run(known, tests, cpuLimit);
         if (run.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED) {
             Duration measured = cpuLimits.of(known.problem(), known.submission().language());
             if (measured.compareTo(cpuLimit) > 0) { // it wasn't measured before
-                run = run(known, smallFirst, measured);
+                run = run(known, tests, measured);
             }
         }
-        Optional<MeasuredComplexity> growth = new QuadraticTimeCheck(explainer)
-                .reject(run, known.problem().complexity().time());
-        if (run.conclusion().verdict() != Verdict.ACCEPTED) {
-            return new Asked(known, Optional.of(run), growth, Optional.empty());
+        ComplexityClass ours = known.problem().complexity().time();
+        return new Tried(run, new QuadraticTimeCheck(explainer).reject(run, ours));
+    }
+
+    /// Runs the large tests that a small failure kept from running. Otherwise, brute force that also forgets the empty
+    /// list would score better than brute force that handles it.
+    private Optional<Tried> hiddenSlowness(JudgedRun known, Tried first, Duration cpuLimit)
+            throws IOException, InterruptedException, BrokenPackageException {
+        TestCase failed = failed(first.run());
+        List<TestCase> large = first.run().cases().stream()
+                .filter(test -> test.isSized() && !test.followUp().equals(failed.followUp()))
+                .toList();
+        boolean mayBeSlow = known.problem().complexity().usual().isPresent();
+        if (first.verdict() == Verdict.TIME_LIMIT_EXCEEDED || mayBeSlow || large.isEmpty()) {
+            return Optional.empty();
         }
-        JudgedRun all = known.followedBy(run);
-        return new Asked(all, Optional.empty(), Optional.empty(), banEnforcer.followUp(all));
+        Tried second = tryOn(known, large, cpuLimit);
+        return second.verdict() == Verdict.TIME_LIMIT_EXCEEDED ? Optional.of(second) : Optional.empty();
     }
 
     private JudgedRun run(JudgedRun known, List<TestCase> tests, Duration cpuLimit)
@@ -142,7 +182,8 @@ record FollowUpQuestionFinder(
             boolean slow = asked.slow().isPresent();
             TestCase test = failed(run);
             String question = slow && hasUsual && !growsAsItShould(run, test) ? faster(problem) : test.followUp();
-            return Optional.of(new FollowUp(question, slow, run.conclusion().failure()));
+            boolean bruteForce = slow && isBruteForce(run, test, complexity);
+            return Optional.of(new FollowUp(question, slow, run.conclusion().failure(), bruteForce));
         }
         if (asked.ban().isPresent()) {
             return asked.ban();
@@ -150,6 +191,18 @@ record FollowUpQuestionFinder(
         return hasUsual && isSlowerThanOurs(asked.passed(), complexity)
                 ? Optional.of(new FollowUp(faster(problem), true, Optional.empty()))
                 : Optional.empty();
+    }
+
+    /// Whether code that timed out has a worse complexity than the usual solution, not just a larger constant factor.
+    private static boolean isBruteForce(JudgedRun run, TestCase slow, Optional<MeasuredComplexity> complexity) {
+        Complexity expected = run.problem().complexity();
+        Optional<ComplexityClass> measured = complexity
+                .flatMap(MeasuredComplexity::measured)
+                .filter(growth -> growth.compareTo(expected.time()) >= 0); // a better one can't explain a timeout
+        if (measured.isPresent()) {
+            return measured.get().compareTo(expected.acceptedTime()) > 0;
+        }
+        return expected.usual().isEmpty() && !growsAsItShould(run, slow);
     }
 
     /// The test that failed, or the first one if the code failed while loading.

@@ -150,6 +150,7 @@ final class FollowUpQuestionFinderTest {
 
         assertThat(followUp.question()).isEqualTo("Can you do it in O(n)?");
         assertThat(followUp.slow()).isTrue();
+        assertThat(followUp.bruteForce()).isFalse();
     }
 
     @Test

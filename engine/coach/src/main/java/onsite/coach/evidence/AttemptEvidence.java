@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param spent from opening to the last submission; empty if the attempt wasn't timed
 /// @param expected the expected time for its difficulty
 /// @param complexityRight whether the claimed complexity was right; empty if none was claimed
+/// @param bruteForce whether the code passed only because the known task's inputs are small
 public record AttemptEvidence(
         boolean accepted,
         int submissions,
@@ -19,7 +20,8 @@ public record AttemptEvidence(
         boolean editorialOpened,
         Optional<Duration> spent,
         Duration expected,
-        Optional<Boolean> complexityRight) {
+        Optional<Boolean> complexityRight,
+        boolean bruteForce) {
 
     public AttemptEvidence {
         if (submissions < 1 || hints < 0) {

@@ -12,7 +12,7 @@ import onsite.exercise.text.HumanFormat;
 /// | rating | when |
 /// |---|---|
 /// | Again | not solved, or solved with the editorial open, or with three hints or more |
-/// | Hard | solved with a hint, in over 1.5 times the expected time, after 3+ submissions, or with a wrong complexity |
+/// | Hard | a hint, over 1.5 times the expected time, 3+ submissions, a wrong complexity, or brute force |
 /// | Easy | solved at the first submission without hints in half the expected time, and the complexity not wrong |
 /// | Good | solved otherwise |
 public final class RatingRule {
@@ -69,6 +69,9 @@ public final class RatingRule {
         }
         if (evidence.complexityRight().filter(right -> !right).isPresent()) {
             reasons.add("you stated the wrong complexity");
+        }
+        if (evidence.bruteForce()) {
+            reasons.add("your code is too slow for larger inputs");
         }
         return reasons.isEmpty()
                 ? Optional.empty()

@@ -80,6 +80,11 @@ public record CodingEvidence(
             return followUp.filter(FollowUp::slow).isPresent();
         }
 
+        /// Whether it passed only because the known task's inputs are small.
+        boolean isBruteForce() {
+            return followUp.filter(FollowUp::bruteForce).isPresent();
+        }
+
         public boolean needsMoreSpaceThan(ComplexityClass stated) {
             return space.filter(least -> least.compareTo(stated) > 0).isPresent();
         }
@@ -119,7 +124,8 @@ public record CodingEvidence(
     public Optional<Attempt> best() {
         return attempts.stream()
                 .filter(Attempt::accepted)
-                .min(Comparator.comparingInt(this::cost)
+                .min(Comparator.comparing(Attempt::isBruteForce)
+                        .thenComparingInt(this::cost)
                         .thenComparing(each -> each.followUp().isPresent())
                         .thenComparing(Attempt::at));
     }

@@ -173,13 +173,14 @@ public final class CodingScore {
     private Mark complexity() {
         ComplexityClass expected = round.expected();
         boolean fast = growth.compareTo(expected) <= 0;
+        int ifSlow = best.isBruteForce() ? 0 : 2;
         if (fast && best.isSlow()) {
             String said = "It's too slow for larger inputs. Aim for " + cost(expected) + ".";
-            return new Mark("Complexity", 2, 4, best.at(), said, "It could be faster.", REPEATED);
+            return new Mark("Complexity", ifSlow, 4, best.at(), said, "It could be faster.", REPEATED);
         }
         return new Mark(
                 "Complexity",
-                fast ? 4 : growth == WITH_LOG.get(expected) || best.isSlow() ? 2 : 0,
+                fast ? 4 : growth == WITH_LOG.get(expected) || best.isSlow() ? ifSlow : 0,
                 4,
                 best.at(),
                 !fast

@@ -13,7 +13,14 @@ class RatingRuleTest {
 
     private static AttemptEvidence solved(int submissions, int hints, long minutes) {
         return new AttemptEvidence(
-                true, submissions, hints, false, Optional.of(Duration.ofMinutes(minutes)), MEDIUM, Optional.empty());
+                true,
+                submissions,
+                hints,
+                false,
+                Optional.of(Duration.ofMinutes(minutes)),
+                MEDIUM,
+                Optional.empty(),
+                false);
     }
 
     private static RatedAttempt rated(AttemptEvidence evidence) {
@@ -37,8 +44,8 @@ class RatingRuleTest {
 
     @Test
     void everyTroubleMakesItHardAndIsNamed() {
-        var troubled =
-                new AttemptEvidence(true, 5, 1, false, Optional.of(Duration.ofMinutes(80)), MEDIUM, Optional.of(false));
+        var troubled = new AttemptEvidence(
+                true, 5, 1, false, Optional.of(Duration.ofMinutes(80)), MEDIUM, Optional.of(false), false);
 
         RatedAttempt attempt = rated(troubled);
 
@@ -52,17 +59,26 @@ class RatingRuleTest {
     }
 
     @Test
+    void bruteForceIsHardHoweverQuick() {
+        var quick = new AttemptEvidence(
+                true, 1, 0, false, Optional.of(Duration.ofMinutes(5)), MEDIUM, Optional.empty(), true);
+
+        assertThat(rated(quick))
+                .isEqualTo(new RatedAttempt(Rating.HARD, "Hard: your code is too slow for larger inputs."));
+    }
+
+    @Test
     void aWrongComplexityIsHardHoweverQuick() {
-        var quick =
-                new AttemptEvidence(true, 1, 0, false, Optional.of(Duration.ofMinutes(5)), MEDIUM, Optional.of(false));
+        var quick = new AttemptEvidence(
+                true, 1, 0, false, Optional.of(Duration.ofMinutes(5)), MEDIUM, Optional.of(false), false);
 
         assertThat(rated(quick).rating()).isEqualTo(Rating.HARD);
     }
 
     @Test
     void unsolvedOrReadOffIsAgain() {
-        var unsolved = new AttemptEvidence(false, 4, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
-        var readOff = new AttemptEvidence(true, 1, 0, true, Optional.empty(), MEDIUM, Optional.of(true));
+        var unsolved = new AttemptEvidence(false, 4, 0, false, Optional.empty(), MEDIUM, Optional.of(true), false);
+        var readOff = new AttemptEvidence(true, 1, 0, true, Optional.empty(), MEDIUM, Optional.of(true), false);
 
         assertThat(rated(unsolved).rating()).isEqualTo(Rating.AGAIN);
         assertThat(rated(unsolved).reason()).isEqualTo("Again: you haven't solved it after 4 submissions.");
@@ -72,7 +88,7 @@ class RatingRuleTest {
 
     @Test
     void withoutAClockNothingIsEasy() {
-        var untimed = new AttemptEvidence(true, 1, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
+        var untimed = new AttemptEvidence(true, 1, 0, false, Optional.empty(), MEDIUM, Optional.of(true), false);
 
         assertThat(rated(untimed).rating()).isEqualTo(Rating.GOOD);
         assertThat(rated(untimed).reason()).isEqualTo("Good: you solved it without hints.");

@@ -88,6 +88,13 @@ class CodingScoreTest {
             return this;
         }
 
+        Interview passesByBruteForce(int at, Optional<ComplexityClass> measured) {
+            var followUp = Optional.of(new FollowUp("What if there are 200,000 values?", true, Optional.empty(), true));
+            Duration time = Duration.ofMinutes(at);
+            attempts.add(new Attempt(time, Verdict.ACCEPTED, 9, 9, measured, Optional.empty(), "", followUp));
+            return this;
+        }
+
         Scorecard ends(int at) {
             Duration used = Duration.ofMinutes(at);
             boolean early = Scorecard.isEarly(used, Duration.ofMinutes(45));
@@ -153,6 +160,17 @@ class CodingScoreTest {
                 planned().leavesOpen(15, "Can you do it in O(n)?", true).ends(20);
 
         is(score, 17, Grade.YES, "It's too slow for larger inputs. Aim for O(n).");
+    }
+
+    @Test
+    void acceptedBruteForceIsNoYesEvenIfEverythingElseIsPerfect() {
+        for (Optional<ComplexityClass> measured : List.of(Optional.of(QUADRATIC), Optional.<ComplexityClass>empty())) {
+            Scorecard score = medium().plans(3, "Compare every pair.", QUADRATIC)
+                    .passesByBruteForce(8, measured)
+                    .ends(20);
+
+            assertThat(score.vote()).contains(Grade.NO);
+        }
     }
 
     @Test

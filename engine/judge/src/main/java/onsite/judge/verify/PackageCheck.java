@@ -39,6 +39,7 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 /// Verifies a problem package by running everything in it.
 public final class PackageCheck {
     private static final int WRONG_ANSWERS_MIN = 4;
+    private static final long VISIBLY_SLOW_MICROS = 15_000;
 
     private final Judge judge;
     private final TestCaseCache tests;
@@ -166,7 +167,7 @@ public final class PackageCheck {
                 listener.step(problem.directory().relativize(submission.file()).toString());
                 verdict(problem, submission, Optional.ofNullable(judged.get(submission)), costs, faults)
                         .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
-                        .filter(_ -> !submission.expectsFollowUp())
+                        .filter(_ -> submission.solvesEverything())
                         .ifPresent(judgement -> accepted.put(submission, judgement));
             }
         }
@@ -317,7 +318,9 @@ public final class PackageCheck {
             faults.add(
                     "submissions/wrong_answer has %s files; it needs at least %s".formatted(wrong, WRONG_ANSWERS_MIN));
         }
-        if (!verdicts.contains(Verdict.TIME_LIMIT_EXCEEDED)) {
+        // In a small known task, slow code only gets a follow-up.
+        if (!verdicts.contains(Verdict.TIME_LIMIT_EXCEEDED)
+                && submissions.stream().noneMatch(ExampleSubmission::expectsFollowUp)) {
             faults.add("submissions/time_limit_exceeded is empty: show what is too slow");
         }
     }
@@ -344,13 +347,13 @@ public final class PackageCheck {
         if (judgement.verdict() == Verdict.ACCEPTED) {
             followUpFault(problem, packaged, judgement).ifPresent(fault -> faults.add(file + fault));
         }
-        if (judgement.verdict() == Verdict.ACCEPTED && !packaged.expectsFollowUp()) {
+        if (judgement.verdict() == Verdict.ACCEPTED && packaged.solvesEverything()) {
             costs.merge(
                     packaged.language(),
                     cost(problem, judgement),
                     (one, other) -> one.slowest().compareTo(other.slowest()) < 0 ? other : one);
         }
-        if (judgement.verdict() != packaged.expected()) {
+        if (judgement.verdict() != packaged.expected() && !isNarrowEscape(packaged, judgement)) {
             faults.add(file
                     + " earned "
                     + judgement.verdict().label()
@@ -360,6 +363,14 @@ public final class PackageCheck {
                     + judgement.failure().map(PackageCheck::cause).orElse(""));
         }
         return Optional.of(judgement);
+    }
+
+    /// Whether a program that should time out is visibly slow within the known task, and too slow beyond it. Which of
+    /// the two stops it depends on the computer.
+    private static boolean isNarrowEscape(ExampleSubmission packaged, Judgement judgement) {
+        return packaged.expected() == Verdict.TIME_LIMIT_EXCEEDED
+                && judgement.followUp().filter(Judgement.FollowUp::slow).isPresent()
+                && slowestMicros(judgement) >= VISIBLY_SLOW_MICROS;
     }
 
     private SlowestSolutionTime cost(Problem problem, Judgement judgement)
