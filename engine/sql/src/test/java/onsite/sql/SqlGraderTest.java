@@ -54,6 +54,14 @@ final class SqlGraderTest {
     }
 
     @Test
+    void everyLetterHasACaseAndTextSortsByCodePoint() throws Exception {
+        String query =
+                "SELECT concat_ws(' ', lower('É'), 'É' ILIKE 'é', 'B' < 'a', 'a' < 'B' COLLATE unicode) AS facts";
+
+        assertThat(story(judge.scratch(QUERY, "SELECT 1", query))).contains("é t t t");
+    }
+
+    @Test
     void mySqlsFunctionsWorkAndGetPostgresSpelling() throws Exception {
         assertThat(story(judge.submit(QUERY, submission(QUERY, "accepted/MySqlHabits"))))
                 .startsWith("AC")

@@ -98,7 +98,8 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
     private Path template(String sql) throws IOException {
         Path home = home();
         once(home, this::unpack, "bin", "lib");
-        Path folder = home.resolveSibling(home.getFileName() + "-" + Integer.toHexString((SETTINGS + sql).hashCode()));
+        Path folder = home.resolveSibling(
+                home.getFileName() + "-" + Integer.toHexString((CREATE + SETTINGS + sql).hashCode()));
         once(folder, made -> create(made, sql), "data/base/1", "data/global");
         return folder.resolve("data");
     }

@@ -2,7 +2,9 @@
 # Creates the template $2/data with the programs in $1, from $SETTINGS and $2/setup.sql.
 exec 2>&1
 set -e
-"$1/initdb" -D "$2/data" -U judge -E UTF8 --no-locale --no-sync --wal-segsize=1
+# The built-in locale knows the case of every letter, and sorts by code point on every platform.
+"$1/initdb" -D "$2/data" -U judge -E UTF8 --no-locale --locale-provider=builtin --builtin-locale=C.UTF-8 \
+    --no-sync --wal-segsize=1
 printf %s "$SETTINGS" >"$2/data/postgresql.conf"
 echo 'host all candidate 127.0.0.1/32 trust' >"$2/data/pg_hba.conf"
 read -r setup <"$2/setup.sql"
