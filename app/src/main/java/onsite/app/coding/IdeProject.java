@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ import onsite.exercise.Signature.Answer;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
 import onsite.workshop.cpp.CppSignatures;
+import onsite.workshop.language.Jars;
 import onsite.workshop.language.SignatureTypeCollector;
 import onsite.workshop.language.StarterCode;
 
@@ -67,8 +71,9 @@ final class IdeProject {
     SortedMap<String, String> files() {
         var files = new TreeMap<>(Map.of("examples/examples.json", examples()));
         sections.forEach((path, text) -> {
-            if (!path.startsWith(":") && !filled(text).isBlank()) {
-                files.put(filled(path), filled(text).strip() + "\n");
+            String content = path.startsWith(":") ? "" : filled(text).strip();
+            if (!content.isEmpty()) {
+                files.put(filled(path), content + "\n");
             }
         });
         return files;
@@ -81,6 +86,7 @@ final class IdeProject {
     private String value(String name) {
         return switch (name) {
             case "extension" -> language.extension();
+            case "lodash" -> lodash();
             case "nodes" ->
                 SignatureTypeCollector.linked(problem.signature()).stream()
                         .map(node -> filled(sections.getOrDefault(":" + node, "")))
@@ -100,6 +106,16 @@ final class IdeProject {
                         "\n        ");
             default -> resource(name).stripTrailing();
         };
+    }
+
+    private static String lodash() {
+        try {
+            SortedMap<String, byte[]> files = Jars.entriesBeside(
+                    "META-INF/maven/org.mvnpm/lodash/pom.properties", path -> path.endsWith("/lodash.min.js"));
+            return new String(files.firstEntry().getValue(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String methods(Function<Method, String> text, String separator) {

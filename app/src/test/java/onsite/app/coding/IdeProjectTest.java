@@ -74,6 +74,33 @@ class IdeProjectTest {
         assertThat(launch(folder)).contains("  expected  [", "  yours     [7,7]\n", "The order doesn't matter.");
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource(names = {"CPP", "JAVASCRIPT", "TYPESCRIPT"})
+    void theExamplesHaveTheJudgesLibraries(Language language) throws Exception {
+        assumeInstalled(language);
+        String cpp = """
+                struct Solution {
+                    vector<int> twoSum(vector<int>& nums, int target) {
+                        return {*views::iota(7).begin(), string("C++23").contains("23")};
+                    }
+                };
+                """;
+        String imports = language == Language.TYPESCRIPT
+                ? "import max from 'lodash/max';"
+                : "const max = require('lodash/max');";
+        String script = imports + """
+                const { Queue } = require("@datastructures-js/queue");
+                function twoSum(nums, target) {
+                  return [new Queue([_.sum([3, 4])]).front(), max(new Deque([0, 1]).toArray())];
+                }
+                """;
+        Path folder = start(TestContent.FEW, "two-sum", language);
+        Files.writeString(folder.resolve(language.fileName()), language == Language.CPP ? cpp : script);
+
+        assertThat(launch(folder)).contains("  yours     [7,1]");
+    }
+
     @Test
     void startKeepsTheFilesThatAreThere() throws IOException {
         Path mine = Files.writeString(

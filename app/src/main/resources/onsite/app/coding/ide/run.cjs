@@ -129,6 +129,14 @@ function run(input) {
   return shares ? "nodes of the input, not a copy" : encode(result, returned);
 }
 
+/** Like `require`, with the judge's libraries. @param {string} name @returns {any} */
+function library(name) {
+  if (/^@datastructures-js\/(priority-queue|queue|deque)$/.test(name)) return queues;
+  if (name === "lodash") return load("./lodash.cjs");
+  if (name.startsWith("lodash/")) return library("lodash")[name.slice("lodash/".length)];
+  return load(name);
+}
+
 const problem = parse(readFileSync(join(here, "examples.json"), "utf8"));
 const folder = join(here, "..");
 let filename = join(folder, process.argv[2] ?? "solution.js");
@@ -141,7 +149,8 @@ if (filename.endsWith(".ts")) {
 }
 const Node = JSON.stringify(problem.methods).includes("GraphNode") ? NODES.GraphNode : NODES.RandomNode;
 Object.assign(globalThis, NODES, { Node, _Node: Node });
-Object.assign(globalThis, load("./queues.cjs")(source), { require: load, module: { exports: {} }, exports: {} });
+const queues = load("./queues.cjs")(source);
+Object.assign(globalThis, queues, { _: library("lodash"), require: library, module: { exports: {} }, exports: {} });
 runInThisContext(readFileSync(filename, "utf8"), { filename });
 for (const [i, example] of problem.examples.entries()) {
   console.log(`Example ${i + 1}: ${text(example.input)}`);
