@@ -54,7 +54,7 @@ class DrillTest {
     @BeforeEach
     void start() {
         server = Server.start(surroundings(), 0);
-        api = new ApiClient(server.address());
+        api = new ApiClient(server);
     }
 
     @AfterEach

@@ -39,7 +39,7 @@ class QueriesTest {
                 Server server = Server.start(context, 0)) {
             Journal journal = store.journal();
             journal.inTransaction(() -> IntStream.range(0, EXERCISES).forEach(i -> practice(journal, "e" + i, then)));
-            var api = new ApiClient(server.address());
+            var api = new ApiClient(server);
             assertThat(api.get("/today").body()).contains("Elsewhere e");
 
             for (String page : List.of("/today", "/practice", "/problems", "/progress", "/review", "/plan")) {

@@ -60,7 +60,7 @@ final class TypedPlaces implements AutoCloseable {
         this.clock = clock;
         context = RecordedPractice.surroundings(home, clock, System.out);
         server = Server.start(context, 0);
-        api = new ApiClient(server.address());
+        api = new ApiClient(server);
         store = Store.open(context.home().database());
         api.form("/offers", fields("company=Acme&base=100K"));
         offer = "/offers/"
