@@ -35,8 +35,14 @@ public final class Tests implements TestSuite {
         suite.random("few sizes", 60, r -> belt(r, r.between(1, 8), 3));
         suite.random("more asteroids", 30, r -> belt(r, r.between(15, 60), 20));
         suite.random("many asteroids of two sizes", 30, r -> belt(r, r.between(20, 60), 2));
-        suite.scale("two fronts destroy each other", sizesUpTo(COUNT_MAX), (r, n) -> twoFronts(n));
-        suite.scale("the last one destroys all others", sizesUpTo(COUNT_MAX), Tests::lastOneWins);
+        suite.scale(
+                "two fronts destroy each other",
+                including(10_000, sizesUpTo(COUNT_MAX)),
+                (r, n) -> twoFronts(n));
+        suite.scale(
+                "the last one destroys all others",
+                including(10_000, sizesUpTo(COUNT_MAX)),
+                Tests::lastOneWins);
         suite.scale("both directions mixed", sizesUpTo(COUNT_MAX), (r, n) -> belt(r, n, SIZE_MAX));
         suite.extreme(
                 "many equal asteroids, and almost all survive", runs(-1, 66_000, 1, 66_000, -1));
@@ -55,15 +61,15 @@ public final class Tests implements TestSuite {
     private static Input twoFronts(int n) {
         int[] asteroids = new int[n];
         for (int i = 0; i < n / 2; i++) {
-            asteroids[i] = i + 1;
-            asteroids[n - 1 - i] = -i - 1;
+            asteroids[i] = i % 1_000 + 1;
+            asteroids[n - 1 - i] = -asteroids[i];
         }
         return input(asteroids);
     }
 
     private static Input lastOneWins(Rand r, int n) {
-        int[] asteroids = r.ints(n, 1, SIZE_MAX - 1);
-        asteroids[n - 1] = -SIZE_MAX;
+        int[] asteroids = r.ints(n, 1, 999);
+        asteroids[n - 1] = -1_000;
         return input(asteroids);
     }
 
@@ -80,5 +86,11 @@ public final class Tests implements TestSuite {
                 "there are 1 to 200,000 asteroids, not " + asteroids.length);
         requireAll(asteroids, -SIZE_MAX, SIZE_MAX, "asteroids");
         require(Arrays.stream(asteroids).allMatch(size -> size != 0), "no asteroid has size 0");
+    }
+
+    static void known(int[] asteroids) {
+        require(asteroids.length <= 10_000, "What if there are 200,000 asteroids?");
+        require(allBetween(asteroids, -1_000, 1_000), "What if the sizes go up to a billion?");
+        require(asteroids.length >= 2, "What if there's only one asteroid?");
     }
 }

@@ -54,10 +54,17 @@ public final class Tests implements TestSuite {
                 40,
                 r -> input(sparse(r, r.between(6, 9), 0.7, r.between(0, 30))));
         suite.scale(
-                "a chain to the left", sizesUpTo(50_000), (r, n) -> input(leftChain(n, d -> 0)));
+                "a chain to the left",
+                including(5_000, sizesUpTo(50_000)),
+                (r, n) -> input(leftChain(n, d -> 0)));
         suite.scale(
-                "a chain to the right", sizesUpTo(50_000), (r, n) -> input(rightChain(n, d -> 0)));
-        suite.scale("a full tree", sizesUpTo(50_000), (r, n) -> input(filledTree(n, i -> i % 9)));
+                "a chain to the right",
+                including(5_000, sizesUpTo(50_000)),
+                (r, n) -> input(rightChain(n, d -> 0)));
+        suite.scale(
+                "a full tree",
+                including(5_000, sizesUpTo(50_000)),
+                (r, n) -> input(filledTree(n, i -> i % 9)));
         suite.extreme("21 levels with the fewest nodes", sparse(Rand.seeded(3), 21, 1, -1));
         suite.extreme("the most nodes, all equal", filledTree(NODES_MAX, i -> 0));
     }
@@ -146,5 +153,9 @@ public final class Tests implements TestSuite {
                     value == null || Math.abs((long) value) <= VALUE_MAX,
                     "each val is between -10,000 and 10,000, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 5_000, "What if the tree has 100,000 nodes?");
     }
 }

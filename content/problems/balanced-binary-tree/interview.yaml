@@ -11,7 +11,7 @@ clarifications:
       - Do the values matter?
       - Are the values unique?
   - question: How deep can the tree get?
-    answer: In the worst case, it's a chain of 100,000 nodes.
+    answer: In the worst case, it's a chain of 5,000 nodes, or 100,000 in the follow-up.
     phrasings:
       - Can I use recursion?
       - How many levels are there?

@@ -41,6 +41,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int pairs, int depth) {
+        require(pairs <= 8, "What if there are 10 pairs?");
         require(pairs >= 1, "What if there are no pairs at all?");
     }
 }

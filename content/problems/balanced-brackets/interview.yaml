@@ -10,7 +10,7 @@ clarifications:
       - Is it exactly that depth or at most?
       - Are flatter strings valid?
   - question: Can the depth be larger than the number of pairs?
-    answer: Both are at most 10, and the depth may exceed the number of pairs. In that case, it doesn't restrict anything.
+    answer: There are at most 8 pairs, or 10 in the follow-up. The depth is at most 10. If it exceeds the number of pairs, it doesn't restrict anything.
     phrasings:
       - How large can the two numbers get?
       - Is depth always at most pairs?

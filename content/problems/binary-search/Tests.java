@@ -39,6 +39,8 @@ public final class Tests implements TestSuite {
         suite.random("huge values close together", 30, Tests::crowded);
         suite.random("one value far from all others", 30, Tests::outlier);
         suite.scale("one of the last", sizesUpTo(LENGTH_MAX), Tests::oneOfTheLast);
+        suite.scale("small values", doubling(625, 5), (r, n) -> any(r, n, 9_999));
+        suite.edge("the target is 9,999", ints(-9_999, 0, 9_999), 9_999);
     }
 
     private static Input any(Rand r, int n, int bound) {
@@ -79,5 +81,12 @@ public final class Tests implements TestSuite {
                             + " follows "
                             + nums[i - 1]);
         }
+    }
+
+    static void known(int[] nums, int target) {
+        require(nums.length <= 10_000, "What if there are 500,000 numbers?");
+        require(
+                allBetween(nums, -9_999, 9_999) && allBetween(ints(target), -9_999, 9_999),
+                "What if the values can be any 32-bit integer?");
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - May I call bisect or Arrays.binarySearch?
       - Should I implement it from scratch?
   - question: Can the target be outside the range of the array?
-    answer: The target can be any 32-bit integer, including one that's smaller or larger than every element.
+    answer: The target can be smaller or larger than every element. It's between -9,999 and 9,999, or any 32-bit integer in the follow-up.
     phrasings:
       - Is the target always between the first and the last element?
       - Can it be larger than all values?

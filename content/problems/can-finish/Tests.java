@@ -76,8 +76,8 @@ public final class Tests implements TestSuite {
         suite.random("batches with one more dependency", 20, r -> batch(r, r.between(2, 30), true));
         suite.random("a cycle in the middle of a long chain", 12, Tests::chainWithCycle);
         suite.random("very many dependencies, one may be reversed", 30, Tests::dense);
-        suite.scale("one long chain", sizesUpTo(75_000), Tests::chain);
-        suite.scale("ladder", sizesUpTo(75_000), Tests::ladder);
+        suite.scale("one long chain", including(6_000, sizesUpTo(75_000)), Tests::chain);
+        suite.scale("ladder", including(6_000, sizesUpTo(75_000)), Tests::ladder);
         suite.extreme(
                 "many jobs and one short cycle",
                 JOBS_MAX,
@@ -169,6 +169,8 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int jobs, int[][] dependencies) {
+        require(jobs <= 2_000, "What if there are 100,000 jobs?");
+        require(dependencies.length <= 5_000, "What if there are 200,000 dependencies?");
         require(
                 distinct(dependencies).length == dependencies.length,
                 "What if the same dependency is listed twice?");

@@ -20,7 +20,7 @@ clarifications:
       - Should I return the cycle?
       - Is true or false enough?
   - question: How many jobs and dependencies are there?
-    answer: There are up to 100,000 jobs and 200,000 dependencies, and all jobs may form a single chain.
+    answer: There are up to 2,000 jobs and 5,000 dependencies, or 100,000 and 200,000 in the follow-up. All jobs may form a single chain.
     phrasings:
       - How many nodes are there?
       - How large is the graph?

@@ -39,9 +39,9 @@ public final class Tests implements TestSuite {
         suite.edge("the count is just below a billion", ints(1, 2, 3, 4, 5, 6, 7, 8, 9, 10), 195);
         suite.scale(
                 "three sizes",
-                doubling(3 * AMOUNT_MAX / 16, 5),
+                including(15_000, doubling(3 * AMOUNT_MAX / 16, 5)),
                 (r, n) -> input(ints(5, 1, 3), n / 3));
-        suite.scale("ten sizes", doubling(12_000, 5), Tests::large);
+        suite.scale("ten sizes", including(7_700, doubling(12_000, 5)), Tests::large);
         suite.extreme("the largest amount is the only size", ints(AMOUNT_MAX), AMOUNT_MAX);
         suite.extreme("the largest amount that two sizes can't make", ints(383, 389), 148_215);
         suite.extreme(
@@ -84,5 +84,7 @@ public final class Tests implements TestSuite {
         require(
                 ways[amount] <= 1e9,
                 "What if the count is so large that you need it modulo 1,000,000,007?");
+        require(amount <= 5_000, "What if the amount is 150,000?");
+        require(allBetween(coins, 1, 5_000), "What if a coin is worth more than 5,000?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How large can the amount get?
-    answer: The amount is between 0 and 150,000, and there are 1 to 10 coins.
+    answer: The amount is between 0 and 5,000, or up to 150,000 in the follow-up. There are 1 to 10 coins.
     phrasings:
       - Can the amount be zero?
       - How many coins are there?

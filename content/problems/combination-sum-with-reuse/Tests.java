@@ -54,6 +54,10 @@ public final class Tests implements TestSuite {
                 "all candidates up to 30",
                 new int[] {15, 19, 23, 27, 31, 35},
                 (r, n) -> input(r.distinctInts(CANDIDATES_MAX, 1, CANDIDATES_MAX), n));
+        suite.scale(
+                "thirty large candidates",
+                ints(25, 30, 35, 40),
+                (r, n) -> input(r.distinctInts(CANDIDATES_MAX, 11, 40), n));
     }
 
     private static Input menu(Rand r, int n, int candidateMax, int targetMax) {
@@ -115,5 +119,22 @@ public final class Tests implements TestSuite {
         require(
                 target <= 40 && Arrays.stream(candidates).allMatch(value -> value <= 40),
                 "What if the candidates and the target go up to 1,000?");
+        require(
+                Arrays.stream(candidates).noneMatch(value -> value == 1),
+                "What if 1 is a candidate?");
+        require(
+                combinations(candidates, target) < 150,
+                "What if the result has thousands of combinations?");
+    }
+
+    private static int combinations(int[] candidates, int target) {
+        int[] ways = new int[target + 1];
+        ways[0] = 1;
+        for (int candidate : candidates) {
+            for (int sum = candidate; sum <= target; sum++) {
+                ways[sum] += ways[sum - candidate];
+            }
+        }
+        return ways[target];
     }
 }

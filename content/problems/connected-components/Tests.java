@@ -3,6 +3,8 @@ import static onsite.tests.Values.*;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -70,8 +72,8 @@ public final class Tests implements TestSuite {
         suite.random("many links", 20, r -> shop(r, r.between(3, 8), 12));
         suite.random("larger shops", 20, r -> shop(r, r.between(15, 40), 40));
         suite.random("groups of equal size are joined in pairs", 30, Tests::pairwise);
-        suite.scale("one shared device", sizesUpTo(300_000), Tests::star);
-        suite.scale("one long chain", sizesUpTo(300_000), Tests::chain);
+        suite.scale("one shared device", including(4_000, sizesUpTo(300_000)), Tests::star);
+        suite.scale("one long chain", including(4_000, sizesUpTo(300_000)), Tests::chain);
         suite.extreme(
                 "links that collide in a key for fewer accounts",
                 ACCOUNTS_MAX,
@@ -85,6 +87,7 @@ public final class Tests implements TestSuite {
                 "the same link 65,536 times",
                 3,
                 Collections.nCopies(65_536, ints(2, 1)).toArray(int[][]::new));
+        suite.random("distinct pairs", 60, r -> input(12, simple(r.edges(12, r.between(1, 16)))));
     }
 
     private static Input shop(Rand r, int accounts, int linksMax) {
@@ -123,7 +126,7 @@ public final class Tests implements TestSuite {
         for (int i = links.length; i < more.length; i++) {
             more[i] = r.ints(2, accounts / 3, accounts / 2);
         }
-        return input(accounts, more);
+        return input(accounts, simple(more));
     }
 
     /// Joins groups of 1, 2, 4, … accounts, which makes deep trees even with union by size.
@@ -152,5 +155,24 @@ public final class Tests implements TestSuite {
                     "each link is a pair of accounts, not " + Arrays.toString(link));
             requireAll(link, 0, accounts - 1, "links");
         }
+    }
+
+    static void known(int accounts, int[][] links) {
+        require(accounts <= 2_000, "What if there are 200,000 accounts?");
+        require(links.length <= 5_000, "What if there are 200,000 links?");
+        require(links.length > 0, "What if there are no links?");
+        require(
+                simple(links).length == links.length,
+                "What if a pair is listed twice, or links an account to itself?");
+    }
+
+    /// Leaves out repeated pairs, and links from an account to itself.
+    private static int[][] simple(int[][] links) {
+        var seen = new HashSet<List<Integer>>();
+        return Arrays.stream(links)
+                .filter(link -> link[0] != link[1])
+                .filter(link ->
+                        seen.add(List.of(Math.min(link[0], link[1]), Math.max(link[0], link[1]))))
+                .toArray(int[][]::new);
     }
 }

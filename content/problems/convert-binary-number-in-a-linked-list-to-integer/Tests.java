@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
                 "many leading zeros",
                 doubling(NODES_MAX / 16, 5),
                 (r, n) -> number(r, DIGITS_MAX, n - DIGITS_MAX));
+        suite.scale("only ones", ints(4, 8, 15, 30), (r, n) -> input(list(ones(n))));
     }
 
     private static int[] ones(int digits) {
@@ -70,5 +71,11 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < digits.length - DIGITS_MAX; i++) {
             require(digits[i] == 0, "the number is at most 2,147,483,647");
         }
+    }
+
+    static void known(ListValue head) {
+        require(
+                head.values().length <= 30,
+                "What if the list has up to 1,000 nodes, and the number still fits into an int?");
     }
 }

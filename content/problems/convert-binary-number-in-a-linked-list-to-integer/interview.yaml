@@ -1,6 +1,6 @@
 clarifications:
   - question: Can there be more than 32 digits?
-    answer: There can be up to 1,000 digits, but the number always fits into a signed 32-bit integer. All the others are leading zeros.
+    answer: There are up to 30 digits. The follow-up has up to 1,000, but most are leading zeros, so the number always fits into a signed 32-bit integer.
     phrasings:
       - How long can the list be?
       - Does the result fit into an int?

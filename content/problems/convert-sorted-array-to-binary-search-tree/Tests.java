@@ -37,8 +37,8 @@ public final class Tests implements TestSuite {
                 r -> input(IntStream.range(r.between(-2, 2), 1 << r.between(5, 8)).toArray()));
         suite.scale(
                 "many numbers",
-                sizesUpTo(100_000),
-                (r, n) -> input(r.sortedDistinctInts(n, -NUMBER_MAX, NUMBER_MAX)));
+                including(10_000, sizesUpTo(100_000)),
+                (r, n) -> input(r.sortedDistinctInts(n, -n, n)));
     }
 
     static void valid(int[] nums) {
@@ -53,6 +53,11 @@ public final class Tests implements TestSuite {
                             + " comes after "
                             + nums[i - 1]);
         }
+    }
+
+    static void known(int[] nums) {
+        require(nums.length <= 10_000, "What if there are 100,000 numbers?");
+        require(allBetween(nums, -10_000, 10_000), "What if the values go up to a billion?");
     }
 
     static void check(int[] nums, TreeValue expected, TreeValue actual) {

@@ -72,8 +72,12 @@ public final class Tests implements TestSuite {
         suite.random("more users", 20, r -> calls(r, r.between(50, 150), 8));
         suite.random("a user follows more than ten others", 40, Tests::manyFollowees);
         suite.random("user IDs that look alike", 20, Tests::similarIds);
-        suite.scale("two users post a lot", sizesUpTo(100_000), Tests::busyUsers);
-        suite.scale("strangers post a lot", sizesUpTo(100_000), Tests::busyStrangers);
+        suite.scale(
+                "two users post a lot", including(20_000, sizesUpTo(100_000)), Tests::busyUsers);
+        suite.scale(
+                "strangers post a lot",
+                including(20_000, sizesUpTo(100_000)),
+                Tests::busyStrangers);
         suite.extreme("a user follows as many as allowed", mostFollowees());
     }
 
@@ -124,7 +128,7 @@ public final class Tests implements TestSuite {
 
     /// User 1 follows someone who posted a single tweet, long ago.
     private static Input busyStrangers(Rand r, int n) {
-        var network = constructed().call("follow", 1, 2).call("postTweet", 2, CALLS_MAX);
+        var network = constructed().call("follow", 1, 2).call("postTweet", 2, n / 2);
         int former = Math.min(n / 40, 498);
         for (int user = 3; user < 3 + former; user++) {
             network.call("follow", 1, user).call("unfollow", 1, user);
@@ -158,7 +162,7 @@ public final class Tests implements TestSuite {
     private static Input manyFollowees(Rand r) {
         int followees = r.pick(10, 11, 12, 20, 40, 70);
         var network = crowd(followees);
-        for (int tweet : r.distinctInts(60, 100, ID_MAX)) {
+        for (int tweet : r.distinctInts(60, 100, 10_000)) {
             int other = r.between(2, followees + 1);
             switch (r.between(0, 9)) {
                 case 0, 1, 2, 3 -> network.call("postTweet", other, tweet);
@@ -225,6 +229,12 @@ public final class Tests implements TestSuite {
     }
 
     static void known(Calls network) {
+        require(network.calls().size() <= 30_000, "What if there are 100,000 calls?");
+        require(
+                network.calls().stream()
+                        .filter(call -> call.method().equals("postTweet"))
+                        .allMatch(call -> call.intAt(1) <= 10_000),
+                "What if tweet IDs go up to a million?");
         for (Calls.Call call : network.calls()) {
             int users = call.method().equals("postTweet") ? 1 : call.arguments().size();
             for (int i = 0; i < users; i++) {

@@ -52,9 +52,17 @@ public final class Tests implements TestSuite {
                                 r.between(4, 10),
                                 r.between(4, 10)));
         suite.scale(
-                "a chain to the left", sizesUpTo(50_000), (r, n) -> input(leftChain(n, d -> 1)));
-        suite.scale("two long sides", sizesUpTo(50_000), (r, n) -> input(twoSides(n)));
-        suite.scale("a full tree", sizesUpTo(50_000), (r, n) -> input(filledTree(n, i -> i % 9)));
+                "a chain to the left",
+                including(10_000, sizesUpTo(50_000)),
+                (r, n) -> input(leftChain(n, d -> 1)));
+        suite.scale(
+                "two long sides",
+                including(10_000, sizesUpTo(50_000)),
+                (r, n) -> input(twoSides(n)));
+        suite.scale(
+                "a full tree",
+                including(10_000, sizesUpTo(50_000)),
+                (r, n) -> input(filledTree(n, i -> i % 9)));
     }
 
     /// The root with a chain to the left and a chain to the right.
@@ -108,5 +116,9 @@ public final class Tests implements TestSuite {
                     value == null || Math.abs((long) value) <= VALUE_MAX,
                     "each val is between -100 and 100, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 10_000, "What if the tree has 100,000 nodes?");
     }
 }

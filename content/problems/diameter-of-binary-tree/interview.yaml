@@ -18,7 +18,7 @@ clarifications:
       - Is it a binary search tree?
       - Can I use the values as keys?
   - question: How deep can the tree get?
-    answer: In the worst case, it's a chain of 100,000 servers.
+    answer: In the worst case, it's a chain of 10,000 servers, or 100,000 in the follow-up.
     phrasings:
       - Is the tree balanced?
       - Can I use recursion?

@@ -59,7 +59,7 @@ public final class Tests implements TestSuite {
                 "long strings of any characters",
                 15,
                 r -> input((Object) r.words(3, 60, 200, String.join("", characters(0, 255)))));
-        suite.scale("many short strings", sizesUpTo(CHARACTERS_MAX), Tests::lines);
+        suite.scale("many short strings", including(600, sizesUpTo(CHARACTERS_MAX)), Tests::lines);
     }
 
     /// A string for each character.
@@ -115,6 +115,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(List<String> strs) {
+        require(strs.size() <= 200, "What if there are 200,000 strings?");
         require(!strs.isEmpty(), "What if the array is empty?");
         require(
                 strs.stream().allMatch(each -> each.length() <= 200),

@@ -48,11 +48,11 @@ public final class Tests implements TestSuite {
         suite.random("the median drifts far and returns", 20, Tests::drifting);
         suite.scale(
                 "random numbers",
-                sizesUpTo(CALLS_MAX / 2),
+                including(50_000, sizesUpTo(CALLS_MAX / 2)),
                 (r, n) -> input(medians(r.ints(n / 2, -100_000, 100_000))));
         suite.scale(
                 "ascending numbers",
-                sizesUpTo(CALLS_MAX / 2),
+                including(50_000, sizesUpTo(CALLS_MAX / 2)),
                 (r, n) -> input(medians(r.sortedInts(n / 2, -100_000, 100_000))));
     }
 
@@ -118,6 +118,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(Calls finder) {
+        require(finder.calls().size() <= 50_000, "What if there are 200,000 calls?");
         for (Calls.Call call : finder.calls()) {
             require(
                     call.arguments().isEmpty() || Math.abs(call.intAt(0)) <= 100_000,

@@ -33,8 +33,14 @@ public final class Tests implements TestSuite {
         suite.random(
                 "one card is changed", 50, r -> runs(r, r.between(1, 5), r.between(2, 4), 6, true));
         suite.random("two cards change, the sum stays", 60, Tests::sameSum);
-        suite.scale("short runs", sizesUpTo(100_000), (r, n) -> runs(r, n / 2, 2, 900_000, false));
-        suite.scale("two long runs", sizesUpTo(100_000), (r, n) -> runs(r, 2, n / 2, n / 4, false));
+        suite.scale(
+                "short runs",
+                including(10_000, sizesUpTo(100_000)),
+                (r, n) -> runs(r, n / 2, 2, 900_000, false));
+        suite.scale(
+                "two long runs",
+                including(10_000, sizesUpTo(100_000)),
+                (r, n) -> runs(r, 2, n / 2, n / 4, false));
     }
 
     private static Input runs(Rand r, int count, int size, int firstMax, boolean changed) {
@@ -69,5 +75,9 @@ public final class Tests implements TestSuite {
         require(
                 groupSize >= 1 && groupSize <= hand.length,
                 "groupSize is between 1 and the number of cards");
+    }
+
+    static void known(int[] hand, int groupSize) {
+        require(hand.length <= 10_000, "What if there are 100,000 cards?");
     }
 }

@@ -37,8 +37,14 @@ public final class Tests implements TestSuite {
         suite.random("longer streams", 30, r -> any(r, r.between(10, 40), 30, 1_000));
         suite.random("large values", 15, r -> any(r, r.between(5, 20), 15, GREATEST));
         suite.random("many equal values", 30, r -> any(r, r.between(10, 40), 40, 2));
-        suite.scale("values in any order", sizesUpTo(2 * COUNT_MAX), Tests::anyOrder);
-        suite.scale("the values never fall", sizesUpTo(2 * COUNT_MAX), Tests::rising);
+        suite.scale(
+                "values in any order",
+                including(20_000, sizesUpTo(2 * COUNT_MAX)),
+                Tests::anyOrder);
+        suite.scale(
+                "the values never fall",
+                including(20_000, sizesUpTo(2 * COUNT_MAX)),
+                Tests::rising);
         suite.extreme(
                 "100,000 equal values, and k is one more",
                 stream(COUNT_MAX + 1, new int[COUNT_MAX], -10_000, -1, 10_000, 0, 1));
@@ -90,5 +96,7 @@ public final class Tests implements TestSuite {
                 IntStream.concat(Arrays.stream(nums), added)
                         .allMatch(value -> value >= -10_000 && value <= 10_000),
                 "What if the values can be any 32-bit integer?");
+        require(stream.calls().size() <= 10_000, "What if there are 100,000 calls?");
+        require(nums.length <= 10_000, "What if you start with 100,000 values?");
     }
 }

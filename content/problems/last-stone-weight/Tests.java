@@ -39,11 +39,11 @@ public final class Tests implements TestSuite {
                 "stones of almost 1,000", 15, r -> input(r.ints(r.between(7, 41), 990, 1_000)));
         suite.scale(
                 "stones of any weight",
-                sizesUpTo(STONES_MAX),
+                including(30, sizesUpTo(STONES_MAX)),
                 (r, n) -> input(r.ints(n, 1, 1_000)));
         suite.scale(
                 "stones of similar weight",
-                sizesUpTo(STONES_MAX),
+                including(30, sizesUpTo(STONES_MAX)),
                 (r, n) -> input(r.ints(n, 500, 1_000)));
         suite.extreme("65,536 equal stones and a heavy one", oneHeavy(65_536, 7));
     }
@@ -63,6 +63,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] stones) {
+        require(stones.length <= 30, "What if there are 200,000 stones?");
         require(
                 Arrays.stream(stones).allMatch(weight -> weight <= 1_000),
                 "What if a stone can weigh a billion?");

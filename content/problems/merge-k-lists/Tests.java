@@ -49,9 +49,12 @@ public final class Tests implements TestSuite {
         suite.random("many lists with equal values", 20, r -> logs(r, r.between(13, 70), 120, 3));
         suite.scale(
                 "lists of two nodes on average",
-                sizesUpTo(37_500),
+                including(10_000, sizesUpTo(37_500)),
                 (r, n) -> logs(r, n / 2, n, KNOWN_MAX));
-        suite.scale("nine lists", sizesUpTo(37_500), (r, n) -> logs(r, 9, n, KNOWN_MAX));
+        suite.scale(
+                "nine lists",
+                including(4_200, sizesUpTo(37_500)),
+                (r, n) -> logs(r, 9, n, KNOWN_MAX));
         suite.extreme("very many equal lists", equalLists(0, 0));
         suite.extreme("very many equal lists, then a smaller value", equalLists(7, 1));
     }
@@ -103,6 +106,14 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue[] lists) {
+        require(
+                lists.length <= 10_000
+                        && Arrays.stream(lists).mapToInt(list -> list.values().length).sum()
+                                <= 10_000,
+                "What if there are 150,000 lists or nodes?");
+        require(
+                Arrays.stream(lists).allMatch(list -> list.values().length <= 500),
+                "What if a single list has thousands of nodes?");
         for (ListValue list : lists) {
             require(
                     Arrays.stream(list.values()).allMatch(value -> value >= 0),

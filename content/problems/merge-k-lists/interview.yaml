@@ -15,7 +15,7 @@ clarifications:
       - Can I modify the lists?
       - Do the inputs have to stay intact?
   - question: Are there a few long lists or many short ones?
-    answer: Be prepared for both. There may be one list with 150,000 nodes or 150,000 lists with one node each.
+    answer: Be prepared for both. There may be 20 lists with 500 nodes each, or 10,000 lists with one node each. The follow-up has 150,000 nodes.
     phrasings:
       - How many lists are there?
       - How long are the lists?

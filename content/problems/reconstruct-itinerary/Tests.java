@@ -41,7 +41,7 @@ public final class Tests implements TestSuite {
                                 strings("JFK", "KFJ", "AAZ", "ABA", "AZA", "BAA")));
         suite.scale(
                 "a large dead end",
-                sizesUpTo(20_000),
+                including(300, sizesUpTo(20_000)),
                 (r, n) ->
                         walk(r, "JFK ZRH JFK AMS", n - 3, r.words(n / 20 + 5, 3, 3, "ABCDEFGHI")));
     }
@@ -99,5 +99,9 @@ public final class Tests implements TestSuite {
         require(
                 flights.isEmpty() && Collections.min(surplus.values()) >= 0,
                 "there's a trip from JFK that uses every ticket");
+    }
+
+    static void known(List<List<String>> tickets) {
+        require(tickets.size() <= 300, "What if there are 20,000 tickets?");
     }
 }

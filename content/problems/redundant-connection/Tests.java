@@ -43,9 +43,15 @@ public final class Tests implements TestSuite {
         suite.random("ends in any order", 15, r -> network(r, r.between(2, 7)));
         suite.random(
                 "a long cycle with branches", 40, r -> ordered(branches(r, r.between(12, 40))));
-        suite.scale("star, center first", sizesUpTo(50_000), (r, n) -> ordered(star(r, n, true)));
-        suite.scale("star, center last", sizesUpTo(50_000), (r, n) -> ordered(star(r, n, false)));
-        suite.scale("ring", sizesUpTo(50_000), (r, n) -> ordered(ring(r, n)));
+        suite.scale(
+                "star, center first",
+                including(1_000, sizesUpTo(50_000)),
+                (r, n) -> ordered(star(r, n, true)));
+        suite.scale(
+                "star, center last",
+                including(1_000, sizesUpTo(50_000)),
+                (r, n) -> ordered(star(r, n, false)));
+        suite.scale("ring", including(1_000, sizesUpTo(50_000)), (r, n) -> ordered(ring(r, n)));
         suite.extreme("cables that read alike without a separator", starWith(120, 11, 12));
         suite.extreme("more than 65,536 switches", starWith(66_000, 65_998, 65_999));
     }
@@ -152,6 +158,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[][] edges) {
+        require(edges.length <= 1_000, "What if there are 200,000 cables?");
         var pairs = new HashSet<String>();
         for (int[] edge : edges) {
             String pair = Math.min(edge[0], edge[1]) + "-" + Math.max(edge[0], edge[1]);

@@ -68,15 +68,15 @@ public final class Tests implements TestSuite {
         suite.random("two values are exchanged", 30, Tests::withExchange);
         suite.scale(
                 "equal chains to the left",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> twice(leftChain(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "equal chains to the right",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> twice(rightChain(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "equal full trees",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> twice(filledTree(n, i -> r.between(-99, 99))));
         suite.extreme(
                 "a Thue-Morse chain and its opposite",
@@ -148,5 +148,9 @@ public final class Tests implements TestSuite {
                         "each val is between -10,000 and 10,000, not " + value);
             }
         }
+    }
+
+    static void known(TreeValue p, TreeValue q) {
+        require(p.size() <= 100 && q.size() <= 100, "What if each tree has 100,000 nodes?");
     }
 }

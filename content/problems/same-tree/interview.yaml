@@ -11,7 +11,7 @@ clarifications:
       - Are the values unique?
       - Can there be duplicate values?
   - question: How deep can the trees get?
-    answer: In the worst case, each one is a chain of 100,000 nodes.
+    answer: In the worst case, each one is a chain of 100 nodes, or 100,000 in the follow-up.
     phrasings:
       - Are the trees balanced?
       - Can I use recursion?

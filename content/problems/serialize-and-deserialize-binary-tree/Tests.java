@@ -32,7 +32,10 @@ public final class Tests implements TestSuite {
         suite.random("small trees", 30, r -> nodes(r, r.between(0, 9), 3));
         suite.random("larger trees", 15, r -> nodes(r, r.between(15, 60), VALUE_MAX));
         suite.random("many nodes with one value", 20, r -> nodes(r, r.between(15, 60), 0));
-        suite.scale("random trees", sizesUpTo(NODES_MAX), (r, n) -> nodes(r, n, VALUE_MAX));
+        suite.scale(
+                "random trees",
+                including(10_000, sizesUpTo(NODES_MAX)),
+                (r, n) -> nodes(r, n, VALUE_MAX));
         suite.extreme("every value once", filledTree(2 * VALUE_MAX + 1, i -> i - VALUE_MAX));
         suite.extreme("100,000 zeros on full levels", filledTree(NODES_MAX, i -> 0));
     }
@@ -46,6 +49,10 @@ public final class Tests implements TestSuite {
         require(values.length <= NODES_MAX, "the tree has 0 to 100,000 nodes");
         requireAll(values, -VALUE_MAX, VALUE_MAX, "root");
         require(levels(root) <= LEVELS_MAX, "the tree has at most 1,000 levels");
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 10_000, "What if the tree has 100,000 nodes?");
     }
 
     private static int levels(TreeValue root) {

@@ -10,7 +10,7 @@ clarifications:
       - Do nodes know their parents?
       - Which fields does a node have?
   - question: How large can the tree get?
-    answer: It has up to 100,000 nodes, so both functions should take linear time.
+    answer: It has up to 10,000 nodes, or 100,000 in the follow-up, so both functions should take linear time.
     phrasings:
       - Is O(n²) fast enough?
       - How many nodes are there?

@@ -22,10 +22,13 @@ public final class Tests implements TestSuite {
         suite.edge("the last value is a 0", ints(1, 0));
         suite.random("short arrays", 60, r -> input(r.ints(r.between(1, 8), 0, 2)));
         suite.random("longer arrays", 20, r -> input(r.ints(r.between(20, 300), 0, 2)));
-        suite.scale("random colors", sizesUpTo(200_000), (r, n) -> input(r.ints(n, 0, 2)));
+        suite.scale(
+                "random colors",
+                including(300, sizesUpTo(200_000)),
+                (r, n) -> input(r.ints(n, 0, 2)));
         suite.scale(
                 "descending colors",
-                sizesUpTo(100_000),
+                including(300, sizesUpTo(100_000)),
                 (r, n) -> input(IntStream.range(0, n).map(i -> 2 - 3 * i / n).toArray()));
         suite.extreme("140,000 1s between a 2 and a 0", framed(140_002, 2, 1, 0));
     }
@@ -44,5 +47,9 @@ public final class Tests implements TestSuite {
                 nums.length >= 1 && nums.length <= 200_000,
                 "nums has 1 to 200,000 numbers, not " + nums.length);
         requireAll(nums, 0, 2, "nums");
+    }
+
+    static void known(int[] nums) {
+        require(nums.length <= 300, "What if there are 200,000 values?");
     }
 }

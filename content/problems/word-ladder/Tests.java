@@ -37,7 +37,10 @@ public final class Tests implements TestSuite {
                 r -> words(r, r.between(3, 4), r.pick("ab", "abz"), r.between(8, 25)));
         suite.random("many words", 30, r -> words(r, 5, "abc", r.between(50, 90)));
         suite.random("a winding ladder with shortcuts", 30, r -> walk(r, r.between(20, 60), "ab"));
-        suite.scale("the end is beyond all other words", sizesUpTo(30_000), Tests::dense);
+        suite.scale(
+                "the end is beyond all other words",
+                including(5_000, sizesUpTo(30_000)),
+                Tests::dense);
         suite.extreme(
                 "a ladder of hundreds of words",
                 walk(Rand.seeded(1), 600, "abcdefghijklmnopqrstuvwxyz"));
@@ -100,5 +103,9 @@ public final class Tests implements TestSuite {
         require(
                 word.test(endWord) && wordList.stream().allMatch(word),
                 "all words have the same number of lowercase letters");
+    }
+
+    static void known(String beginWord, String endWord, List<String> wordList) {
+        require(wordList.size() <= 5_000, "What if there are 30,000 words?");
     }
 }
