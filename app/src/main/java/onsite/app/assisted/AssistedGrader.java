@@ -88,6 +88,6 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
                         .toList(),
                 run.messages(),
                 new Judgement.Timings(Duration.ZERO, took, took),
-                workshop.get().sandbox());
+                workshop.get().sandbox(submission.language()));
     }
 }

@@ -1,23 +1,34 @@
 package onsite.app.setup;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import onsite.app.command.CommandContext;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
+import onsite.exercise.Language;
+import onsite.workshop.Checkup;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
+import onsite.workshop.selftest.Capability;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")
 public record DoctorCommand(CommandContext context) implements Runnable {
     private static final int LABEL = 11;
+    private static final String INDENT = " ".repeat(LABEL);
 
     @Override
     public void run() {
         try (SharedProgramRunner shared = context.programRunner()) {
             JudgeEnvironment environment = shared.environment();
             line("sandbox", environment.sandbox());
-            environment.toolchains().forEach(this::toolchain);
+            context.out().flush();
+            try (var checkup = shared.checkup()) {
+                for (Language language : Language.values()) {
+                    print(checkup.await(language));
+                }
+            }
             line("home", context.home().directory().toString());
             line("content", context.content().toString());
             line("runs on", "JDK " + Runtime.version() + ", " + System.getProperty("java.home"));
@@ -35,18 +46,31 @@ public record DoctorCommand(CommandContext context) implements Runnable {
         }
     }
 
-    private void toolchain(Toolchain report) {
-        String id = report.language().id();
-        if (report.version().isPresent()) {
-            String home = report.home().map(path -> ", " + path).orElse("");
-            line(id, report.version().get() + home);
-            report.remarks().forEach(remark -> paragraph(" ".repeat(LABEL), remark));
+    private void print(Checkup.Result result) {
+        Toolchain toolchain = result.toolchain();
+        String id = toolchain.language().id();
+        var paint = context.terminal().paint();
+        if (toolchain.isPresent()) {
+            line(
+                    id,
+                    toolchain.version().orElseThrow()
+                            + toolchain.home().map(path -> ", " + path).orElse(""));
         } else {
-            var terminal = context.terminal();
-            terminal.out()
-                    .println(TextLayout.padded(id, LABEL) + terminal.paint().bad("missing"));
-            paragraph(" ".repeat(LABEL), report.advice());
+            line(id, paint.bad("missing"));
+            paragraph(INDENT, toolchain.advice());
         }
+        if (!result.passed().isEmpty()) {
+            line("", "self-test passed: " + labels(result.passed()));
+        }
+        if (!result.failed().isEmpty()) {
+            line("", paint.bad("self-test failed: " + labels(result.failed())));
+        }
+        result.remarks().forEach(remark -> paragraph(INDENT, remark));
+        context.out().flush();
+    }
+
+    private static String labels(List<Capability> capabilities) {
+        return capabilities.stream().map(Capability::label).collect(Collectors.joining(", "));
     }
 
     private void line(String label, String value) {

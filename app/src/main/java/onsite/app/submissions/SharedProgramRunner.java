@@ -18,6 +18,7 @@ import onsite.app.web.HttpErrors;
 import onsite.app.web.SandboxStatus;
 import onsite.exercise.Language;
 import onsite.judge.Judge;
+import onsite.workshop.Checkup;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.language.Toolchain;
@@ -170,6 +171,11 @@ public final class SharedProgramRunner implements AutoCloseable {
 
     public JudgeEnvironment environment() {
         return opened().programRunner().environment();
+    }
+
+    /// Starts every self-test. That runs only Onsite's own programs, so it needs no waiver.
+    public Checkup checkup() {
+        return new Checkup(opened().programRunner());
     }
 
     public Toolchain toolchain(Language language) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import onsite.exercise.Language;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
@@ -18,8 +17,8 @@ class SetupViewTest {
 
     @Test
     void theHeadlineNamesTheMostSeriousProblem() {
-        var found = new Toolchain(Language.GO, Optional.of("1.26"), Optional.of(Path.of("go")), "", List.of());
-        var missing = new Toolchain(Language.GO, Optional.empty(), Optional.empty(), "Install Go.", List.of());
+        var found = Toolchain.found(Language.GO, "1.26", Path.of("go"));
+        var missing = Toolchain.missing(Language.GO, "Install Go.");
 
         assertThat(with(found).headline(true)).isEqualTo("Ready to run your code.");
         assertThat(with(missing).headline(true)).isEqualTo("Onsite can't run Go yet.");

@@ -189,7 +189,8 @@ public final class KataJudge {
                 submission.environment(),
                 submission.overheadBytes(),
                 submission.threads(),
-                submission.folder());
+                submission.folder(),
+                submission.sandbox());
         String programs = kata.programs().stream().map(KataJudge::line).collect(Collectors.joining());
         var launch = new LaunchSpec(explorer, allowance(MEMORY_BYTES, times));
         return slot.runner().run(launch, in -> in.write(programs.getBytes(StandardCharsets.UTF_8)));

@@ -87,7 +87,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
 
     Judgement grade(Submission submission, List<Seeded> scenarios, Evidence evidence, JudgingListener progress)
             throws InterruptedException {
-        String sandbox = workshop.get().sandbox();
+        String sandbox = workshop.get().sandbox(submission.language());
         if (!submission.language().isCore()) {
             Failure failure = Failure.of("Write your program in Java, Python or Go.", Optional.empty());
             return Judgement.withoutCases(submission, Verdict.COMPILE_ERROR, 0, failure, Timings.NONE, sandbox);

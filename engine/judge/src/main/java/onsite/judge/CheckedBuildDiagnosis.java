@@ -10,14 +10,26 @@ import onsite.exercise.Verdict;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.ExceptionMessages;
 import onsite.workshop.run.RunLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs a failure's inputs in the [checked build][Program#checked], and adds the mistake that it finds, with its line.
 /// That replaces the message of a crash, and follows that of a wrong answer. The verdict stays.
 record CheckedBuildDiagnosis(VerdictExplainer.JudgedRun judged, Program checked) {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckedBuildDiagnosis.class);
     private static final Duration CPU_MAX = Duration.ofSeconds(3);
 
     /// @return whether it found a mistake
-    static boolean add(VerdictExplainer.JudgedRun judged) throws IOException, InterruptedException {
+    static boolean add(VerdictExplainer.JudgedRun judged) throws InterruptedException {
+        try {
+            return diagnose(judged);
+        } catch (IOException e) {
+            LOG.warn("the checked build failed, so the verdict has no line: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    private static boolean diagnose(VerdictExplainer.JudgedRun judged) throws IOException, InterruptedException {
         Optional<Program> built = judged.conclusion().failed().isEmpty()
                 ? Optional.empty()
                 : judged.program().checked();

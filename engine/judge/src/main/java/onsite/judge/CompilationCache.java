@@ -23,7 +23,8 @@ final class CompilationCache implements AutoCloseable {
     private final Map<String, Shared> latest = new LinkedHashMap<>(16, 0.75f, true);
 
     /// The program of this submission, which may not be compiled yet. The caller closes it.
-    Shared of(String owner, LanguageSupport language, Problem problem, Submission submission) throws IOException {
+    Shared of(String owner, LanguageSupport language, Problem problem, Submission submission)
+            throws IOException, InterruptedException {
         Shared wanted = unshared(language, problem, submission);
         var dropped = new ArrayList<Shared>();
         synchronized (latest) {
@@ -46,8 +47,9 @@ final class CompilationCache implements AutoCloseable {
     }
 
     /// Like [#of], but bypasses the cache.
-    static Shared unshared(LanguageSupport language, Problem problem, Submission submission) throws IOException {
-        return new Shared(language, adapted(problem, submission), problem.signature());
+    static Shared unshared(LanguageSupport language, Problem problem, Submission submission)
+            throws IOException, InterruptedException {
+        return new Shared(language.current(), adapted(problem, submission), problem.signature());
     }
 
     /// The code that's compiled for a submission, which may have been written for another site.
@@ -82,7 +84,8 @@ final class CompilationCache implements AutoCloseable {
         }
 
         private boolean isSameAs(Shared other) {
-            return submission.language() == other.submission.language()
+            return language.equals(other.language)
+                    && submission.language() == other.submission.language()
                     && submission.files().equals(other.submission.files())
                     && signature.equals(other.signature);
         }

@@ -119,8 +119,9 @@ public final class Judge implements AutoCloseable {
                 explainer,
                 new UnoptimizedJavaRunner(runner, limits),
                 compilations,
-                sandbox);
-        this.packages = new PackageCheck(this, tests, reference, limits, checker, programRunner.java(), runner);
+                programRunner::sandbox);
+        this.packages =
+                new PackageCheck(this, tests, reference, limits, checker, programRunner.support(Language.JAVA), runner);
         this.levelTasks = new LevelTaskCheck(this, tests, packages);
         long seconds = UNUSED_MAX.toSeconds() / 4;
         var _ = background.scheduleWithFixedDelay(this::closeUnused, seconds, seconds, TimeUnit.SECONDS);

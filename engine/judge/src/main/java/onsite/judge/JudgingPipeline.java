@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
@@ -49,7 +50,7 @@ final class JudgingPipeline {
     private final FollowUpQuestionFinder followUps;
     private final UnoptimizedJavaRunner quickRuns;
     private final CompilationCache compilations;
-    private final String sandbox;
+    private final Function<Language, String> sandbox;
 
     JudgingPipeline(
             Map<Language, LanguageSupport> languages,
@@ -61,7 +62,7 @@ final class JudgingPipeline {
             VerdictExplainer explainer,
             UnoptimizedJavaRunner quickRuns,
             CompilationCache compilations,
-            String sandbox) {
+            Function<Language, String> sandbox) {
         this.languages = languages;
         this.runner = runner;
         this.checker = checker;
@@ -138,7 +139,7 @@ final class JudgingPipeline {
                     var timings =
                             new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began));
                     yield Judgement.compileError(
-                            submission, messages, known(cases).size(), timings, sandbox);
+                            submission, messages, known(cases).size(), timings, sandbox.apply(submission.language()));
                 }
                 case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
             };
@@ -192,6 +193,15 @@ final class JudgingPipeline {
         QuadraticTimeCheck.hintAtShift(judged);
         banEnforcer.enforce(judged);
         VerdictBuilder conclusion = judged.conclusion();
+        if (conclusion.verdict() != Verdict.ACCEPTED
+                && !program.errorsAsWritten().isEmpty()) {
+            return Judgement.compileError(
+                    submission,
+                    program.errorsAsWritten(),
+                    cases.size(),
+                    Judgement.Timings.since(began),
+                    sandbox.apply(submission.language()));
+        }
         FollowUpQuestionFinder.Asked asked = FollowUpQuestionFinder.Asked.nothing(judged);
         if (all && conclusion.verdict() == Verdict.ACCEPTED) {
             List<TestCase> beyond =
@@ -324,7 +334,7 @@ final class JudgingPipeline {
                 complexity.map(found -> explainer.settled(judged, found.withExpected(ours))),
                 timings,
                 judged.log().memoryBytesMax(),
-                sandbox,
+                sandbox.apply(judged.submission().language()),
                 followUp);
     }
 

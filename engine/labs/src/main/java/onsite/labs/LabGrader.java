@@ -143,7 +143,7 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
             case LabResult.Undecided(String sentence) -> failure = Optional.of(Failure.of(sentence, Optional.empty()));
         }
         List<CompilerMessage> messages = result instanceof LabResult.Refused refused ? refused.messages() : List.of();
-        String sandbox = workshop.get().sandbox();
+        String sandbox = workshop.get().sandbox(submission.language());
         return Judgement.of(
                 submission, verdict, passed, total, failure, cases, messages, Judgement.Timings.since(start), sandbox);
     }

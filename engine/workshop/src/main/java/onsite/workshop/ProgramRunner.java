@@ -1,6 +1,7 @@
 package onsite.workshop;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,14 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.workshop.language.GoSupport;
-import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.JavaToolchain;
 import onsite.workshop.language.JavacProcessPool;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.LanguageRegistry;
 import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.PythonSupport;
+import onsite.workshop.language.Lazy;
 import onsite.workshop.language.StdioLanguages;
 import onsite.workshop.language.Toolchain;
 import onsite.workshop.postgres.PostgresPool;
@@ -31,6 +30,9 @@ import onsite.workshop.sandbox.HostFailure;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SharedLibraries;
+import onsite.workshop.selftest.Capability;
+import onsite.workshop.selftest.InstallationSelector;
+import onsite.workshop.selftest.TestedLanguage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,34 +56,40 @@ public final class ProgramRunner implements AutoCloseable {
     private final List<String> warnings;
     private final JavaToolchain jdk;
     private final JavacProcessPool compiler;
-    private final Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
+    private final LanguageHost best;
+    private final Lazy<Optional<LanguageHost>> fallback;
+    private final Map<Language, TestedLanguage> languages = new EnumMap<>(Language.class);
     private final PostgresPool postgres;
     private final ExecutionSlot.Tools tools;
     private final PriorityWorkerSemaphore verdicts;
     private final ExecutorService warming = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("warming-", 1).factory());
 
-    private ProgramRunner(
-            ProgramRunnerSettings settings, Sandbox sandbox, SharedLibraries libraries, List<String> warnings)
-            throws IOException {
-        this.cache = settings.cacheDir();
-        this.sandbox = sandbox;
-        this.warnings = warnings;
+    private ProgramRunner(LanguageHost best, List<String> warnings) throws IOException {
+        ProgramRunnerSettings settings = best.settings();
+        SharedLibraries libraries = best.libraries();
         Path toolchains = settings.toolchains();
-
-        this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
-        jdk.train();
-        this.compiler = new JavacProcessPool(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
-        var host =
-                new LanguageHost(settings, sandbox, libraries, jdk, compiler, Collections.unmodifiableMap(languages));
+        this.cache = settings.cacheDir();
+        this.warnings = warnings;
+        this.best = best;
+        this.fallback = new Lazy<>(() -> openFallback(best));
+        var selectors = new EnumMap<Language, InstallationSelector>(Language.class);
         for (Language language : Language.PROGRAMMING) {
-            languages.put(language, LanguageRegistry.of(language).open(host));
+            InstallationSelector selector = selectors.computeIfAbsent(
+                    LanguageRegistry.runtimeOf(language),
+                    runtime -> new InstallationSelector(LanguageRegistry.of(runtime), best, fallback));
+            languages.put(language, new TestedLanguage(language, selector));
         }
-        this.postgres = new PostgresPool(sandbox, libraries, toolchains);
-        var python = (PythonSupport) support(Language.PYTHON);
-        var go = (GoSupport) support(Language.GO);
+        LanguageHost host = workingHost(support(Language.JAVA)).orElse(best);
+        this.sandbox = host.sandbox();
+        this.jdk = host.jdk();
+        this.compiler = host.javac();
+        this.postgres = new PostgresPool(best.sandbox(), libraries, toolchains);
         this.tools = new ExecutionSlot.Tools(
-                new StdioLanguages(jdk, compiler, python, go, sandbox, libraries, cache),
+                new StdioLanguages(
+                        host,
+                        language -> support(language).stdio(Capability.PROGRAMS),
+                        language -> support(language).stdio(Capability.NETWORKING)),
                 new StdioRunner(sandbox, libraries),
                 sandbox,
                 cache,
@@ -89,6 +97,25 @@ public final class ProgramRunner implements AutoCloseable {
                 new PriorityWorkerSemaphore(UNTIMED_PER_WORKER * settings.workers()),
                 new PriorityWorkerSemaphore(settings.workers()));
         this.verdicts = new PriorityWorkerSemaphore(settings.workers());
+    }
+
+    private static Optional<LanguageHost> openFallback(LanguageHost best) throws IOException {
+        Optional<Sandbox> sandbox = SandboxSelector.openFallback(best.sandbox(), best.toolchains(), best.libraries());
+        return sandbox.isEmpty()
+                ? Optional.empty()
+                : Optional.of(LanguageHost.open(best.settings(), sandbox.get(), best.libraries()));
+    }
+
+    /// Test generators and checkers are Java programs, so every language needs a sandbox in which Java works.
+    private static Optional<LanguageHost> workingHost(TestedLanguage java) {
+        try {
+            var _ = java.current();
+        } catch (IOException | UncheckedIOException e) {
+            log.debug("Java fails its self-test", e); // whoever needs Java tries again, and gets the cause
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return java.host();
     }
 
     /// Finds the toolchains and a sandbox, and starts warming them up.
@@ -99,7 +126,7 @@ public final class ProgramRunner implements AutoCloseable {
         var libraries = new SharedLibraries(settings.toolchains());
         List<String> warnings = Collections.synchronizedList(new ArrayList<>());
         Sandbox sandbox = SandboxSelector.open(settings.toolchains(), libraries, warnings);
-        var runner = new ProgramRunner(settings, sandbox, libraries, warnings);
+        var runner = new ProgramRunner(LanguageHost.open(settings, sandbox, libraries), warnings);
         if (!Boolean.getBoolean(LAZY)) {
             runner.warm(settings.only());
         }
@@ -161,6 +188,15 @@ public final class ProgramRunner implements AutoCloseable {
         return sandbox.description();
     }
 
+    /// The description of the sandbox that this language runs in, which may be the fallback.
+    public String sandbox(Language language) {
+        return Optional.ofNullable(languages.get(language))
+                .flatMap(TestedLanguage::host)
+                .orElse(best)
+                .sandbox()
+                .description();
+    }
+
     /// Whether the sandbox is safe for untrusted code. Unlike [#environment], this detects no languages.
     public boolean isolates() {
         return sandbox.isolates();
@@ -184,17 +220,13 @@ public final class ProgramRunner implements AutoCloseable {
         return compiler;
     }
 
-    public JavaSupport java() {
-        return (JavaSupport) support(Language.JAVA);
-    }
-
     /// The languages for function-style submissions. [ExecutionSlot#languages] has those for programs that read
     /// standard input.
     public List<LanguageSupport> languages() {
         return List.copyOf(languages.values());
     }
 
-    public LanguageSupport support(Language language) {
+    public TestedLanguage support(Language language) {
         return Objects.requireNonNull(languages.get(language));
     }
 
@@ -226,8 +258,8 @@ public final class ProgramRunner implements AutoCloseable {
     public void close() {
         warming.shutdownNow();
         languages().forEach(LanguageSupport::close);
-        compiler.close();
         postgres.close();
-        sandbox.close();
+        best.close();
+        fallback.found().flatMap(host -> host).ifPresent(LanguageHost::close);
     }
 }

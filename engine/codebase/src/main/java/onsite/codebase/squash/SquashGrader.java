@@ -207,7 +207,7 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
         private Judgement judgement(Verdict verdict, Optional<Failure> failure) {
             Duration all = elapsed();
             var timings = new Judgement.Timings(compiling, all.minus(compiling), all);
-            String sandbox = workshop.get().sandbox();
+            String sandbox = workshop.get().sandbox(submission.language());
             return Judgement.of(submission, verdict, passed, total, failure, shown, messages, timings, sandbox);
         }
     }

@@ -58,7 +58,7 @@ public final class NetworkJob implements AutoCloseable {
         this.program = program;
         LaunchSpec launch = gatewayLaunch(slot.toolchains(), jdk);
         folder = new WorkFolder(program.folder().resolveSibling(program.folder().getFileName() + "-files"));
-        group = slot.runner().networked(Optional.of(Files.createDirectory(folder.path())));
+        group = slot.runner().inSandboxOf(program).networked(Optional.of(Files.createDirectory(folder.path())));
         try {
             gateway = group.start(launch);
         } catch (IOException | RuntimeException e) {

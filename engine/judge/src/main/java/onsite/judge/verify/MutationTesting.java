@@ -19,7 +19,7 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.JavaProgram;
-import onsite.workshop.language.JavaSupport;
+import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Mutation testing for a package: every mutant of the reference solution has to fail a test.
@@ -27,7 +27,7 @@ import onsite.workshop.run.FunctionSubmissionRunner;
 /// A [MutantRunner] first runs all mutants on the small tests, which kills nearly all of them. The rest are judged like
 /// any submission, on all tests in their own process. A mutant survives only if the judge accepts it and it passes the
 /// follow-up tests.
-record MutationTesting(Judge judge, JavaSupport java, FunctionSubmissionRunner runner, AnswerChecker checker) {
+record MutationTesting(Judge judge, LanguageSupport java, FunctionSubmissionRunner runner, AnswerChecker checker) {
     /// Five times the count for the longest existing solutions. A reference with more is too long to read.
     private static final int MUTANTS_MAX = 1_000;
 

@@ -32,7 +32,7 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.workshop.language.JavaSupport;
+import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.FunctionSubmissionRunner;
 
@@ -61,7 +61,7 @@ public final class PackageCheck {
             ReferenceSolutionRunner solutions,
             CpuLimitCalibrator limits,
             AnswerChecker checker,
-            JavaSupport java,
+            LanguageSupport java,
             FunctionSubmissionRunner runner) {
         this.judge = judge;
         this.tests = tests;

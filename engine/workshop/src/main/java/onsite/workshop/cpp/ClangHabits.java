@@ -1,12 +1,17 @@
 package onsite.workshop.cpp;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.exercise.Submission;
 
 /// Rewrites two things that LeetCode's recent clang compiles, and older compilers don't. Every line stays where it is.
+///
+/// It's tried only after the code as written has failed to compile, and no error of a rewritten version is ever shown.
+/// It stays because released versions accept such code. Don't extend it: [CppFeature] names the compiler instead.
 final class ClangHabits {
     /// Compilers' words for them.
     static final Pattern REFUSAL =
@@ -31,36 +36,64 @@ final class ClangHabits {
         this.bare = CppLanguage.SYNTAX.blank().apply(source);
     }
 
-    static Submission rewritten(Submission submission) {
+    /// @param isExact whether it means the same as the original, if it compiles. A replaced table doesn't: the size of
+    ///     its row is a pointer's, for example
+    record Rewrite(Submission code, boolean isExact) {}
+
+    /// The versions to try, the closest first.
+    static List<Rewrite> rewritesOf(Submission submission) {
+        var rewrites = new ArrayList<Rewrite>();
+        Submission withoutThis = rewritten(submission, ClangHabits::passLambdasToThemselves);
+        if (!withoutThis.equals(submission)) {
+            rewrites.add(new Rewrite(withoutThis, true));
+        }
+        Submission withoutTables = rewritten(withoutThis, ClangHabits::replaceTables);
+        if (!withoutTables.equals(withoutThis)) {
+            rewrites.add(new Rewrite(withoutTables, false));
+        }
+        return rewrites;
+    }
+
+    private static Submission rewritten(Submission submission, Consumer<ClangHabits> findEdits) {
         var files = new TreeMap<>(submission.files());
-        files.replaceAll((_, source) -> new ClangHabits(source).applyTo(source));
+        files.replaceAll((_, source) -> {
+            var habits = new ClangHabits(source);
+            findEdits.accept(habits);
+            var text = new StringBuilder(source);
+            habits.edits.reversed().forEach((start, edit) -> text.replace(start, edit.end(), edit.text()));
+            return text.toString();
+        });
         return new Submission(submission.exercise(), submission.language(), files, submission.statedTime());
     }
 
-    private String applyTo(String source) {
+    /// Drops the `this`, and turns each `dfs(i)` into `dfs(dfs, i)`.
+    private void passLambdasToThemselves() {
         for (MatchResult lambda : RECURSIVE.matcher(bare).results().toList()) {
             edits.put(lambda.start(2), new Edit(lambda.end(2), "    "));
-            for (MatchResult call : inScope(
-                    lambda, "(?<![\\w.>:])(" + lambda.group(1) + "|" + lambda.group(3) + ")\\s*\\((?=\\s*(\\))?)")) {
-                edits.put(call.end(), new Edit(call.end(), call.group(1) + (call.group(2) == null ? ", " : "")));
+            String names = lambda.group(1) + "|" + lambda.group(3);
+            for (MatchResult call : inScope(lambda, "(?<![\\w.>:])(" + names + ")\\s*\\((?=\\s*(\\))?)")) {
+                boolean hasArguments = call.group(2) == null;
+                edits.put(call.end(), new Edit(call.end(), call.group(1) + (hasArguments ? ", " : "")));
             }
         }
+    }
+
+    /// Replaces each table with the prelude's `OnsiteTable`, and its `sizeof` with that one's size.
+    private void replaceTables() {
         for (MatchResult table : TABLE.matcher(bare).results().toList()) {
+            String type = table.group(1);
             String name = table.group(2);
-            String declaration = "OnsiteTable<%1$s> onsite_%2$s = {size_t(%3$s), size_t(%4$s)}; "
-                    + (table.group(3) == null
-                            ? "%1$s* %2$s = onsite_%2$s[0];"
-                            : "OnsiteTable<%1$s>& %2$s = onsite_%2$s;");
-            String rows = table.group(3) == null ? "1" : table.group(3);
-            edits.put(
-                    table.start(),
-                    new Edit(table.end(), declaration.formatted(table.group(1), name, rows, table.group(4))));
-            inScope(table, "\\bsizeof *(?:\\( *" + name + " *\\)|" + name + "\\b(?!\\[))")
-                    .forEach(size -> edits.put(size.start(), new Edit(size.end(), "onsite_" + name + ".bytes")));
+            boolean isFlat = table.group(3) == null;
+            String storage = "OnsiteTable<%s> onsite_%s = {size_t(%s), size_t(%s)}; "
+                    .formatted(type, name, isFlat ? "1" : table.group(3), table.group(4));
+            String alias = isFlat
+                    ? "%1$s* %2$s = onsite_%2$s[0];".formatted(type, name)
+                    : "OnsiteTable<%1$s>& %2$s = onsite_%2$s;".formatted(type, name);
+            edits.put(table.start(), new Edit(table.end(), storage + alias));
+            for (MatchResult size : inScope(table, "\\bsizeof *(?:\\( *" + name + " *\\)|" + name + "\\b(?!\\[))")) {
+                edits.put(size.start(), new Edit(size.end(), "onsite_" + name + ".bytes"));
+            }
         }
-        var text = new StringBuilder(source);
-        edits.reversed().forEach((start, edit) -> text.replace(start, edit.end(), edit.text()));
-        return text.toString();
     }
 
     /// The matches from a declaration to the end of its block.

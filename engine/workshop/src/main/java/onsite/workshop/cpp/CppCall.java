@@ -33,9 +33,12 @@ final class CppCall {
 
     CppCall(Signature signature, Set<String> files, CppOutline source) {
         this.source = source;
-        Stream.of(CppCompiler.RARE_HEADERS.split(" "))
+        Stream.of(CppBuild.RARE_HEADERS.split(" "))
                 .filter(header -> source.mentions(header.equals("ranges") ? "(?:ranges|views)" : "[ioj]?" + header))
                 .forEach(header -> line("#include <%s>", header));
+        for (String header : CppFeature.headersFor(source)) {
+            line("#if __has_include(<%1$s>)\n#include <%1$s>\n#endif", header);
+        }
         line("using namespace std;");
         for (Type.Linked node : Type.Linked.values()) {
             boolean isAsked = SignatureTypeCollector.linked(signature).contains(node);

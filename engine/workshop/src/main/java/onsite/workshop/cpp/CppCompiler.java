@@ -1,123 +1,187 @@
 package onsite.workshop.cpp;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.exercise.Language;
-import onsite.workshop.language.Jars;
-import onsite.workshop.language.SetupProcess;
-import onsite.workshop.sandbox.CacheFile;
+import onsite.workshop.language.CompilerFolders;
+import onsite.workshop.language.InstallAdvice;
 import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
-/// The machine's g++ or clang++, with its flags and what it compiles in advance.
-record CppCompiler(Path program, String version, boolean isClang) {
-    /// Every submission gets these. `bits/stdc++.h` would make each compilation take 40% longer.
-    private static final String USUAL_HEADERS =
-            "algorithm array bit bitset cassert cfloat charconv climits cmath cstring deque"
-                    + " functional iomanip iostream list map memory numeric optional queue random set sstream stack"
-                    + " unordered_map unordered_set vector";
+/// A g++ or clang++ on this machine, as it describes itself.
+///
+/// @param library the standard library that it uses
+/// @param sdk the headers and libraries of macOS
+/// @param tools the programs that it starts, as far as it names them
+record CppCompiler(
+        Path program, String version, boolean isClang, Library library, Optional<Path> sdk, List<Path> tools) {
+    static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");
 
-    /// Included when a submission mentions them. Each has the name of what it declares.
-    static final String RARE_HEADERS =
-            "any atomic chrono complex forward_list fstream future mutex numbers ranges regex span thread valarray variant";
-
-    private static final Pattern VERSION = Pattern.compile("#define __VERSION__ \"\\D*([\\d.]+)");
+    private static final String SETTING = "ONSITE_CXX";
+    private static final String WANTED = "g++ 11, clang 13 or newer";
     private static final String STANDARD = "-std=gnu++2b";
-    private static final String CHECKS = " -w -pthread -fno-finite-loops -D_GLIBCXX_ASSERTIONS"
-            + " -D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST -fsanitize=bounds,null,return,integer-divide-by-zero";
-    private static final String VERDICT = " -O1 -fwrapv -fsanitize-undefined-trap-on-error";
-    private static final String CHECKED =
-            " -O0 -gdwarf-4 -g1 -DONSITE_CHECKED -fsanitize=signed-integer-overflow,address";
-    private static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");
+    private static final int OLDEST_MAJOR = 11;
+    private static final int NEWEST_MAJOR_SOUGHT = 30;
 
-    /// The first compiler that knows the standard.
-    static Optional<CppCompiler> find() {
-        return Stream.of(System.getProperty("onsite.cxx", "g++"), "clang++")
+    private static final Pattern VERSION = Pattern.compile("#define __VERSION__ \"\\D*(\\d[\\d.]*)");
+    private static final Pattern LIBRARY = Pattern.compile("#define _(GLIBCXX_RELEASE|LIBCPP_VERSION) (\\d{1,2})");
+    private static final Pattern FRONT_END = Pattern.compile("(?m)^ \"?(/\\S+/cc1plus)\\b");
+
+    /// @param isGnu whether it's libstdc++, and not libc++
+    record Library(boolean isGnu, int major) {
+        @Override
+        public String toString() {
+            return (isGnu ? "libstdc++ " : "libc++ ") + major;
+        }
+    }
+
+    /// The compiler in the setting, or else `g++`, `clang++`, and those with a version in their name. The stream is
+    /// lazy.
+    static Stream<CppCompiler> search() {
+        var seen = new HashSet<Path>();
+        return named()
+                .map(Stream::of)
+                .orElseGet(CppCompiler::usualNames)
                 .flatMap(name -> ExecutableFinder.all(name).stream())
-                .flatMap(path ->
-                        ExecutableFinder.outputOf(List.of(path.toString(), STANDARD, "-xc++", "-dM", "-E", "/dev/null"))
-                                .stream()
-                                .flatMap(macros -> VERSION.matcher(macros)
-                                        .results()
-                                        .map(version ->
-                                                new CppCompiler(path, version.group(1), macros.contains("__clang__")))))
+                .filter(program -> seen.add(realPath(program)))
+                .toList()
+                .stream()
+                .flatMap(program -> ask(program).stream());
+    }
+
+    static String advice() {
+        return named().map(name -> SETTING + " names " + name + ", but Onsite needs " + WANTED)
+                .orElseGet(() -> InstallAdvice.CPP.install(WANTED));
+    }
+
+    private static Optional<String> named() {
+        return Optional.ofNullable(System.getProperty("onsite.cxx", System.getenv(SETTING)))
+                .filter(name -> !name.isBlank());
+    }
+
+    private static Stream<String> usualNames() {
+        var names = new ArrayList<>(List.of("g++", "clang++"));
+        for (int major = NEWEST_MAJOR_SOUGHT; major >= OLDEST_MAJOR; major--) {
+            names.addAll(List.of("g++-" + major, "clang++-" + major));
+        }
+        return names.stream();
+    }
+
+    private static Path realPath(Path program) {
+        try {
+            return program.toRealPath();
+        } catch (IOException _) {
+            return program;
+        }
+    }
+
+    private static Optional<CppCompiler> ask(Path program) {
+        if (IS_LINUX || !program.startsWith("/usr/bin")) {
+            return ask(program, Optional.empty());
+        }
+        return behindShim(Path.of("/usr/bin/xcrun"));
+    }
+
+    /// On macOS, the compilers in `/usr/bin` are shims for `xcrun`, which needs caches and preferences that the sandbox
+    /// hides. So this asks it beforehand.
+    static Optional<CppCompiler> behindShim(Path xcrun) {
+        Optional<Path> sdk = printedPath(List.of(xcrun.toString(), "--sdk", "macosx", "--show-sdk-path"));
+        return printedPath(List.of(xcrun.toString(), "--find", "clang++")).flatMap(program -> ask(program, sdk));
+    }
+
+    private static Optional<Path> printedPath(List<String> command) {
+        return ExecutableFinder.outputOf(command).stream()
+                .flatMap(String::lines)
+                .filter(line -> line.startsWith("/"))
+                .map(Path::of)
                 .findFirst();
     }
 
-    /// The toolchain and the shell. Nothing else can be included: neither `/usr/share` nor `/usr/local`.
-    List<Mount> mounts() {
-        return Stream.concat(
-                        Stream.of(Path.of("/usr"), program.resolveSibling("..").normalize())
-                                .flatMap(root -> Stream.of("bin", "include", "lib", "lib64", "libexec")
-                                        .map(root::resolve)),
-                        Stream.of("/lib", "/bin/sh", "/Library/Developer", "/Applications/Xcode.app")
-                                .map(Path::of))
-                .distinct()
-                .filter(Files::exists)
-                .map(Mount::same)
+    /// @return empty unless it knows the standard
+    private static Optional<CppCompiler> ask(Path program, Optional<Path> sdk) {
+        String script = "printf '#if __has_include(<version>)\\n#include <version>\\n#endif\\n' | "
+                + invocation(program, sdk) + " " + STANDARD + " -v -xc++ -dM -E -; exit 0";
+        String output =
+                ExecutableFinder.outputOf(List.of("/bin/sh", "-c", script)).orElse("");
+        Matcher version = VERSION.matcher(output);
+        if (!version.find()) {
+            return Optional.empty();
+        }
+        Matcher release = LIBRARY.matcher(output);
+        Library library = release.find()
+                ? new Library(release.group(1).startsWith("GLIBCXX"), Integer.parseInt(release.group(2)))
+                : new Library(true, 0);
+        List<Path> tools = FRONT_END
+                .matcher(output)
+                .results()
+                .map(tool -> Path.of(tool.group(1)))
+                .toList();
+        return Optional.of(
+                new CppCompiler(program, version.group(1), output.contains("#define __clang__"), library, sdk, tools));
+    }
+
+    private static String invocation(Path program, Optional<Path> sdk) {
+        var words = new ArrayList<>(List.of(program.toString()));
+        sdk.ifPresent(folder -> words.addAll(List.of("-isysroot", folder.toString())));
+        return ShellQuoting.quote(words);
+    }
+
+    /// Such as `g++ 12.2.0`.
+    String label() {
+        return (isClang ? "clang " : "g++ ") + version;
+    }
+
+    int major() {
+        return Integer.parseInt(version.split("\\.", 2)[0]);
+    }
+
+    /// The linkers to try, as `-fuse-ld` names them. Gold takes half the time of the default, which is the empty name.
+    List<String> linkers() {
+        return Stream.of("gold", "", "bfd", "lld")
+                .filter(name ->
+                        name.isEmpty() || (IS_LINUX && tool("ld." + name).isPresent()))
                 .toList();
     }
 
-    private String command(boolean isChecked) {
+    /// A program that the compiler can find in the sandbox.
+    Optional<Path> tool(String name) {
+        return Stream.of(program.resolveSibling(name), Path.of("/usr/bin", name))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    String searchPath() {
+        return program.resolveSibling("") + ":/usr/bin:/bin";
+    }
+
+    /// The same inside the sandbox and outside, so that a precompiled header fits.
+    Map<String, String> environment() {
+        return Map.of("PATH", searchPath(), "TMPDIR", "/tmp", "LC_ALL", "C");
+    }
+
+    List<Mount> mounts() throws IOException {
+        var mounts = new ArrayList<>(CompilerFolders.mountsFor(program));
+        sdk.ifPresent(folder -> mounts.add(Mount.same(folder)));
+        return mounts;
+    }
+
+    /// The beginning of a shell command, with the flags that every build has.
+    String command() {
         // In C++23, clang 14 skips libstdc++'s assertions.
-        String standard = isClang && version.startsWith("14.") ? "-std=gnu++20" : STANDARD;
-        return ShellQuoting.quote(program.toString()) + " " + standard + CHECKS + (isChecked ? CHECKED : VERDICT)
+        String standard = isClang && major() == 14 ? "-std=gnu++20" : STANDARD;
+        return invocation(program, sdk) + " " + standard
                 + (IS_LINUX ? " -fno-pie" : "") // so that an address names its line
                 + (isClang
                         ? " -fpch-instantiate-templates -ferror-limit=10 -fno-caret-diagnostics"
                         : " -fmax-errors=10 -fno-diagnostics-show-caret");
-    }
-
-    /// A shell command that compiles and links a file.
-    ///
-    /// @param prepared the result of [#prepare]
-    String build(boolean isChecked, Path prepared, String file, String output) {
-        String linker = ExecutableFinder.find("ld.gold").isPresent() ? "gold" : "bfd"; // gold takes half the time
-        return "%1$s -I %2$s -include %2$s/prelude.hpp %3$s %2$s/harness.o %4$s -o %5$s"
-                .formatted(
-                        command(isChecked),
-                        ShellQuoting.quote(prepared.toString()),
-                        file,
-                        IS_LINUX ? "-no-pie -fuse-ld=" + linker : "",
-                        output);
-    }
-
-    /// Precompiles the prelude and the harness unless that's done, which takes some seconds and 100 MB. It also
-    /// links the program `empty`, to show which libraries a submission needs.
-    ///
-    /// @return their folder
-    Path prepare(boolean isChecked, Path toolchains) throws IOException, InterruptedException {
-        String prelude = USUAL_HEADERS.replaceAll(" ?(\\w+)", "#include <$1>\n")
-                + Jars.resource("/onsite/workshop/cpp/prelude.hpp");
-        String harness = Jars.resource("/onsite/workshop/cpp/harness.cpp");
-        // A precompiled header fits only the compiler's very binary, and clang's only its own path.
-        long installed = Files.getLastModifiedTime(program).toMillis();
-        int key = Objects.hash(command(isChecked), installed, toolchains.toString(), prelude, harness);
-        Path folder = toolchains.resolve("cpp-" + version + "-" + Integer.toHexString(key));
-        String script =
-                "%1$s -xc++-header prelude.hpp -o prelude.hpp.gch && %1$s -include prelude.hpp -c onsite_harness.cpp -o harness.o && %2$s"
-                        .formatted(command(isChecked), build(isChecked, folder, "empty.cpp", "empty"));
-        CacheFile.makeOnce(
-                folder.resolve("empty"),
-                () -> {
-                    CacheFile.write(folder.resolve("prelude.hpp"), prelude.getBytes(StandardCharsets.UTF_8));
-                    CacheFile.write(folder.resolve("bits/stdc++.h"), new byte[0]); // the prelude replaces it
-                    Files.writeString(folder.resolve("onsite_harness.cpp"), harness);
-                    Files.writeString(folder.resolve("empty.cpp"), "void onsite_test() {}");
-                    new SetupProcess(Language.CPP)
-                            .run(new ProcessBuilder("/bin/sh", "-c", script).directory(folder.toFile()));
-                },
-                Stream.of("prelude.hpp", "prelude.hpp.gch", "harness.o", "bits")
-                        .map(folder::resolve)
-                        .toArray(Path[]::new));
-        return folder;
     }
 }

@@ -1,14 +1,13 @@
 package onsite.workshop.cpp;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Signature;
+import onsite.workshop.language.Installation;
 import onsite.workshop.language.LanguageDefinition;
 import onsite.workshop.language.LanguageHost;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Lazy;
 import onsite.workshop.language.SourceSyntax;
 
 /// The definition of C++.
@@ -54,7 +53,13 @@ public record CppLanguage() implements LanguageDefinition {
     }
 
     @Override
-    public LanguageSupport open(LanguageHost host) throws IOException {
-        return new CppSupport(host, host.compiler(), new Lazy<>(CppCompiler::find));
+    public Stream<Installation> installations(LanguageHost host) {
+        return CppCompiler.search()
+                .flatMap(compiler -> compiler.linkers().stream().map(linker -> new CppSupport(host, compiler, linker)));
+    }
+
+    @Override
+    public String installAdvice(LanguageHost host) {
+        return CppCompiler.advice();
     }
 }

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import onsite.exercise.Parameter;
+import onsite.exercise.Submission;
 import onsite.exercise.Type;
 
 /// The top-level classes and functions of C++ source, and the methods of those classes. It doesn't expand macros.
@@ -60,6 +61,10 @@ final class CppOutline {
                 bare.replaceAll("#(?:\\\\\\r?\\n|.)*+|\\[\\[\\w+]]|__attribute__ *\\(\\(.{0,200}?\\)\\)", " ")
                         .replaceAll("\\s+", " "),
                 true);
+    }
+
+    static CppOutline of(Submission submission) {
+        return new CppOutline(String.join("\n", submission.files().values()));
     }
 
     private void scan(String owner, String code, boolean startsPublic) {

@@ -1,9 +1,9 @@
 package onsite.workshop.language;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Signature;
 import onsite.harness.SourceBlanker;
@@ -35,13 +35,13 @@ final class GoLanguage implements LanguageDefinition {
     }
 
     @Override
-    public LanguageSupport open(LanguageHost host) throws IOException {
-        return new GoSupport(
-                host.sandbox(),
-                host.libraries(),
-                host.toolchains(),
-                host.cache(),
-                host.settings().go());
+    public Stream<Installation> installations(LanguageHost host) {
+        return GoReleases.find(host.settings().go()).choices().map(releases -> new GoSupport(host, releases));
+    }
+
+    @Override
+    public String installAdvice(LanguageHost host) {
+        return GoReleases.find(host.settings().go()).advice();
     }
 
     @Override

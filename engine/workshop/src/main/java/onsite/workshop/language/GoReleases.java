@@ -5,11 +5,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.workshop.sandbox.ExecutableFinder;
 
@@ -36,6 +38,14 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
 
     static Optional<GoRelease> newest(List<GoRelease> found) {
         return found.stream().filter(GoRelease::isUsable).max(GoRelease::compareTo);
+    }
+
+    /// The same releases with each usable one chosen in turn, newest first.
+    Stream<GoReleases> choices() {
+        return found.stream()
+                .filter(GoRelease::isUsable)
+                .sorted(Comparator.reverseOrder())
+                .map(release -> new GoReleases(found, named, Optional.of(release)));
     }
 
     private static Path program(Path named) {
@@ -96,7 +106,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
                 .map(GoRelease::toString)
                 .collect(Collectors.joining("; "));
         if (!others.isEmpty()) {
-            remarks.add("The newest Go is used. Also found: "
+            remarks.add("Onsite uses the newest Go that works. Also found: "
                     + others
                     + ". To use another one, set ONSITE_GO to its folder.");
         }

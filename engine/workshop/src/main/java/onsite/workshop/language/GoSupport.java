@@ -2,46 +2,52 @@ package onsite.workshop.language;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
-import onsite.workshop.sandbox.BuildFolder;
-import onsite.workshop.sandbox.Sandbox;
-import onsite.workshop.sandbox.SharedLibraries;
+import onsite.workshop.sandbox.FileFingerprint;
 
 /// Go: compiled and linked in the sandbox against packages that were compiled beforehand, then run
 /// as a static program.
-public final class GoSupport implements LanguageSupport {
+final class GoSupport implements Installation {
     private static final long RUNTIME_BYTES = 64L << 20;
 
-    private final Lazy<Installation> installation;
-    private final Sandbox sandbox;
-    private final SandboxedCompiler compiler;
-    private final GoRecorder recorder;
+    private final LanguageHost host;
+    private final GoReleases releases;
+    private final GoRelease release;
+    private final GoToolchain go;
+    private final Lazy<GoRecorder> recorder = new Lazy<>(() -> new GoRecorder(stdio(false)));
 
-    private record Installation(GoReleases releases, Optional<GoToolchain> go) {}
-
-    /// @param toolchains the folder for the compiled standard library
-    /// @param named the GOROOT or `go` binary to use instead of the newest
-    public GoSupport(Sandbox sandbox, SharedLibraries libraries, Path toolchains, Path cache, Optional<Path> named)
-            throws IOException {
-        this.sandbox = sandbox;
-        this.installation = new Lazy<>(() -> find(named, toolchains));
-        this.compiler = new SandboxedCompiler(sandbox, libraries, BuildFolder.open(cache));
-        this.recorder = new GoRecorder(new StdioGo(this, compiler, false));
+    /// @param releases with a chosen one
+    GoSupport(LanguageHost host, GoReleases releases) {
+        this.host = host;
+        this.releases = releases;
+        this.release = releases.chosen().orElseThrow();
+        this.go = new GoToolchain(release, host.toolchains());
     }
 
-    private static Installation find(Optional<Path> named, Path toolchains) {
-        GoReleases releases = GoReleases.find(named);
-        return new Installation(releases, releases.chosen().map(release -> new GoToolchain(release, toolchains)));
+    @Override
+    public String name() {
+        return "Go " + release;
     }
 
-    Optional<GoToolchain> go() {
-        return installation.getUnchecked().go();
+    @Override
+    public List<Path> files() {
+        var files = new ArrayList<>(
+                List.of(release.root().resolve("bin/go"), go.folder().resolve("harness.a")));
+        for (Path platform : FileFingerprint.entriesOf(release.root().resolve("pkg/tool"))) {
+            files.addAll(FileFingerprint.entriesOf(platform));
+        }
+        return files;
+    }
+
+    @Override
+    public StdioGo stdio(boolean networked) {
+        return new StdioGo(go, host.compiler(), networked);
     }
 
     @Override
@@ -51,15 +57,12 @@ public final class GoSupport implements LanguageSupport {
 
     @Override
     public Toolchain toolchain() {
-        return installation.getUnchecked().releases().toolchain();
+        return releases.toolchain();
     }
 
     @Override
     public void warmUp() throws IOException, InterruptedException {
-        Optional<GoToolchain> go = go();
-        if (go.isPresent()) {
-            go.get().prepare();
-        }
+        go.prepare();
     }
 
     @Override
@@ -76,8 +79,7 @@ public final class GoSupport implements LanguageSupport {
 
     private Compilation<Program> compile(Submission submission, Signature signature, boolean records)
             throws IOException, InterruptedException {
-        GoToolchain found = go().orElseThrow(() -> new IOException(toolchain().advice()));
-        found.prepare();
+        go.prepare();
         for (String name : submission.files().keySet()) {
             if (name.startsWith("_cgo_") || name.startsWith("onsite_")) {
                 return Compilation.Rejected.because(
@@ -92,29 +94,25 @@ public final class GoSupport implements LanguageSupport {
                 ? GoMainPackageRewriter.of(GoImportFixer.completed(source, declared), packageName)
                 : source);
         if (records) {
-            recorder.instrument(files);
+            recorder.get().instrument(files);
         }
         files.putAll(GoGlueCodeGenerator.files(signature, declared));
-        SandboxedCompiler.Outcome outcome = compiler.compile(found.call(files, false));
+        SandboxedCompiler.Outcome outcome = host.compiler().compile(go.call(files, false));
         return outcome.folder().isPresent()
                 ? new Compilation.Done<>(new NativeProgram(
-                        sandbox,
+                        host.sandbox(),
                         outcome.folder().get(),
                         signature,
                         List.of(),
                         RUNTIME_BYTES,
-                        limits -> Map.of("GOMEMLIMIT", limits.memoryBytes() + "B", "GOTRACEBACK", "single"),
-                        Optional.empty()))
+                        limits -> Map.of("GOMEMLIMIT", limits.memoryBytes() + "B", "GOTRACEBACK", "single")))
                 : new Compilation.Rejected<>(
                         GoCompilerMessages.of(outcome, () -> GoSignatureMismatches.of(signature, declared)));
     }
 
     @Override
     public void close() {
-        recorder.close();
-        installation // every program is deleted by its own close
-                .found()
-                .flatMap(Installation::go)
-                .ifPresent(GoToolchain::close);
+        recorder.found().ifPresent(GoRecorder::close);
+        go.close();
     }
 }

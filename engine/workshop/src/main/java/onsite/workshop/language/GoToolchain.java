@@ -39,6 +39,7 @@ final class GoToolchain implements AutoCloseable {
             "encoding/json",
             "errors",
             "fmt",
+            "go/parser", // for the debugger
             "hash/crc32",
             "hash/fnv",
             "hash/maphash",

@@ -1,8 +1,8 @@
 package onsite.workshop.language;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Signature;
 import onsite.harness.SourceBlanker;
@@ -35,7 +35,12 @@ final class JavaLanguage implements LanguageDefinition {
     }
 
     @Override
-    public LanguageSupport open(LanguageHost host) throws IOException {
-        return new JavaSupport(host.jdk(), host.javac(), host.warm());
+    public Stream<Installation> installations(LanguageHost host) {
+        return Stream.of(new JavaSupport(host));
+    }
+
+    @Override
+    public String installAdvice(LanguageHost host) {
+        return "install a JDK";
     }
 }

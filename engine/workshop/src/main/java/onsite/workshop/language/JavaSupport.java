@@ -1,6 +1,7 @@
 package onsite.workshop.language;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,20 +14,21 @@ import onsite.exercise.Type;
 import onsite.harness.SourceBlanker;
 
 /// Java: compiled by a warm javac, and run in a prestarted JVM.
-public final class JavaSupport implements LanguageSupport {
+final class JavaSupport implements Installation {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++[^;{}]{1,1000}+;");
 
+    private final LanguageHost host;
     private final JavaToolchain jdk;
     private final JavacProcessPool compiler;
     private final PrestartedProcessPool optimizing;
     private final PrestartedProcessPool plain;
     private final int warm;
 
-    /// @param warm how many run workers wait for submissions; 0 starts each one on demand
-    public JavaSupport(JavaToolchain jdk, JavacProcessPool compiler, int warm) {
-        this.jdk = jdk;
-        this.compiler = compiler;
-        this.warm = warm;
+    JavaSupport(LanguageHost host) {
+        this.host = host;
+        this.jdk = host.jdk();
+        this.compiler = host.javac();
+        this.warm = host.warm();
         this.optimizing =
                 new PrestartedProcessPool("Java", Math.min(1, warm), limits -> jdk.startRunWorker(limits, true));
         this.plain = new PrestartedProcessPool("Java", warm, limits -> jdk.startRunWorker(limits, false));
@@ -35,6 +37,21 @@ public final class JavaSupport implements LanguageSupport {
     @Override
     public Language language() {
         return Language.JAVA;
+    }
+
+    @Override
+    public String name() {
+        return "JDK " + Runtime.version() + " at " + jdk.home();
+    }
+
+    @Override
+    public List<Path> files() throws IOException {
+        return jdk.files();
+    }
+
+    @Override
+    public StdioLanguage stdio(boolean networked) {
+        return new StdioJava(jdk, compiler, host.builds());
     }
 
     @Override

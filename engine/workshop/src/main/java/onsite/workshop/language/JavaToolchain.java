@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import onsite.exercise.Limits;
 import onsite.workshop.sandbox.CacheFile;
+import onsite.workshop.sandbox.FileFingerprint;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxSpec;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
@@ -51,6 +52,7 @@ public final class JavaToolchain {
         var found = new ArrayList<Mount>();
         found.add(Mount.same(home));
         found.addAll(linksOutOf(home));
+        JdkSecuritySettings.filesOutside(home).forEach(file -> found.add(Mount.same(file)));
         libraries.mounts(binaries(home)).stream()
                 .filter(mount -> !mount.target().normalize().startsWith(home))
                 .forEach(found::add); // each mount slows down every start
@@ -71,6 +73,17 @@ public final class JavaToolchain {
     /// The host files that a JVM needs.
     public List<Mount> mounts() throws IOException {
         return mounts.get();
+    }
+
+    /// See [Installation#files].
+    List<Path> files() throws IOException {
+        var files = new ArrayList<>(mounts().stream().map(Mount::source).toList());
+        files.remove(harness); // the folder's time changes with its caches
+        files.add(harness.resolve("harness.jar"));
+        for (String folder : List.of("bin", "conf", "conf/security", "lib")) {
+            files.addAll(FileFingerprint.entriesOf(home.resolve(folder)));
+        }
+        return files;
     }
 
     private static List<Path> binaries(Path home) throws IOException {

@@ -1,7 +1,7 @@
 package onsite.workshop.language;
 
-import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.exercise.Signature;
 
 /// Everything about a language that needs no toolchain, and the way to its toolchain. [LanguageRegistry] lists them.
@@ -10,8 +10,12 @@ public interface LanguageDefinition {
 
     SourceSyntax syntax();
 
-    /// Looks for the toolchain only when it's first needed.
-    LanguageSupport open(LanguageHost host) throws IOException;
+    /// This machine's installations that are recent enough, best first. Finding one starts processes, so the stream
+    /// is lazy.
+    Stream<Installation> installations(LanguageHost host);
+
+    /// What to install if there are no [#installations].
+    String installAdvice(LanguageHost host);
 
     /// Whether its harness can record a run for the debugger. See [onsite.workshop.recording].
     default boolean hasRecorder() {

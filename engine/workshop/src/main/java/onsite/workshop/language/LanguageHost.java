@@ -2,39 +2,48 @@ package onsite.workshop.language;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import onsite.exercise.Language;
 import onsite.workshop.ProgramRunnerSettings;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SharedLibraries;
 
-/// The parts of the program runner that a [LanguageSupport] works with.
+/// A sandbox, and the other parts of the program runner that an [Installation] works with.
 ///
-/// @param opened the languages that are open so far, for those that share a runtime
+/// @param builds the folder for compiled programs
 public record LanguageHost(
         ProgramRunnerSettings settings,
         Sandbox sandbox,
         SharedLibraries libraries,
         JavaToolchain jdk,
         JavacProcessPool javac,
-        Map<Language, LanguageSupport> opened) {
+        Path builds)
+        implements AutoCloseable {
+    /// @param sandbox is closed with the host
+    public static LanguageHost open(ProgramRunnerSettings settings, Sandbox sandbox, SharedLibraries libraries)
+            throws IOException {
+        var jdk = new JavaToolchain(sandbox, libraries, settings.toolchains());
+        jdk.train();
+        var javac = new JavacProcessPool(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
+        return new LanguageHost(settings, sandbox, libraries, jdk, javac, BuildFolder.open(settings.cacheDir()));
+    }
 
     /// The folder for compiled files that several data folders can share.
     public Path toolchains() {
         return settings.toolchains();
     }
 
-    public Path cache() {
-        return settings.cacheDir();
-    }
-
-    public SandboxedCompiler compiler() throws IOException {
-        return new SandboxedCompiler(sandbox, libraries, BuildFolder.open(cache()));
+    public SandboxedCompiler compiler() {
+        return new SandboxedCompiler(sandbox, libraries, builds);
     }
 
     /// How many processes wait for submissions; 0 starts each one on demand.
     public int warm() {
         return settings.only().isPresent() ? 0 : settings.workers();
+    }
+
+    @Override
+    public void close() {
+        javac.close();
+        sandbox.close();
     }
 }

@@ -18,4 +18,9 @@ public final class LanguageRegistry {
             case SQL -> throw new IllegalArgumentException("SQL runs in PostgreSQL: see ProgramRunner.postgres");
         };
     }
+
+    /// The language whose installations run this one.
+    public static Language runtimeOf(Language language) {
+        return language == Language.TYPESCRIPT ? Language.JAVASCRIPT : language;
+    }
 }

@@ -11,6 +11,13 @@ public interface LanguageSupport extends AutoCloseable {
 
     Toolchain toolchain();
 
+    /// The installation that compiles solutions right now. It's another one after the toolchain has changed.
+    ///
+    /// @throws IOException if none works
+    default LanguageSupport current() throws IOException, InterruptedException {
+        return this;
+    }
+
     /// Compiles a submission, if the language needs that.
     ///
     /// @throws IOException if Onsite itself failed

@@ -21,21 +21,15 @@ import onsite.workshop.sandbox.SandboxedProcess;
 /// @param folder from [SandboxedCompiler]
 /// @param libraries the host files that it needs
 /// @param runtimeBytes the memory that its runtime uses
-/// @param checkedBuild see [Program#checked]
 public record NativeProgram(
         Sandbox sandbox,
         Path folder,
         Signature signature,
         List<Mount> libraries,
         long runtimeBytes,
-        Function<Limits, Map<String, String>> environment,
-        Optional<Build> checkedBuild)
+        Function<Limits, Map<String, String>> environment)
         implements Program {
     private static final Path PROGRAM = Path.of("/program");
-
-    public interface Build {
-        Compilation<Program> compile() throws IOException, InterruptedException;
-    }
 
     @Override
     public SandboxedProcess start(Limits limits) throws IOException {
@@ -57,13 +51,6 @@ public record NativeProgram(
     @Override
     public String header(String nonce) {
         return nonce + "\n";
-    }
-
-    @Override
-    public Optional<Program> checked() throws IOException, InterruptedException {
-        return checkedBuild.isPresent() && checkedBuild.get().compile() instanceof Compilation.Done(Program checked)
-                ? Optional.of(checked)
-                : Optional.empty();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package onsite.workshop.language;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.workshop.sandbox.SandboxedProcess;
@@ -22,6 +24,12 @@ public interface Program extends AutoCloseable {
     /// The caller closes it.
     default Optional<Program> checked() throws IOException, InterruptedException {
         return Optional.empty();
+    }
+
+    /// The submission's compile errors, if this program was built from an approximation of it. If such a program fails,
+    /// the approximation may be at fault, so the candidate gets these errors instead.
+    default List<CompilerMessage> errorsAsWritten() {
+        return List.of();
     }
 
     /// Deletes the build output, if there is any on disk.

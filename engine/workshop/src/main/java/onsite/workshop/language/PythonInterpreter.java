@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.workshop.sandbox.ExecutableFinder;
 
 /// A Python on this machine, as it describes itself.
@@ -21,7 +22,7 @@ record PythonInterpreter(String version, Path program, Path library, String magi
 
     /// Every `python3` in the order of the PATH, and then those with a version in their name, newest first. Homebrew
     /// installs most of its versions only under such a name.
-    static List<Path> candidates(Function<String, List<Path>> programsNamed) {
+    private static List<Path> candidates(Function<String, List<Path>> programsNamed) {
         var candidates = new ArrayList<>(programsNamed.apply("python3"));
         for (int minor = NEWEST_MINOR_SOUGHT; minor >= OLDEST_MINOR; minor--) {
             candidates.addAll(programsNamed.apply("python3." + minor));
@@ -29,21 +30,17 @@ record PythonInterpreter(String version, Path program, Path library, String magi
         return candidates;
     }
 
-    /// Asks the candidates in turn, and stops at the first one that's recent enough.
-    static List<PythonInterpreter> search(List<Path> candidates) {
-        var found = new ArrayList<PythonInterpreter>();
-        for (Path candidate : candidates) {
-            ask(candidate).filter(python -> !found.contains(python)).ifPresent(found::add);
-            if (!found.isEmpty() && found.getLast().isRecent()) {
-                break;
-            }
-        }
-        return found;
+    /// Asks the candidates in turn, and only as far as the stream is read.
+    static Stream<PythonInterpreter> search(Function<String, List<Path>> programsNamed) {
+        return candidates(programsNamed).stream()
+                .flatMap(program -> ask(program).stream())
+                .distinct();
     }
 
     private static Optional<PythonInterpreter> ask(Path program) {
         return ExecutableFinder.outputOf(List.of(program.toString(), "-I", "-S", "-c", QUESTION))
-                .map(output -> output.lines().toList())
+                .map(output ->
+                        output.lines().dropWhile(line -> !line.startsWith("3.")).toList()) // after warnings
                 .filter(lines -> lines.size() >= 4 && lines.get(0).matches("3\\.\\d+\\.\\d+"))
                 .map(lines -> new PythonInterpreter(
                         lines.get(0), Path.of(lines.get(1)), Path.of(lines.get(2)), lines.get(3)));

@@ -1,10 +1,11 @@
 package onsite.workshop.language;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import onsite.exercise.BannedTechnique;
 import onsite.exercise.Signature;
+import onsite.workshop.sandbox.ExecutableFinder;
 
 /// The definition of Python.
 final class PythonLanguage implements LanguageDefinition {
@@ -38,7 +39,15 @@ final class PythonLanguage implements LanguageDefinition {
     }
 
     @Override
-    public LanguageSupport open(LanguageHost host) throws IOException {
-        return new PythonSupport(host.sandbox(), host.libraries(), host.toolchains(), host.warm());
+    public Stream<Installation> installations(LanguageHost host) {
+        return PythonInterpreter.search(ExecutableFinder::all)
+                .filter(PythonInterpreter::isRecent)
+                .map(python -> new PythonSupport(host, python));
+    }
+
+    @Override
+    public String installAdvice(LanguageHost host) {
+        return PythonInterpreter.advice(
+                PythonInterpreter.search(ExecutableFinder::all).toList());
     }
 }

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
@@ -20,14 +21,13 @@ import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.ExecutableFinder;
-import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.FileFingerprint;
 import onsite.workshop.sandbox.SandboxSpec;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SandboxedProcess;
-import onsite.workshop.sandbox.SharedLibraries;
 
 /// Python: a prestarted interpreter reads the submission and runs it.
-public final class PythonSupport implements LanguageSupport {
+final class PythonSupport implements Installation {
     /// Memory for the interpreter itself and for the stack of a deep recursion. In Python 3.10,
     /// each call takes half a kilobyte of stack; in newer versions, only calls of cached functions
     /// do.
@@ -36,21 +36,22 @@ public final class PythonSupport implements LanguageSupport {
     private static final String RECORDER = "recorder.py";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Lazy<Installation> installation;
+    /// Entries of the standard library's folder that change without changing it.
+    private static final Set<String> UNRELATED = Set.of("__pycache__", "site-packages");
+
+    private final LanguageHost host;
+    private final PythonInterpreter python;
+    private final Lazy<Prepared> prepared = new Lazy<>(this::prepare);
     private final PrestartedProcessPool pool;
-    private final Sandbox sandbox;
-    private final Path harness;
 
     /// @param mounts the host's files that the interpreter needs
     /// @param harness as bytecode, if it could be compiled
-    private record Installation(Toolchain toolchain, List<Mount> mounts, Path harness) {}
+    private record Prepared(List<Mount> mounts, Path harness) {}
 
-    /// @param warm how many interpreters wait for submissions; 0 starts each one on demand
-    public PythonSupport(Sandbox sandbox, SharedLibraries libraries, Path cache, int warm) throws IOException {
-        this.sandbox = sandbox;
-        this.harness = installHarness(cache.toAbsolutePath());
-        this.installation = new Lazy<>(() -> find(libraries));
-        this.pool = new PrestartedProcessPool("Python", warm, this::startInterpreter);
+    PythonSupport(LanguageHost host, PythonInterpreter python) {
+        this.host = host;
+        this.python = python;
+        this.pool = new PrestartedProcessPool("Python", host.warm(), this::startInterpreter);
     }
 
     private static Path installHarness(Path cache) throws IOException {
@@ -61,13 +62,8 @@ public final class PythonSupport implements LanguageSupport {
         return CacheFile.write(folder.resolve("harness.py"), harness.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Installation find(SharedLibraries libraries) throws IOException {
-        List<PythonInterpreter> found = PythonInterpreter.search(PythonInterpreter.candidates(ExecutableFinder::all));
-        if (found.isEmpty() || !found.getLast().isRecent()) {
-            return new Installation(
-                    Toolchain.missing(Language.PYTHON, PythonInterpreter.advice(found)), List.of(), harness);
-        }
-        PythonInterpreter python = found.getLast();
+    private Prepared prepare() throws IOException {
+        Path harness = installHarness(host.toolchains().toAbsolutePath());
         Path interpreter = python.program();
         Path library = python.library();
         var binaries = new ArrayList<>(List.of(interpreter));
@@ -84,31 +80,31 @@ public final class PythonSupport implements LanguageSupport {
         if (Files.isSymbolicLink(customization) && Files.exists(customization)) {
             mounts.add(Mount.same(customization.toRealPath()));
         }
-        mounts.addAll(libraries.mounts(binaries));
-        Path compiled = compiledHarness(interpreter, python.version(), python.magic());
+        mounts.addAll(host.libraries().mounts(binaries));
+        Path compiled = compiledHarness(harness);
         mounts.add(Mount.same(compiled));
         mounts.add(Mount.same(harness.resolveSibling(RECORDER)));
-        return new Installation(
-                Toolchain.found(Language.PYTHON, python.version(), interpreter), List.copyOf(mounts), compiled);
+        return new Prepared(List.copyOf(mounts), compiled);
     }
 
     /// Precompiles the harness, which would otherwise take a third of every interpreter's startup.
-    private Path compiledHarness(Path interpreter, String version, String magic) {
-        Path bytecode = harness.resolveSibling(version + "-harness.pyc");
+    private Path compiledHarness(Path harness) {
+        String magic = python.magic();
+        Path bytecode = harness.resolveSibling(python.version() + "-harness.pyc");
         try {
             if (Files.exists(bytecode) && !startsWith(bytecode, magic)) {
                 Files.deleteIfExists(bytecode);
             }
-            CacheFile.makeOnce(bytecode, () -> compileHarness(interpreter, bytecode));
+            CacheFile.makeOnce(bytecode, () -> compileHarness(harness, bytecode));
             return startsWith(bytecode, magic) ? bytecode : harness;
         } catch (IOException _) {
             return harness;
         }
     }
 
-    private void compileHarness(Path interpreter, Path bytecode) {
+    private void compileHarness(Path harness, Path bytecode) {
         var _ = ExecutableFinder.outputOf(List.of(
-                interpreter.toString(),
+                python.program().toString(),
                 "-I",
                 "-S",
                 "-c",
@@ -126,32 +122,32 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     private SandboxedProcess startInterpreter(Limits limits) throws IOException {
-        Path interpreter =
-                toolchain().home().orElseThrow(() -> new IOException(toolchain().advice()));
+
         List<String> command = List.of(
-                interpreter.toString(),
+                python.program().toString(),
                 "-I",
                 "-S",
                 "-B",
                 "-X",
                 "utf8",
-                installation.get().harness().toString(),
+                prepared.get().harness().toString(),
                 Long.toString(limits.memoryBytes()));
-        return sandbox.start(new SandboxSpec(
-                command,
-                mounts(),
-                Optional.empty(),
-                // Otherwise glibc reserves 64 MB of the limited address space for each thread.
-                Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "1"),
-                limits.memoryBytes() + OVERHEAD_BYTES,
-                limits.processes(),
-                1 << 20,
-                1 << 20));
+        return host.sandbox()
+                .start(new SandboxSpec(
+                        command,
+                        mounts(),
+                        Optional.empty(),
+                        // Otherwise glibc reserves 64 MB of the limited address space for each thread.
+                        Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "1"),
+                        limits.memoryBytes() + OVERHEAD_BYTES,
+                        limits.processes(),
+                        1 << 20,
+                        1 << 20));
     }
 
     /// The host files that the interpreter needs.
     List<Mount> mounts() throws IOException {
-        return installation.get().mounts();
+        return prepared.get().mounts();
     }
 
     @Override
@@ -161,7 +157,26 @@ public final class PythonSupport implements LanguageSupport {
 
     @Override
     public Toolchain toolchain() {
-        return installation.getUnchecked().toolchain();
+        return Toolchain.found(Language.PYTHON, python.version(), python.program());
+    }
+
+    @Override
+    public String name() {
+        return "Python " + python.version() + " at " + python.program();
+    }
+
+    @Override
+    public List<Path> files() throws IOException {
+        var files = new ArrayList<>(FileFingerprint.entriesOf(python.library()));
+        files.removeIf(file -> UNRELATED.contains(String.valueOf(file.getFileName())));
+        files.addAll(FileFingerprint.entriesOf(python.library().resolve("lib-dynload")));
+        mounts().forEach(mount -> files.add(mount.source()));
+        return files;
+    }
+
+    @Override
+    public StdioLanguage stdio(boolean networked) {
+        return new StdioPython(this, host.builds());
     }
 
     /// Compiles nothing. The interpreter reports syntax errors when it loads the submission.
@@ -172,9 +187,7 @@ public final class PythonSupport implements LanguageSupport {
 
     @Override
     public void warmUp() throws IOException, InterruptedException {
-        if (toolchain().isPresent()) {
-            pool.warmUp();
-        }
+        pool.warmUp();
     }
 
     @Override

@@ -38,6 +38,7 @@ public final class SetupProcess implements AutoCloseable {
             kill(process);
             throw new IOException(language.label() + " could not be prepared: "
                     + Stream.concat(errors.join().stream(), output.join().stream()) // Go complains on its output
+                            .filter(line -> !line.matches("(In file included| +) from .*"))
                             .limit(5)
                             .collect(Collectors.joining("; ")));
         } finally { // after an interrupt, nothing may go on writing without the lock

@@ -82,6 +82,7 @@ final class StdioCpp implements StdioLanguage {
                 .formatted(command(tool, dialect.newest, sources), command(tool, dialect.older, sources));
         var mounts = new ArrayList<Mount>();
         mounts.add(Mount.same(SYSTEM));
+        mounts.addAll(CompilerFolders.mountsFor(tool));
         mounts.addAll(libraries.mounts(List.of(tool)));
         var call = new SandboxedCompiler.Call(
                 files,

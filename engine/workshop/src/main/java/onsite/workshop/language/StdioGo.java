@@ -8,21 +8,13 @@ import java.util.SortedMap;
 /// Builds Go programs of `package main`, compiled and linked in the sandbox against the precompiled standard library.
 ///
 /// @param networked whether programs may import `net` and the packages below it
-record StdioGo(GoSupport support, SandboxedCompiler compiler, boolean networked) implements StdioLanguage {
+record StdioGo(GoToolchain go, SandboxedCompiler compiler, boolean networked) implements StdioLanguage {
     private static final long OVERHEAD_BYTES = 64L << 20;
-
-    @Override
-    public Optional<String> missing() {
-        return support.go().isPresent()
-                ? Optional.empty()
-                : Optional.of(support.toolchain().advice());
-    }
 
     @Override
     public Compilation<StdioProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException, InterruptedException {
-        GoToolchain go = support.go()
-                .orElseThrow(() -> new IOException(support.toolchain().advice()));
+
         go.prepare();
         for (String name : files.keySet()) {
             if (name.startsWith("_cgo_") && name.endsWith(".go")) {

@@ -28,11 +28,6 @@ record StdioJava(JavaToolchain jdk, JavacProcessPool compiler, Path builds) impl
     private static final int THREADS = 40;
 
     @Override
-    public Optional<String> missing() {
-        return Optional.empty();
-    }
-
-    @Override
     public Compilation<StdioProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException, InterruptedException {
         var sources = new TreeMap<>(files);

@@ -8,7 +8,9 @@ import java.util.SortedMap;
 public interface StdioLanguage {
 
     /// Installation advice if this language is missing on this machine.
-    Optional<String> missing();
+    default Optional<String> missing() {
+        return Optional.empty();
+    }
 
     /// @param files sources by name, including the files they include
     /// @param entry the class or file to start; empty for the default

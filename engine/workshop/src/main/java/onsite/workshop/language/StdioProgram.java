@@ -3,7 +3,9 @@ package onsite.workshop.language;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import onsite.workshop.sandbox.BuildFolder;
+import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 
 /// A built program that reads standard input and writes standard output, and can be started any number of times.
@@ -14,6 +16,7 @@ import onsite.workshop.sandbox.SandboxSpec.Mount;
 /// @param overheadBytes the runtime's memory on top of the program's limit
 /// @param threads the runtime's threads on top of the program's own
 /// @param folder on the host, which [#close()] deletes
+/// @param sandbox the one that its toolchain passed the self-test in; empty for the runner's own
 public record StdioProgram(
         List<String> command,
         List<Mount> mounts,
@@ -21,7 +24,8 @@ public record StdioProgram(
         Map<String, String> environment,
         long overheadBytes,
         int threads,
-        Path folder)
+        Path folder,
+        Optional<Sandbox> sandbox)
         implements AutoCloseable {
 
     public StdioProgram {
@@ -30,9 +34,26 @@ public record StdioProgram(
         environment = Map.copyOf(environment);
     }
 
+    /// A program for the runner's own sandbox.
+    public StdioProgram(
+            List<String> command,
+            List<Mount> mounts,
+            Path home,
+            Map<String, String> environment,
+            long overheadBytes,
+            int threads,
+            Path folder) {
+        this(command, mounts, home, environment, overheadBytes, threads, folder, Optional.empty());
+    }
+
+    public StdioProgram in(Sandbox tested) {
+        return new StdioProgram(
+                command, mounts, home, environment, overheadBytes, threads, folder, Optional.of(tested));
+    }
+
     /// The same files, started in another way. Closing either program deletes them.
     public StdioProgram startedWith(List<String> otherCommand, Path otherHome, Map<String, String> variables) {
-        return new StdioProgram(otherCommand, mounts, otherHome, variables, overheadBytes, threads, folder);
+        return new StdioProgram(otherCommand, mounts, otherHome, variables, overheadBytes, threads, folder, sandbox);
     }
 
     @Override

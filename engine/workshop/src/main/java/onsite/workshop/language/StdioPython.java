@@ -18,13 +18,6 @@ record StdioPython(PythonSupport python, Path builds) implements StdioLanguage {
     private static final Pattern PYTHON_2 = Pattern.compile("^#!.*python2");
 
     @Override
-    public Optional<String> missing() {
-        return python.toolchain().isPresent()
-                ? Optional.empty()
-                : Optional.of(python.toolchain().advice());
-    }
-
-    @Override
     public Compilation<StdioProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException {
         List<String> scripts = files.keySet().stream()

@@ -10,8 +10,14 @@ import onsite.exercise.Language;
 /// @param version empty if it's missing
 /// @param advice what to install if it's missing; empty otherwise
 /// @param remarks sentences about alternative installations and missing features
+/// @param isBroken whether it's installed, but can't run solutions; the remarks say why
 public record Toolchain(
-        Language language, Optional<String> version, Optional<Path> home, String advice, List<String> remarks) {
+        Language language,
+        Optional<String> version,
+        Optional<Path> home,
+        String advice,
+        List<String> remarks,
+        boolean isBroken) {
     public Toolchain {
         remarks = List.copyOf(remarks);
     }
@@ -21,11 +27,11 @@ public record Toolchain(
     }
 
     static Toolchain found(Language language, String version, Path home, List<String> remarks) {
-        return new Toolchain(language, Optional.of(version), Optional.of(home), "", remarks);
+        return new Toolchain(language, Optional.of(version), Optional.of(home), "", remarks, false);
     }
 
     public static Toolchain missing(Language language, String advice) {
-        return new Toolchain(language, Optional.empty(), Optional.empty(), advice, List.of());
+        return new Toolchain(language, Optional.empty(), Optional.empty(), advice, List.of(), false);
     }
 
     public boolean isPresent() {

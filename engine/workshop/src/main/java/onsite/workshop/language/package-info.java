@@ -8,9 +8,9 @@
 /// To add a language:
 ///
 /// - Add a constant to [onsite.exercise.Language].
-/// - Write a package like [onsite.workshop.node]: a [LanguageDefinition], a [LanguageSupport], and a harness that
+/// - Write a package like [onsite.workshop.node]: a [LanguageDefinition], an [Installation], and a harness that
 ///   reads the tests, calls the submission and writes its answers. [onsite.workshop.wire] describes their format.
-/// - Add the definition to [LanguageRegistry].
+/// - Add the definition to [LanguageRegistry], and a program to the resources of [onsite.workshop.selftest].
 ///
 /// To test another version of Go, name its folder: `mvn -pl engine/judge -am test
 /// -Dsurefire.failIfNoSpecifiedTests=false -Dtest=JudgeTest -Donsite.go=/usr/lib/go-1.19`

@@ -1,6 +1,6 @@
 /// JavaScript and TypeScript for coding problems, on the machine's Node.
 ///
-/// [NodeLanguage] defines both languages, with [NodeStarterCode] and [JavaScriptSyntax]. [NodeRuntime] finds Node and
+/// [NodeLanguage] defines both languages, with [NodeStarterCode] and [JavaScriptSyntax]. [NodeSupport] finds Node and
 /// keeps one pool of processes for both. Nothing is compiled in Java, and nothing checks types: the process removes
 /// them with sucrase, and reports syntax errors when it loads the submission.
 ///

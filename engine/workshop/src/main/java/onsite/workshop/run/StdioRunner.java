@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import onsite.workshop.language.StdioProgram;
 import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.PrivateNetwork;
 import onsite.workshop.sandbox.Sandbox;
@@ -34,6 +35,18 @@ public final class StdioRunner {
             tools.add(Mount.same(program));
             tools.addAll(libraries.mounts(List.of(program)));
         }
+    }
+
+    private StdioRunner(StdioRunner other, Sandbox sandbox) {
+        this.sandbox = sandbox;
+        this.kernelBoundsMemory = other.kernelBoundsMemory;
+        this.head = other.head;
+        tools.addAll(other.tools);
+    }
+
+    /// A runner whose networks are in this program's sandbox. All programs of a network share one sandbox.
+    public StdioRunner inSandboxOf(StdioProgram program) {
+        return new StdioRunner(this, program.sandbox().orElse(sandbox));
     }
 
     private static Path required(String program) throws IOException {
@@ -83,8 +96,10 @@ public final class StdioRunner {
     RunningProgram start(LaunchSpec launch, Optional<PrivateNetwork> network, Optional<Path> shared)
             throws IOException {
         String mark = UUID.randomUUID().toString();
+        Sandbox chosen =
+                network.isPresent() ? sandbox : launch.program().sandbox().orElse(sandbox);
         return new RunningProgram(
-                launch, mark, sandbox.start(confinement(launch, mark, shared), network), !kernelBoundsMemory);
+                launch, mark, chosen.start(confinement(launch, mark, shared), network), !kernelBoundsMemory);
     }
 
     private SandboxSpec confinement(LaunchSpec launch, String mark, Optional<Path> shared) {

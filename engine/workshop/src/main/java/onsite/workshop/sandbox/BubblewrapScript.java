@@ -164,7 +164,8 @@ final class BubblewrapScript {
 
     /// Skips a symbolic link that is already there because its folder is mounted. Bubblewrap refuses to mount over one.
     private static void addMount(List<String> command, SandboxSpec.Mount mount) {
-        for (Path above = mount.target().getParent(); above != null; above = above.getParent()) {
+        // A path from ldd can lead through a mounted folder and out again, with `..`.
+        for (Path above = mount.target().normalize().getParent(); above != null; above = above.getParent()) {
             if (mount.source().equals(mount.target())
                     && Collections.indexOfSubList(command, binding(SandboxSpec.Mount.same(above))) >= 0
                     && Files.isSymbolicLink(mount.source())) {

@@ -52,6 +52,11 @@ public enum HostFailure {
         return "Onsite couldn't judge your code, because " + causeAndRemedy + ", and try again.";
     }
 
+    /// Whether it would stop any toolchain, so that it's pointless to try another.
+    public boolean stopsEveryToolchain() {
+        return this == DISK || this == RESOURCES || this == NO_EXEC || this == PAUSE;
+    }
+
     /// @param message from the operating system or a tool; never a submission's output
     public static Optional<HostFailure> in(String message) {
         String lower = message.toLowerCase(Locale.ROOT);
@@ -87,6 +92,11 @@ public enum HostFailure {
 
     /// Tells the candidate why there's no verdict. Logs a stack trace only if it may be our bug.
     public static String explain(Throwable failure, Submission submission) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof BrokenToolchainException) {
+                return String.valueOf(cause.getMessage());
+            }
+        }
         Optional<HostFailure> trouble = behind(failure);
         if (trouble.isPresent()) {
             LOG.warn("{} can't be judged: {}", submission.exercise(), failure.getMessage());

@@ -32,7 +32,8 @@ final class HostProcesses implements Sandbox {
                 words.addAll(seatbelt.get().command(spec, scratch.path(), ports));
             }
             words.addAll(List.of("/bin/sh", "-c", command.script()));
-            var builder = new ProcessBuilder(words);
+            // A shell complains if it starts in a folder that it may not read, such as the server's.
+            var builder = new ProcessBuilder(words).directory(scratch.path().toFile());
             builder.environment().clear();
             builder.environment().putAll(command.environment());
             return builder.start();

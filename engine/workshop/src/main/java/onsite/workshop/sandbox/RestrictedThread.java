@@ -23,6 +23,7 @@ final class RestrictedThread implements SessionLeader.Spawner {
     private static final int CAPABILITY_VERSION_3 = 0x20080522;
     private static final int SET_MODE_FILTER = 1;
     private static final int NEW_LISTENER = 1 << 3;
+    private static final int EBUSY = 16;
     private static final long POLL_NANOS = 50_000;
 
     private final LandlockRuleset ruleset;
@@ -79,7 +80,15 @@ final class RestrictedThread implements SessionLeader.Spawner {
                     JAVA_LONG,
                     filter.length / 8,
                     arena.allocateFrom(JAVA_BYTE, filter).address());
-            listener.complete(Libc.require(SystemCall.SECCOMP, SET_MODE_FILTER, NEW_LISTENER, program.address()));
+            long descriptor = Libc.call(SystemCall.SECCOMP, SET_MODE_FILTER, NEW_LISTENER, program.address());
+            if (descriptor == -EBUSY) {
+                throw new IOException("another program already supervises system calls, as WSL does with mirrored"
+                        + " networking. Install bubblewrap, or switch WSL to NAT networking");
+            }
+            if (descriptor < 0) {
+                throw new IOException("the kernel refused the system call filter with error " + -descriptor);
+            }
+            listener.complete(descriptor);
         }
     }
 }

@@ -36,6 +36,14 @@ public final class SandboxSelector {
         return sandbox.orElseGet(() -> new HostProcesses(scratch, Optional.empty()));
     }
 
+    /// The next best sandbox, for a toolchain that doesn't work in the best one. It always isolates.
+    public static Optional<Sandbox> openFallback(Sandbox best, Path scratch, SharedLibraries libraries) {
+        if (!(best instanceof Bubblewrap) || System.getProperty(ONLY, "").startsWith("bubblewrap")) {
+            return Optional.empty();
+        }
+        return Landlock.open(scratch, libraries, Integer.MAX_VALUE, new ArrayList<>());
+    }
+
     /// Why bubblewrap doesn't work is only worth saying if Landlock doesn't either.
     private static Optional<Sandbox> onLinux(Path scratch, SharedLibraries libraries, List<String> complaints)
             throws IOException {

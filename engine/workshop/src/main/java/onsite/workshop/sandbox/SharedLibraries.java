@@ -35,8 +35,20 @@ public final class SharedLibraries {
         return known.computeIfAbsent(List.copyOf(programs), this::find);
     }
 
+    /// Makes the next call ask `ldd` again, after a toolchain has changed or failed.
+    public void forget() throws IOException {
+        for (List<Path> programs : known.keySet()) {
+            Files.deleteIfExists(fileFor(programs));
+        }
+        known.clear();
+    }
+
+    private Path fileFor(List<Path> programs) {
+        return folder.resolve("libraries-" + Integer.toHexString(programs.hashCode()));
+    }
+
     private List<SandboxSpec.Mount> find(List<Path> programs) {
-        Path file = folder.resolve("libraries-" + Integer.toHexString(programs.hashCode()));
+        Path file = fileFor(programs);
         List<Path> libraries = kept(file, programs);
         if (libraries.isEmpty()) {
             libraries = ask(programs);

@@ -11,7 +11,7 @@ public final class ShellQuoting {
         return word.matches("[A-Za-z0-9_./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    static String quote(List<String> words) {
+    public static String quote(List<String> words) {
         return words.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
     }
 }

@@ -4,7 +4,7 @@
 // onsite.workshop.wire describes the format.
 //
 // After a crash, nothing in the process can be trusted. So it reports the crash, and starts its own program again for
-// the next test. With ONSITE_CHECKED, it's built with sanitizers, and also finds the line.
+// the next test. With ONSITE_LINES, it also finds the line. With ONSITE_SANITIZED, it's built with sanitizers.
 #include <cxxabi.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -14,6 +14,7 @@
 #include <unistd.h>
 #include <unwind.h>
 #ifdef __APPLE__
+#include <mach-o/dyld.h>
 #include <malloc/malloc.h>
 #define malloc_usable_size malloc_size
 using PageState = char;
@@ -89,21 +90,29 @@ void send(const char* kind, std::string_view payload) {
 // In a recursion, the most frequent line: that's the call, while the innermost line is there by chance.
 int currentLine([[maybe_unused]] bool isRecursion) {
     int found = 0;
-#ifdef ONSITE_CHECKED
+#ifdef ONSITE_LINES
+#ifdef __APPLE__
+    char loadAddress[32];
+    snprintf(loadAddress, sizeof loadAddress, "%p", _dyld_get_image_header(0));
+    std::string command = std::string("atos -o \"$ONSITE_PROGRAM\" -l ") + loadAddress;
+#else
     std::string command = "addr2line -s -e \"$ONSITE_PROGRAM\"";
+#endif
     _Unwind_Backtrace([](_Unwind_Context* context, void* argument) {
         auto& command = *static_cast<std::string*>(argument);
         int isExact = 0;
         size_t address = _Unwind_GetIPInfo(context, &isExact);
         char word[32];
-        snprintf(word, sizeof word, " %zx", address - !isExact);  // a return address is after its call
+        snprintf(word, sizeof word, " %#zx", address - !isExact);  // a return address is after its call
         return (command += word).size() < 1000 ? _URC_NO_REASON : _URC_END_OF_STACK;
     }, &command);
     std::map<int, int> counts;
     FILE* places = popen((command + " 2>&1").c_str(), "r");
     for (char place[512]; places && fgets(place, sizeof place, places);) {
-        const char* file = strstr(place, ".cpp:");
-        int line = file && strncmp(place, "onsite_", 7) && strncmp(place, "asan_", 5) ? atoi(file + 5) : 0;
+        const char* parenthesis = strrchr(place, '(');  // atos prints "function (in program) (file:line)"
+        const char* file = parenthesis && strstr(parenthesis, ".cpp:") ? parenthesis + 1 : place;
+        const char* extension = strstr(file, ".cpp:");
+        int line = extension && strncmp(file, "onsite_", 7) && strncmp(file, "asan_", 5) ? atoi(extension + 5) : 0;
         if (line && (!found || (isRecursion && ++counts[line] > counts[found]))) found = line;
     }
     if (places) pclose(places);
@@ -406,17 +415,21 @@ void handOver(const std::string& text) {
 }
 }  // namespace onsite
 
+// Replaces the standard library's message, which quotes its own source.
+void onsite_precondition_failed(const char* condition) noexcept {
+    if (strstr(condition, "empty")) onsite::fail("the code reads or removes an element of an empty container");
+    if (strstr(condition, "size()") || strstr(condition, "bounds")) onsite::fail("an index is out of bounds");
+    onsite::fail("a standard library call violates its precondition", condition);
+}
+
 #if defined(_GLIBCXX_RELEASE) && _GLIBCXX_RELEASE >= 12
-// Replaces the library's message, which quotes its own source.
 void std::__glibcxx_assert_fail(const char*, int, const char*, const char* condition) noexcept {
     if (!condition) abort();
-    if (strstr(condition, "empty()")) onsite::fail("the code reads or removes an element of an empty container");
-    if (strstr(condition, "size()")) onsite::fail("an index is out of bounds");
-    onsite::fail("a standard library call violates its precondition", condition);
+    onsite_precondition_failed(condition);
 }
 #endif
 
-#if defined(ONSITE_CHECKED)
+#if defined(ONSITE_SANITIZED)
 extern "C" {
 const char* __asan_get_report_description();
 void __ubsan_get_current_report_data(const char**, const char**, const char**, unsigned*, unsigned*, char**);

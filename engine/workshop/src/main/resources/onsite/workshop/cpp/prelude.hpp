@@ -1,6 +1,6 @@
 // What every C++ submission sees: the standard library, the given nodes, and the templates that the generated call
 // uses. It's precompiled once for each compiler and set of flags. harness.cpp has everything that isn't a template.
-// CppCompiler puts the includes in front of it.
+// CppBuild puts the includes in front of it.
 
 // Macros, because a submission may define a node itself, or know it by another name.
 #define ONSITE_ListNode(N) struct N { int val; N* next; \

@@ -22,10 +22,15 @@ class PythonInterpreterTest {
     }
 
     private List<PythonInterpreter> search() {
-        return PythonInterpreter.search(PythonInterpreter.candidates(name -> Stream.of("apple", "brew")
-                .map(bin -> folder.resolve(bin).resolve(name))
-                .filter(Files::exists)
-                .toList()));
+        return PythonInterpreter.search(name -> Stream.of("apple", "brew")
+                        .map(bin -> folder.resolve(bin).resolve(name))
+                        .filter(Files::exists)
+                        .toList())
+                .toList();
+    }
+
+    private PythonInterpreter firstRecent() {
+        return search().stream().filter(PythonInterpreter::isRecent).findFirst().orElseThrow();
     }
 
     @Test
@@ -37,10 +42,10 @@ class PythonInterpreterTest {
 
         install("brew/python3.11", "3.11.2");
         install("brew/python3.12", "3.12.7");
-        assertThat(search().getLast().version()).isEqualTo("3.12.7");
+        assertThat(firstRecent().version()).isEqualTo("3.12.7");
 
         install("brew/python3", "3.10.1");
-        assertThat(search().getLast().version()).isEqualTo("3.10.1");
+        assertThat(firstRecent().version()).isEqualTo("3.10.1");
     }
 
     @Test

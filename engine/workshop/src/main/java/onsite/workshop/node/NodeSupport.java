@@ -2,7 +2,6 @@ package onsite.workshop.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +14,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
+import onsite.exercise.Signature;
+import onsite.exercise.Submission;
+import onsite.workshop.language.Compilation;
 import onsite.workshop.language.InstallAdvice;
+import onsite.workshop.language.Installation;
 import onsite.workshop.language.Jars;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.Lazy;
 import onsite.workshop.language.PrestartedProcessPool;
+import onsite.workshop.language.Program;
+import onsite.workshop.language.SignatureWireFormat;
 import onsite.workshop.language.Toolchain;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.ExecutableFinder;
@@ -27,8 +32,8 @@ import onsite.workshop.sandbox.SandboxSpec;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// The machine's Node, and the prestarted processes that JavaScript and TypeScript share. Thread-safe.
-final class NodeRuntime {
+/// One Node, and the prestarted processes that JavaScript and TypeScript share. Thread-safe.
+final class NodeSupport implements Installation {
     private static final int OLDEST_MAJOR = 18;
 
     /// Memory for Node itself, its young generation, and the stack of a deep recursion.
@@ -53,35 +58,25 @@ final class NodeRuntime {
     private static final String LIBRARIES_FILE = "libraries.json";
 
     private final LanguageHost host;
-    private final Lazy<Optional<Installation>> installation = new Lazy<>(NodeRuntime::find);
+    private final Node node;
     private final Lazy<Path> harness = new Lazy<>(this::installHarness);
     private final PrestartedProcessPool pool;
 
     /// @param program the real one: `node` on the PATH may be a version manager's shim
-    private record Installation(String version, Path program) {}
+    private record Node(String version, Path program) {}
 
-    NodeRuntime(LanguageHost host) {
+    private NodeSupport(LanguageHost host, Node node) {
         this.host = host;
+        this.node = node;
         this.pool = new PrestartedProcessPool("Node", host.warm(), this::start);
     }
 
-    PrestartedProcessPool pool() {
-        return pool;
+    static String advice() {
+        return InstallAdvice.NODE.install("Node.js " + OLDEST_MAJOR + " or newer");
     }
 
-    Toolchain toolchain(Language language) {
-        try {
-            return installation
-                    .get()
-                    .map(node -> Toolchain.found(language, "Node " + node.version(), node.program()))
-                    .orElseGet(() -> Toolchain.missing(
-                            language, InstallAdvice.NODE.install("Node.js " + OLDEST_MAJOR + " or newer")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Optional<Installation> find() {
+    /// In the order of the PATH.
+    static Stream<Installation> search(LanguageHost host) {
         return ExecutableFinder.all("node").stream()
                 .flatMap(
                         program -> ExecutableFinder.outputOf(
@@ -91,8 +86,56 @@ final class NodeRuntime {
                 .filter(line -> line.matches("\\d{1,3}\\.\\S+ /.+"))
                 .map(line -> line.split(" ", 2))
                 .filter(words -> Integer.parseInt(words[0].split("\\.", 2)[0]) >= OLDEST_MAJOR)
-                .map(words -> new Installation(words[0], Path.of(words[1])))
-                .findFirst();
+                .map(words -> new Node(words[0], Path.of(words[1])))
+                .distinct()
+                .map(node -> new NodeSupport(host, node));
+    }
+
+    @Override
+    public Language language() {
+        return Language.JAVASCRIPT;
+    }
+
+    @Override
+    public Toolchain toolchain() {
+        return Toolchain.found(language(), "Node " + node.version(), node.program());
+    }
+
+    @Override
+    public String name() {
+        return "Node " + node.version() + " at " + node.program();
+    }
+
+    @Override
+    public List<Path> files() throws IOException {
+        return mounts().stream().map(Mount::source).toList();
+    }
+
+    @Override
+    public Compilation<Program> compile(Submission submission, Signature signature) {
+        Language language = submission.language();
+        String file = submission.files().firstKey();
+        if (submission.files().size() > 1) {
+            return Compilation.Rejected.because(file, "put all your " + language.label() + " into one file");
+        }
+        String text = submission.files().firstEntry().getValue();
+        var source = JsonNodeFactory.instance
+                .objectNode()
+                .put("file", file)
+                .put("text", text)
+                .put("bare", JavaScriptSyntax.blank(text))
+                .put("typed", language == Language.TYPESCRIPT);
+        return new Compilation.Done<>(new Script(pool, signature, source.toString()));
+    }
+
+    @Override
+    public void warmUp() throws IOException, InterruptedException {
+        pool.warmUp();
+    }
+
+    @Override
+    public void close() {
+        pool.close();
     }
 
     /// Writes the harness and the libraries into a folder that is named after their content.
@@ -117,18 +160,19 @@ final class NodeRuntime {
         return folder;
     }
 
-    private SandboxedProcess start(Limits limits) throws IOException {
-        Path node = installation
-                .get()
-                .orElseThrow(
-                        () -> new IOException(toolchain(Language.JAVASCRIPT).advice()))
-                .program();
-        Path folder = harness.get();
-        var mounts = new ArrayList<>(host.libraries().mounts(List.of(node)));
-        Stream.concat(Stream.of(node, folder), SHARED_FOLDERS.stream().map(Path::of))
+    private List<Mount> mounts() throws IOException {
+        var mounts = new ArrayList<>(host.libraries().mounts(List.of(node.program())));
+        Stream.concat(
+                        Stream.of(node.program(), harness.get()),
+                        SHARED_FOLDERS.stream().map(Path::of))
                 .filter(Files::exists)
                 .forEach(path -> mounts.add(Mount.same(path)));
-        var command = new ArrayList<>(List.of(node.toString()));
+        return mounts;
+    }
+
+    private SandboxedProcess start(Limits limits) throws IOException {
+        Path folder = harness.get();
+        var command = new ArrayList<>(List.of(node.program().toString()));
         command.addAll(FLAGS);
         command.add(folder.resolve("harness.cjs").toString());
         command.add(folder.resolve(LIBRARIES_FILE).toString());
@@ -136,7 +180,7 @@ final class NodeRuntime {
         return host.sandbox()
                 .start(new SandboxSpec(
                         command,
-                        mounts,
+                        mounts(),
                         Optional.empty(),
                         // Node doesn't start if it may not read OpenSSL's configuration.
                         Map.of("OPENSSL_CONF", "/dev/null", "LC_ALL", "C.UTF-8", "TZ", "UTC"),
@@ -144,5 +188,18 @@ final class NodeRuntime {
                         limits.processes(),
                         1 << 20,
                         1 << 20));
+    }
+
+    /// @param source one line of JSON
+    private record Script(PrestartedProcessPool pool, Signature signature, String source) implements Program {
+        @Override
+        public SandboxedProcess start(Limits limits) throws IOException, InterruptedException {
+            return pool.take(limits);
+        }
+
+        @Override
+        public String header(String nonce) {
+            return nonce + "\n" + SignatureWireFormat.of(signature) + source + "\n";
+        }
     }
 }

@@ -1,0 +1,22 @@
+package onsite.workshop.language;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// One compiler or interpreter on this machine, in one sandbox. Creating it starts nothing, and it may not work:
+/// [onsite.workshop.selftest] finds out.
+public interface Installation extends LanguageSupport {
+    /// Tells it from the language's other installations, such as `Python 3.13.1 at /usr/bin/python3.13`.
+    String name();
+
+    /// The files that it depends on, with Onsite's harness. When one changes, it's tested again.
+    List<Path> files() throws IOException;
+
+    /// Only for the [core languages][Language#CORE].
+    ///
+    /// @param networked whether its programs will have a private network
+    default StdioLanguage stdio(boolean networked) {
+        throw language().notCore();
+    }
+}
