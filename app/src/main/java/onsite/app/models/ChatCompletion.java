@@ -14,9 +14,10 @@ import onsite.app.models.LanguageModelClient.Message;
 ///
 /// @param text what the model said, without its thoughts
 /// @param cutOff whether it ran out of tokens; the text may then be unfinished thoughts without any tag
+/// @param filtered whether the provider's content filter stopped it
 /// @param promptTokens how many tokens the model read; 0 if the server doesn't say
 /// @param ollama whether Ollama sent it
-record ChatCompletion(String text, boolean cutOff, long promptTokens, boolean ollama) {
+record ChatCompletion(String text, boolean cutOff, boolean filtered, long promptTokens, boolean ollama) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Many chat templates put the opening tag into the prompt, so a closing tag alone ends the thoughts, too.
@@ -44,6 +45,7 @@ record ChatCompletion(String text, boolean cutOff, long promptTokens, boolean ol
                                 .replaceAll("")
                                 .strip(),
                         choice.path("finish_reason").asText().matches("(?:model_)?length"),
+                        choice.path("finish_reason").asText().equals("content_filter"),
                         response.at("/usage/prompt_tokens").asLong(),
                         response.path("system_fingerprint").asText().equals("fp_ollama")));
     }

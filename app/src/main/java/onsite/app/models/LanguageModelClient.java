@@ -11,27 +11,32 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
-import onsite.app.outbound.EnvironmentProxySelector;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import onsite.app.outbound.OutboundHttp;
+import onsite.reader.ServerReading;
 
 /// A client for OpenAI-compatible chat completions. It never follows a redirect, so the key only goes to the address
 /// that the candidate entered. Thread-safe.
 ///
-/// @param patience the timeout for a whole reply
+/// @param patience the timeout for a whole reply, including retries
 /// @param tokensMax the limit for a reply, including the model's thoughts
 public record LanguageModelClient(LlmEndpoint server, Duration patience, int tokensMax) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
-    private static final String CONTEXT = "context[ _](?:length|size|window)|(?:prompt|input) is too long";
+
+    /// The time limit in Setup is for one short remark, and a reading is much longer.
+    private static final int READING_PATIENCE_FACTOR = 8;
 
     /// @param role `system`, `user` or `assistant`
     public record Message(String role, String content) {}
 
-    /// The message is one sentence for the candidate. It never quotes the server, which might
-    /// repeat the key.
+    /// The message is for the candidate, and never contains the key.
     public static final class Unavailable extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -44,31 +49,37 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
         }
     }
 
-    private record Response(int status, String body) {
-        boolean mentions(String regex) {
-            return Pattern.compile(regex, Pattern.CASE_INSENSITIVE)
-                    .matcher(body)
-                    .find();
-        }
+    /// This model as a reader, which gets more time and more retries.
+    public ServerReading<Unavailable> reader() {
+        var patient = new LanguageModelClient(server, patience.multipliedBy(READING_PATIENCE_FACTOR), tokensMax);
+        return new ServerReading<>(conversation -> patient.reply(inTurns(conversation), RetryPolicy.BACKGROUND));
+    }
 
-        /// Whether the server refuses the request because of this.
-        boolean objectsTo(String regex) {
-            return (status == 400 || status == 413 || status == 422) && mentions(regex);
-        }
+    private static List<Message> inTurns(List<String> conversation) {
+        return IntStream.range(0, conversation.size())
+                .mapToObj(i -> new Message(i % 2 == 0 ? "user" : "assistant", conversation.get(i)))
+                .toList();
     }
 
     /// Blocks until the model replies, so don't call it while a page loads.
     ///
     /// @return the whole reply, without the model's thoughts
     public String reply(List<Message> messages) throws Unavailable {
-        Response response = request(messages);
+        return reply(messages, RetryPolicy.INTERACTIVE);
+    }
+
+    private String reply(List<Message> messages, RetryPolicy policy) throws Unavailable {
+        ProviderResponse response = request(messages, policy);
         if (response.status() != 200) {
-            throw new Unavailable(refusal(response));
+            throw new Unavailable(errors().explain(response));
         }
         ChatCompletion completion = ChatCompletion.parse(response.body())
                 .orElseThrow(() -> new Unavailable(server.address() + " doesn't speak the OpenAI protocol."));
         if (completion.missedPartOf(messages)) {
-            throw new Unavailable(contextTooSmall());
+            throw new Unavailable(errors().contextTooSmall());
+        }
+        if (completion.filtered()) {
+            throw new Unavailable("The content filter of " + server.host() + " stopped the reply.");
         }
         if (completion.cutOff()) {
             throw new Unavailable(server.model()
@@ -82,13 +93,31 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
     }
 
     /// Servers disagree on the limit's name, and some refuse a limit that's beyond their own.
-    private Response request(List<Message> messages) throws Unavailable {
+    private ProviderResponse request(List<Message> messages, RetryPolicy policy) throws Unavailable {
         long deadline = System.nanoTime() + patience.toNanos();
-        Response response = post(body(messages).put("max_tokens", tokensMax), deadline);
+        ProviderResponse response = postWithRetries(body(messages).put("max_tokens", tokensMax), policy, deadline);
         if (response.objectsTo("max_completion_tokens")) {
-            response = post(body(messages).put("max_completion_tokens", tokensMax), deadline);
+            response = postWithRetries(body(messages).put("max_completion_tokens", tokensMax), policy, deadline);
         }
-        return response.objectsTo("tokens|" + CONTEXT) ? post(body(messages), deadline) : response;
+        return response.objectsTo("tokens") || response.exceedsContext()
+                ? postWithRetries(body(messages), policy, deadline)
+                : response;
+    }
+
+    private ProviderResponse postWithRetries(ObjectNode body, RetryPolicy policy, long deadline) throws Unavailable {
+        for (int retries = 0; ; retries++) {
+            ProviderResponse response = post(body, deadline);
+            Optional<Duration> delay = policy.delay(response, retries, Duration.ofNanos(deadline - System.nanoTime()));
+            if (delay.isEmpty()) {
+                return response;
+            }
+            try {
+                Thread.sleep(delay.get());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return response;
+            }
+        }
     }
 
     private ObjectNode body(List<Message> messages) {
@@ -96,7 +125,7 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
         return body.set("messages", JSON.valueToTree(messages));
     }
 
-    private Response post(ObjectNode body, long deadline) throws Unavailable {
+    private ProviderResponse post(ObjectNode body, long deadline) throws Unavailable {
         try {
             HttpURLConnection connection = OutboundHttp.open(
                     URI.create(server.address() + "/chat/completions"), Duration.ofNanos(deadline - System.nanoTime()));
@@ -116,11 +145,11 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
         } catch (SocketTimeoutException e) {
             throw new Unavailable(server.model() + " took too long to reply.");
         } catch (IOException e) {
-            throw new Unavailable(unreachable());
+            throw new Unavailable(errors().unreachable());
         }
     }
 
-    private static Response read(HttpURLConnection connection, long deadline) throws IOException {
+    private static ProviderResponse read(HttpURLConnection connection, long deadline) throws IOException {
         int status = connection.getResponseCode();
         var body = new ByteArrayOutputStream();
         try (InputStream in = status < 400
@@ -138,34 +167,20 @@ public record LanguageModelClient(LlmEndpoint server, Duration patience, int tok
                 }
             }
         }
-        return new Response(status, body.toString(StandardCharsets.UTF_8));
+        return new ProviderResponse(status, headers(connection), body.toString(StandardCharsets.UTF_8));
     }
 
-    private String refusal(Response response) {
-        if (response.objectsTo(CONTEXT)) {
-            return contextTooSmall();
-        }
-        return switch (response.status()) {
-            case 301, 302, 303, 307, 308 ->
-                server.host() + " redirects to another address, which Onsite doesn't follow.";
-            case 401, 403 -> server.host() + (server.key().isEmpty() ? " needs a key." : " rejected your key.");
-            case 404, 405 ->
-                response.mentions("\\bmodel(?:\\b|_)|" + Pattern.quote(server.model()))
-                        ? server.address() + " has no model called " + server.model() + "."
-                        : server.address() + " has no chat API, so check the address, which usually ends in /v1.";
-            case 407 -> unreachable();
-            case 429 -> server.host() + " is busy, or you've used up your quota.";
-            default -> server.host() + " returned status " + response.status() + ".";
-        };
+    private static Map<String, String> headers(HttpURLConnection connection) {
+        Map<String, String> headers = new HashMap<>();
+        connection.getHeaderFields().forEach((name, values) -> {
+            if (name != null) { // the status line has none
+                headers.put(name.toLowerCase(Locale.ROOT), values.getFirst());
+            }
+        });
+        return headers;
     }
 
-    private String unreachable() {
-        return EnvironmentProxySelector.explainFailure(server.address())
-                .orElse("Onsite got no reply from " + server.host() + ".");
-    }
-
-    private String contextTooSmall() {
-        return "This request doesn't fit into the context of " + server.model()
-                + ", so raise that to 16,384 tokens or more on your server (in Ollama, set OLLAMA_CONTEXT_LENGTH).";
+    private ProviderErrors errors() {
+        return new ProviderErrors(server);
     }
 }

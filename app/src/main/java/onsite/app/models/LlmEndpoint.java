@@ -4,6 +4,8 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import onsite.app.outbound.OutboundHttp;
 
 /// The endpoint and credentials of the candidate's language model.
@@ -12,6 +14,12 @@ import onsite.app.outbound.OutboundHttp;
 /// @param model its name on that server
 /// @param key empty if the server needs none
 public record LlmEndpoint(URI address, String model, String key) {
+    private static final Pattern WORD = Pattern.compile("[!-~]+");
+    private static final Pattern MASK = Pattern.compile("[*.]{3}\\w");
+
+    /// This many characters of a key don't appear in a word by chance.
+    private static final int KEY_PART = 6;
+
     /// Normalizes a pasted URL. Empty unless it's HTTP or HTTPS, without credentials or a query.
     public static Optional<URI> address(String typed) {
         try {
@@ -37,6 +45,20 @@ public record LlmEndpoint(URI address, String model, String key) {
     String redact(String text) {
         boolean placeholder = key.matches(".{0,7}|\\p{Alpha}{8,15}|\\d{8,15}");
         return placeholder ? text : text.replace(key, "…");
+    }
+
+    /// Hides every word of an error that shows the key or a part of it, such as `sk-ab***wxyz`.
+    String redactError(String text) {
+        return key.isEmpty() ? text : WORD.matcher(text).replaceAll(word -> showsKey(word.group()) ? "…" : "$0");
+    }
+
+    private boolean showsKey(String word) {
+        if (key.length() < KEY_PART) {
+            return word.matches("(?:.*\\W)?" + Pattern.quote(key) + "(?:\\W.*)?");
+        }
+        return MASK.matcher(word).find()
+                || IntStream.rangeClosed(0, key.length() - KEY_PART)
+                        .anyMatch(start -> word.contains(key.substring(start, start + KEY_PART)));
     }
 
     /// With its port, if it has one.

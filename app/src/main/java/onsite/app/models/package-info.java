@@ -4,6 +4,8 @@
 /// whether it may read answers. A feature describes an interview in an [onsite.reader.TurnRequest], and [TurnDecision]
 /// gets a checked decision, from this model or from an app that holds the interview. The feature stores it with the
 /// message, so no page load waits for a model.
+///
+/// When a request fails, [RetryPolicy] decides whether to repeat it, and [ProviderErrors] explains why it failed.
 @NullMarked
 package onsite.app.models;
 

@@ -7,20 +7,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import onsite.app.context.UserContext;
-import onsite.app.models.ExamRecord;
 import onsite.app.models.LanguageModelClient;
-import onsite.app.models.LanguageModelClient.Message;
 import onsite.app.models.LanguageModelClient.Unavailable;
 import onsite.reader.Reading;
-import onsite.reader.ServerReading;
 
 /// Has the model in Setup read, in the background, because its exam alone can take minutes. Thread-safe.
 final class ServerReader {
-    /// The time limit in Setup is for one short remark, and a reading is much longer.
-    private static final int PATIENCE_FACTOR = 8;
-
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
     private final ReadingService readings;
@@ -69,28 +62,18 @@ final class ServerReader {
         if (before.status() != Reading.Status.UNREAD) {
             return "";
         }
-        var patient = new LanguageModelClient(
-                model.server(), model.patience().multipliedBy(PATIENCE_FACTOR), model.tokensMax());
-        var server =
-                new ServerReading<Unavailable>(conversation -> patient.reply(IntStream.range(0, conversation.size())
-                        .mapToObj(i -> new Message(i % 2 == 0 ? "user" : "assistant", conversation.get(i)))
-                        .toList()));
-        ExamRecord exams = readings.app().ownModel().exams();
         try {
-            Optional<String> failure = Optional.empty();
-            if (!exams.hasPassed(model.server(), readings.app().now())) {
-                failure = server.examine();
-                if (failure.isEmpty()) {
-                    exams.pass(model.server(), readings.app().now());
-                }
-            }
+            Optional<String> failure = readings.app()
+                    .ownModel()
+                    .exams()
+                    .examine(model, readings.app().now());
             readings.replace(
                     user,
                     subject,
                     before,
                     failure.isPresent()
                             ? before.failed(failure.get())
-                            : server.read(before, model.server().model()));
+                            : model.reader().read(before, model.server().model()));
             return "";
         } catch (Unavailable e) {
             return e.sentence();

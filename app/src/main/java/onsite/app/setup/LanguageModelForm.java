@@ -28,7 +28,7 @@ public record LanguageModelForm(Optional<LlmEndpoint> server, Form form, String 
     /// @param before its key is kept if the field is empty, but never sent to another address
     static LanguageModelForm read(Context context, Optional<LlmEndpoint> before) {
         var form = new Form(FormParams.typed(context, List.of("address", "model"), LENGTH_MAX));
-        form.require("address", "Enter your server's address, such as http://localhost:11434/v1.");
+        form.require("address", "Enter your server's address, such as " + exampleAddress() + ".");
         form.require("model", "Enter the name that your server uses for the model.");
         Optional<URI> address = form.read(
                 "address",
@@ -46,6 +46,10 @@ public record LanguageModelForm(Optional<LlmEndpoint> server, Form form, String 
                 address.filter(_ -> !form.hasComplaints()).map(it -> new LlmEndpoint(it, form.value("model"), key)),
                 form,
                 "");
+    }
+
+    public static String exampleAddress() {
+        return HostEnvironment.current().ollamaAddress();
     }
 
     public String note() {

@@ -119,9 +119,16 @@ public final class SetupPages implements Routes {
 
     private static String test(LanguageModelClient model) {
         TurnDecision decision = TurnDecision.ask(model, TurnDecision.sample());
-        return decision.turn().isPresent()
-                ? "It works: " + decision.model() + " replied as an interviewer."
-                : decision.failure();
+        if (decision.turn().isEmpty()) {
+            return decision.failure();
+        }
+        try {
+            return model.reader().handlesLongRequest()
+                    ? "It works: " + decision.model() + " replied as an interviewer, and as a reader."
+                    : "It works as an interviewer. As a reader, it skipped questions or made up quotes.";
+        } catch (LanguageModelClient.Unavailable e) {
+            return "It works as an interviewer, but a reader's longer request failed. " + e.sentence();
+        }
     }
 
     private void turnOff(Context context) {

@@ -4,13 +4,13 @@
   <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}"><strong>What Onsite sends:</strong> with each message that you send in a mock round or design interview, the exercise, the conversation, your code or drawing, and its results. When it reads your answers, those answers, their transcripts, your code, and the notes that it judges them by. Never audio, the solution to a coding problem, hidden tests, or hints that you haven't taken. ${choice.destination()}</p>
   <details class="more" id="sample-request"><summary>A sample request</summary><pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.models.TurnDecision.sample().text()}</pre></details>
   <form method="post" action="/setup/language-model#language-model" class="stack">
-    @template.web.field(form = choice.form(), name = "address", label = "Address", example = "http://localhost:11434/v1", length = 500)
-    @template.web.field(form = choice.form(), name = "model", label = "Model", example = "llama3.2")
+    @template.web.field(form = choice.form(), name = "address", label = "Address", example = onsite.app.setup.LanguageModelForm.exampleAddress(), length = 500)
+    @template.web.field(form = choice.form(), name = "model", label = "Model", example = "llama3.2", hint = "To read your answers, it needs a context of 16,384 tokens.")
     @template.web.field(form = choice.form(), name = "key", label = "Key, if the server needs one", type = "password", length = 2000, hint = choice.keyHint())
     <div class="row"><button>${choice.server().isPresent() ? "Save" : "Turn it on"}</button>@if(choice.server().isPresent())<button form="test-model">Test it</button><button form="model-off">Turn it off</button>@endif</div>
   </form>
   @if(choice.server().isPresent())
   <form method="post" action="/setup/language-model/off" id="model-off" hidden></form>
-  <form method="post" action="/setup/language-model/test" id="test-model" data-parts="tested" data-say="#tested"><p class="hint-line while-busy">Waiting for a reply.</p><p class="while-idle" id="tested">${choice.tested()}</p></form>
+  <form method="post" action="/setup/language-model/test" id="test-model" data-parts="tested" data-say="#tested"><p class="hint-line while-busy">Waiting for a reply. This can take a few minutes.</p><p class="while-idle" id="tested">${choice.tested()}</p></form>
   @endif
 </div>

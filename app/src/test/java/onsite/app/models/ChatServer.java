@@ -24,7 +24,12 @@ public final class ChatServer implements AutoCloseable {
         }
     }
 
-    public record Response(int status, String body) {}
+    /// @param retryAfter in seconds
+    public record Response(int status, String body, int retryAfter) {
+        public Response(int status, String body) {
+            this(status, body, 0);
+        }
+    }
 
     public interface Behavior {
         Response to(Request request) throws IOException, InterruptedException;
@@ -85,6 +90,7 @@ public final class ChatServer implements AutoCloseable {
             Response response = behavior.to(request);
             byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Location", address() + "/elsewhere");
+            exchange.getResponseHeaders().add("Retry-After", String.valueOf(response.retryAfter()));
             exchange.sendResponseHeaders(response.status(), body.length);
             exchange.getResponseBody().write(body);
         } catch (InterruptedException e) {

@@ -58,18 +58,18 @@ class LanguageModelClientTest {
 
     @ParameterizedTest
     @CsvSource({
-        "307, redirects to another address",
-        "401, rejected your key",
-        "404, has no chat API",
-        "429, is busy",
-        "500, returned status 500",
-        "200, doesn't speak the OpenAI protocol"
+        "307, 1, redirects to another address",
+        "401, 1, rejected your key",
+        "404, 1, has no chat API",
+        "429, 3, is busy",
+        "500, 3, failed with status 500",
+        "200, 1, doesn't speak the OpenAI protocol"
     })
-    void aRefusalGetsOneSentenceWithoutTheKeyAndNoSecondRequest(int status, String sentence) {
+    void aRefusalIsExplainedWithoutTheKey(int status, int requests, String sentence) {
         server.behave(_ -> new Response(status, "Bad key " + KEY));
 
         assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining(sentence).hasMessageNotContaining(KEY);
-        assertThat(server.requests()).hasSize(1);
+        assertThat(server.requests()).hasSize(requests);
     }
 
     @Test

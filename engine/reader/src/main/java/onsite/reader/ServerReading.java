@@ -1,10 +1,13 @@
 package onsite.reader;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
 /// Has a model read that Onsite calls itself, a few answers at a time, so that each reply fits a usual token limit.
@@ -18,12 +21,27 @@ public record ServerReading<E extends Exception>(Model<E> model) {
         String reply(List<String> conversation) throws E;
     }
 
-    /// Gives the whole exam, and stops as soon as the model can't pass.
+    /// Sends the exam's longest request, which shows whether the model's context and token limit are large enough.
     ///
+    /// @return whether its reply is complete; it may still be wrong
+    public boolean handlesLongRequest() throws E {
+        List<Answer> longest = Collections.max(
+                batches(Exam.WHOLE.answers()),
+                Comparator.comparingInt(
+                        batch -> new ReadingRequest(batch, 0).text().length()));
+        return ask(longest).problems().isEmpty();
+    }
+
+    /// Gives the rest of the exam, and stops as soon as the model can't pass.
+    ///
+    /// @param earlier the last progress of an interrupted exam; empty for a new one
+    /// @param progress gets all findings so far after each request, while the model can still pass
     /// @return why it failed, as sentences; empty if it passed
-    public Optional<String> examine() throws E {
-        List<Map<String, Finding>> findings = new ArrayList<>();
-        for (List<Answer> batch : batches(Exam.WHOLE.answers())) {
+    public Optional<String> examine(List<Map<String, Finding>> earlier, Consumer<List<Map<String, Finding>>> progress)
+            throws E {
+        List<Map<String, Finding>> findings = new ArrayList<>(earlier);
+        List<Answer> rest = Exam.WHOLE.answers().stream().skip(earlier.size()).toList();
+        for (List<Answer> batch : batches(rest)) {
             ReadingRequest.Reply reply = ask(batch);
             if (!reply.problems().isEmpty()) {
                 return Optional.of(ReadingRequest.UNRELIABLE);
@@ -33,6 +51,7 @@ public record ServerReading<E extends Exception>(Model<E> model) {
             if (failure.isPresent()) {
                 return failure;
             }
+            progress.accept(List.copyOf(findings));
         }
         return Optional.empty();
     }

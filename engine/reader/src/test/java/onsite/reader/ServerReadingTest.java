@@ -27,14 +27,16 @@ class ServerReadingTest {
 
     @Test
     void aCapableModelPassesInSixRequestsThatShowNoLabel() {
-        assertThat(server(FakeModel.CAPABLE, FakeModel.CAPABLE).examine()).isEmpty();
+        assertThat(server(FakeModel.CAPABLE, FakeModel.CAPABLE).examine(List.of(), _ -> {}))
+                .isEmpty();
         assertThat(sent).hasSize(6);
         assertThat(sent.toString()).doesNotContain("confident nonsense", "\"either\"");
     }
 
     @Test
     void theExamStopsOnceAModelCannotPass() {
-        assertThat(server(FakeModel.FLATTERER, FakeModel.FLATTERER).examine()).isPresent();
+        assertThat(server(FakeModel.FLATTERER, FakeModel.FLATTERER).examine(List.of(), _ -> {}))
+                .isPresent();
         assertThat(sent).hasSize(1);
     }
 
