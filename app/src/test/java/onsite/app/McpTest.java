@@ -10,7 +10,9 @@ import io.modelcontextprotocol.client.transport.StdioClientTransport;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.spec.McpSchema;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +22,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.reading.ScriptedReader;
 import onsite.app.rounds.RoundState;
@@ -148,7 +152,20 @@ class McpTest {
         assertThat(client.listTools().tools())
                 .extracting(McpSchema.Tool::name)
                 .containsExactlyInAnyOrder(
-                        "start_round", "say", "act", "run", "end_round", "submit_reading", "answer_follow_ups");
+                        "start_round",
+                        "say",
+                        "act",
+                        "run",
+                        "end_round",
+                        "submit_reading",
+                        "answer_follow_ups",
+                        "get_result");
+        assertThat(client.listTools().tools()).allSatisfy(tool -> {
+            assertThat(tool.annotations().destructiveHint()).isFalse();
+            assertThat(JSON.valueToTree(tool.inputSchema()).path("properties").findValuesAsText("type"))
+                    .as("some clients refuse an object without properties")
+                    .doesNotContain("object");
+        });
         assertThat(client.listPrompts().prompts())
                 .extracting(McpSchema.Prompt::name)
                 .containsExactly("interview");
@@ -195,6 +212,66 @@ class McpTest {
     }
 
     @Test
+    void aRequestCanBeReadInPagesAndAnsweredAsText() {
+        Round round = behavioral();
+        round.say(STORY);
+        String request = round.end();
+
+        var paged = new StringBuilder();
+        for (int page = 1; paged.length() < request.length(); page++) {
+            String text = call("get_result", Map.of("page", page));
+            assertThat(text).hasSizeLessThan(8_000);
+            paged.append(text);
+        }
+        assertThat(paged).hasToString(request);
+        assertThat(call(
+                        "submit_reading",
+                        Map.of("round", round.id(), "reply", ScriptedReader.CONVINCED.reply(request))))
+                .contains("The reading is done");
+    }
+
+    /// Writes the lines itself, because the SDK's client can't send in parallel either.
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void nullMeansLeftOutAndParallelCallsAreAllAnswered() throws Exception {
+        Round round = behavioral();
+        Process process = command().start();
+        try (var out = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+                var in = process.inputReader(StandardCharsets.UTF_8)) {
+            out.print("""
+                    {"jsonrpc":"2.0","id":0,"method":"initialize","params":{"protocolVersion":"2025-11-25","capabilities":{},"clientInfo":{"name":"test","version":"1"}}}
+                    {"jsonrpc":"2.0","method":"notifications/initialized"}
+                    """);
+            assertThat(in.readLine()).contains("serverInfo");
+            out.print(line(1, "say", "{'round':'%s','words':'It was May.','turn':null}".formatted(round.id())));
+            assertThat(in.readLine()).contains("Candidate: It was May.");
+            out.print(line(2, "say", "{'round':'%s','words':null}".formatted(round.id())));
+            assertThat(in.readLine()).contains("\"isError\":true", "words");
+
+            for (int first = 100; first < 1300; first += 12) {
+                List<Integer> sent = IntStream.range(first, first + 12).boxed().toList();
+                out.print(sent.stream()
+                        .map(id -> line(id, "end_round", "{'round':'none'}"))
+                        .collect(Collectors.joining()));
+                List<Integer> answered = new ArrayList<>();
+                while (answered.size() < sent.size()) {
+                    answered.add(JSON.readTree(in.readLine()).path("id").asInt());
+                }
+                assertThat(answered).hasSameElementsAs(sent);
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /// @param arguments JSON with single quotes
+    private static String line(int id, String tool, String arguments) {
+        return "{'jsonrpc':'2.0','id':%d,'method':'tools/call','params':{'name':'%s','arguments':%s}}\n"
+                .formatted(id, tool, arguments)
+                .replace('\'', '"');
+    }
+
+    @Test
     void aFlatteringAssistantGetsNoVote() throws Exception {
         Round round = behavioral();
         round.say(STORY);
@@ -214,6 +291,9 @@ class McpTest {
 
         Round round = behavioral();
         assertThat(error("run", Map.of("round", round.id()))).contains("nothing to run");
+        assertThat(error("act", Map.of("round", round.id(), "action", "go", "fields", "design")))
+                .contains("as a JSON object");
+        assertThat(error("start_round", Map.of("kind", "chess"))).contains("behavioral");
         assertThat(error("submit_reading", round.reading("{}"))).contains("Call end_round first");
         round.end();
         assertThat(error("say", Map.of("round", round.id(), "words", "One more thing.")))

@@ -1,27 +1,26 @@
 package onsite.app.mcp;
 
+import io.modelcontextprotocol.json.McpJsonDefaults;
+import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
 import io.modelcontextprotocol.server.McpServerFeatures.SyncPromptSpecification;
 import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
-import java.util.HashMap;
+import io.modelcontextprotocol.util.ToolInputValidator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import onsite.app.terminal.BadInputException;
-import onsite.app.text.RecordJson;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
 import onsite.reader.TurnRequest;
-import org.jspecify.annotations.Nullable;
 
 /// The tools and the prompt of `onsite mcp`.
-record InterviewTools(RemoteInterview interview, RandomGenerator random) {
+record InterviewTools(RemoteInterview interview, ToolCalls calls, RandomGenerator random) {
     static final String RULES = """
             You hold a practice interview with Onsite. The person you're talking to is the candidate. Show them each \
             question, and pass on every line that begins with "Interviewer" word for word. Pass each of their messages \
@@ -46,39 +45,8 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
     private static final int SEEDS = 1_000_000;
 
     private static final Map<String, Object> ROUND = text("The id that start_round returned.");
-    private static final Map<String, Object> TURN = Map.of(
-            "type", "object",
-            "description", "Your decision about this message: facts, covered and probe, as start_round explains.");
-
-    /// A call's arguments. A missing one is empty.
-    private record Arguments(Map<String, Object> values) {
-        /// Anything but a string becomes JSON.
-        private static String asText(@Nullable Object value) {
-            return value == null ? "" : value instanceof String text ? text : RecordJson.write(value);
-        }
-
-        String text(String name) {
-            return asText(values.get(name));
-        }
-
-        String text(String name, String usual) {
-            return text(name).isBlank() ? usual : text(name);
-        }
-
-        List<String> texts(String name) {
-            return values.get(name) instanceof List<?> list
-                    ? list.stream().map(Arguments::asText).toList()
-                    : List.of();
-        }
-
-        Map<String, String> fields() {
-            Map<String, String> fields = new HashMap<>(Map.of("turn", text("turn")));
-            if (values.get("fields") instanceof Map<?, ?> given) {
-                given.forEach((name, value) -> fields.put(String.valueOf(name), asText(value)));
-            }
-            return fields;
-        }
-    }
+    private static final Map<String, Object> TURN = text(
+            "Your decision about this message, as a JSON object: facts, covered and probe, as start_round explains.");
 
     List<SyncToolSpecification> tools() {
         return List.of(
@@ -95,12 +63,7 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                                         choice(
                                                 "For a loop; senior if you leave it out.",
                                                 KebabCaseEnum.ids(Level.class)),
-                                "seed",
-                                        Map.of(
-                                                "type",
-                                                "integer",
-                                                "description",
-                                                "For a loop. The same seed gives the same questions."),
+                                "seed", integer("For a loop. The same seed gives the same questions."),
                                 "after", text("The id of a loop's finished round, to start the next one.")),
                         List.of(),
                         this::start),
@@ -119,11 +82,7 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                                 "action",
                                 choice("What the candidate does.", ACTIONS),
                                 "fields",
-                                Map.of(
-                                        "type",
-                                        "object",
-                                        "description",
-                                        "The action's fields, in the candidate's words."),
+                                text("The action's fields as a JSON object, in the candidate's words."),
                                 "turn",
                                 TURN),
                         List.of("round", "action"),
@@ -162,11 +121,7 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                 tool(
                         "submit_reading",
                         "Takes your reply to the request from end_round. Returns what to correct, follow-up questions, or where the debrief is.",
-                        Map.of(
-                                "round",
-                                ROUND,
-                                "reply",
-                                Map.of("type", "object", "description", "The JSON object that the request asks for.")),
+                        Map.of("round", ROUND, "reply", text("The JSON object that the request asks for.")),
                         List.of("round", "reply"),
                         it -> interview.submitReading(it.text("round"), it.text("reply"))),
                 tool(
@@ -184,10 +139,11 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                                         "description",
                                         "One for each question, in order and unchanged; empty if they pass.")),
                         List.of("round", "replies"),
-                        it -> interview.answerFollowUps(it.text("round"), it.texts("replies"))));
+                        it -> interview.answerFollowUps(it.text("round"), it.texts("replies"))),
+                resultTool());
     }
 
-    private String start(Arguments given) {
+    private String start(ToolArguments given) {
         if (!given.text("after").isBlank()) {
             return interview.startAfter(given.text("after"));
         }
@@ -211,8 +167,7 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                         .arguments(List.of(what))
                         .build(),
                 (_, request) -> {
-                    String wish = new Arguments(Objects.requireNonNullElse(request.arguments(), Map.of()))
-                            .text("what", "a coding round");
+                    String wish = ToolArguments.of(request.arguments()).text("what", "a coding round");
                     var text = McpSchema.TextContent.builder(
                                     "Interview me with Onsite: " + wish + ". Begin with start_round.")
                             .build();
@@ -222,31 +177,63 @@ record InterviewTools(RemoteInterview interview, RandomGenerator random) {
                 });
     }
 
-    private static SyncToolSpecification tool(
+    private SyncToolSpecification resultTool() {
+        Map<String, Object> properties = Map.of(
+                "call", integer("The number that Onsite gave you; the latest call if you leave it out."),
+                "page", integer("The first if you leave it out."));
+        McpSchema.Tool tool = McpSchema.Tool.builder("get_result", schema(properties, List.of()))
+                .description(
+                        "Returns an earlier call's result in short pages. Use it if Onsite was still working, or if a result was cut or moved to a file.")
+                .annotations(harmless().readOnlyHint(true).build())
+                .build();
+        return handled(tool, it -> calls.page(it.number("call", calls.latest()), it.number("page", 1)));
+    }
+
+    private SyncToolSpecification tool(
             String name,
             String description,
             Map<String, Object> properties,
             List<String> required,
-            Function<Arguments, String> action) {
-        Map<String, Object> schema =
-                Map.of("type", "object", "properties", new TreeMap<>(properties), "required", required);
-        return SyncToolSpecification.builder()
-                .tool(McpSchema.Tool.builder(name, schema)
-                        .description(description)
-                        .build())
-                .callHandler((_, call) -> {
-                    try {
-                        String text =
-                                action.apply(new Arguments(Objects.requireNonNullElse(call.arguments(), Map.of())));
-                        return CallToolResult.builder().addTextContent(text).build();
-                    } catch (BadInputException e) {
-                        return CallToolResult.builder()
-                                .addTextContent(String.valueOf(e.getMessage()))
-                                .isError(true)
-                                .build();
-                    }
-                })
+            Function<ToolArguments, String> action) {
+        McpSchema.Tool tool = McpSchema.Tool.builder(name, schema(properties, required))
+                .description(description)
+                .annotations(harmless().readOnlyHint(false).build())
                 .build();
+        return handled(tool, it -> calls.run(() -> action.apply(it)));
+    }
+
+    /// Without these hints, apps assume that a tool may delete data and reach the internet.
+    private static McpSchema.ToolAnnotations.Builder harmless() {
+        return McpSchema.ToolAnnotations.builder().destructiveHint(false).openWorldHint(false);
+    }
+
+    private static SyncToolSpecification handled(McpSchema.Tool tool, Function<ToolArguments, List<String>> action) {
+        JsonSchemaValidator validator = McpJsonDefaults.getSchemaValidator();
+        return new SyncToolSpecification(tool, (_, call) -> {
+            ToolArguments arguments = ToolArguments.of(call.arguments());
+            CallToolResult refusal = ToolInputValidator.validate(tool, arguments.values(), true, validator);
+            if (refusal != null) {
+                return refusal;
+            }
+            try {
+                return CallToolResult.builder()
+                        .textContent(action.apply(arguments))
+                        .build();
+            } catch (BadInputException e) {
+                return CallToolResult.builder()
+                        .addTextContent(String.valueOf(e.getMessage()))
+                        .isError(true)
+                        .build();
+            }
+        });
+    }
+
+    private static Map<String, Object> schema(Map<String, Object> properties, List<String> required) {
+        return Map.of("type", "object", "properties", new TreeMap<>(properties), "required", required);
+    }
+
+    private static Map<String, Object> integer(String description) {
+        return Map.of("type", "integer", "description", description);
     }
 
     private static Map<String, Object> text(String description) {

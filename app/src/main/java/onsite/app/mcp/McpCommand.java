@@ -1,10 +1,7 @@
 package onsite.app.mcp;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.McpServer;
 import io.modelcontextprotocol.server.McpSyncServer;
-import io.modelcontextprotocol.server.transport.StdioServerTransportProvider;
 import io.modelcontextprotocol.spec.McpSchema;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -23,10 +20,13 @@ public record McpCommand(CommandContext context, InputStream in) implements Runn
             context.err()
                     .println("An app starts this command for you; Setup has the lines to paste. Press Ctrl+C to stop.");
         }
-        var tools = new InterviewTools(new RemoteInterview(new LocalServer(context.home())), new SecureRandom());
+        var tools = new InterviewTools(
+                new RemoteInterview(new LocalServer(context.home())),
+                new ToolCalls(ToolCalls.PATIENCE),
+                new SecureRandom());
         var input = new WatchedInput(in);
-        McpSyncServer server = McpServer.sync(new StdioServerTransportProvider(
-                        new JacksonMcpJsonMapper(new ObjectMapper()), input, context.out()))
+        McpSyncServer server = McpServer.sync(new SerialStdioTransport(input, context.out()))
+                .validateToolInputs(false) // InterviewTools does, once it has dropped the nulls
                 .serverInfo("onsite", "1")
                 .instructions(InterviewTools.RULES)
                 .capabilities(McpSchema.ServerCapabilities.builder()

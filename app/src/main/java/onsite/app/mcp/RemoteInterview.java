@@ -217,8 +217,8 @@ final class RemoteInterview {
         return now;
     }
 
-    /// The interviewer's new lines, and whatever else has changed.
-    private String news(String round) {
+    /// The interviewer's new lines, and whatever else has changed. Parallel calls report each line once.
+    private synchronized String news(String round) {
         RoundBriefing now = briefing(round);
         Optional<RoundBriefing> before =
                 Optional.ofNullable(told.put(round, now)).filter(it -> it.item() == now.item());

@@ -19,7 +19,7 @@ public record SetupView(JudgeEnvironment here, int problems, List<Diagnostic> br
             SetupView machine, ModelsView models, Form folder, LanguageModelForm choice, BackupsView backups) {}
 
     public McpSnippets assistant() {
-        return McpSnippets.of(System.getProperty("onsite.launcher", "onsite"), home);
+        return McpSnippets.of(System.getProperty("onsite.launcher", "onsite"), home, HostEnvironment.current());
     }
 
     /// The most serious thing that's wrong.
