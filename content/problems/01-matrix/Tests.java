@@ -16,11 +16,11 @@ public final class Tests implements TestSuite {
         suite.random("larger matrices", 30, r -> sparse(r, r.between(12, 24), r.between(12, 24)));
         suite.scale(
                 "the lower half is zeros",
-                sizesUpTo(90_000),
+                including(10_000, sizesUpTo(90_000)),
                 (r, n) -> zerosFrom(side(n), side(n), n / 2));
         suite.scale(
                 "one zero in the last corner",
-                sizesUpTo(90_000),
+                including(10_000, sizesUpTo(90_000)),
                 (r, n) -> zerosFrom(side(n), side(n), side(n) * side(n) - 1));
         suite.extreme("a long strip with one zero", zerosFrom(18, 5000, 89_999));
         suite.extreme("a tall strip with one zero", zerosFrom(5000, 2, 9_999));
@@ -76,5 +76,9 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(mat).flatMapToInt(Arrays::stream).anyMatch(cell -> cell == 0),
                 "at least one cell is 0");
+    }
+
+    static void known(int[][] mat) {
+        require(mat.length * mat[0].length <= 10_000, "What if the matrix has 90,000 cells?");
     }
 }

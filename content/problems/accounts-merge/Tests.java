@@ -35,7 +35,7 @@ public final class Tests implements TestSuite {
         suite.random("chains with gaps, in any order", 30, Tests::brokenChain);
         suite.scale(
                 "one long chain",
-                sizesUpTo(20_000),
+                including(1_000, sizesUpTo(20_000)),
                 (r, n) ->
                         accounts(
                                 Arrays.stream(r.permutation(n))
@@ -43,7 +43,7 @@ public final class Tests implements TestSuite {
                                         .toArray(String[]::new)));
         suite.scale(
                 "many people with one name",
-                sizesUpTo(20_000),
+                including(1_000, sizesUpTo(20_000)),
                 (r, n) ->
                         accounts(
                                 Arrays.stream(r.permutation(n))
@@ -111,6 +111,10 @@ public final class Tests implements TestSuite {
                         "accounts that share an address have the same name");
             }
         }
+    }
+
+    static void known(List<List<String>> accounts) {
+        require(accounts.size() <= 1_000, "What if there are 20,000 accounts?");
     }
 
     static void check(

@@ -48,10 +48,13 @@ public final class Tests implements TestSuite {
         suite.random("almost sorted", 25, Tests::almostSorted);
         suite.random("any order", 20, r -> input((Object) r.words(r.between(2, 4), 1, 3, "abcd")));
         suite.random("many words, almost sorted", 30, Tests::oneMoved);
-        suite.scale("ten letters per word", sizesUpTo(LETTERS_MAX), (r, n) -> large(r, n / 10, 10));
+        suite.scale(
+                "ten letters per word",
+                including(1_000, sizesUpTo(LETTERS_MAX)),
+                (r, n) -> large(r, n / 10, 10));
         suite.scale(
                 "a hundred letters per word",
-                sizesUpTo(LETTERS_MAX),
+                including(10_000, sizesUpTo(LETTERS_MAX)),
                 (r, n) -> large(r, n / 100, 100));
         suite.extreme("all 26 letters in one chain", words(String.join(" ", KEYBOARD.split(""))));
         suite.extreme(
@@ -128,6 +131,10 @@ public final class Tests implements TestSuite {
         require(
                 letters <= LETTERS_MAX,
                 "the words have at most 500,000 letters in total, not " + letters);
+    }
+
+    static void known(String[] words) {
+        require(words.length <= 100, "What if there are 50,000 words?");
     }
 
     static void check(String[] words, String expected, String actual) {

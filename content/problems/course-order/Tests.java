@@ -65,8 +65,8 @@ public final class Tests implements TestSuite {
         suite.random("small timetables", 30, r -> timetable(r, r.between(2, 10)));
         suite.random("longer timetables", 15, r -> timetable(r, r.between(20, 40)));
         suite.random("one long circle or chain", 30, r -> circleOrChain(r, r.between(8, 40)));
-        suite.scale("one long chain", sizesUpTo(75_000), Tests::chain);
-        suite.scale("broad catalogue", sizesUpTo(75_000), Tests::broad);
+        suite.scale("one long chain", including(6_000, sizesUpTo(75_000)), Tests::chain);
+        suite.scale("broad catalogue", including(6_000, sizesUpTo(75_000)), Tests::broad);
     }
 
     /// Often without an order.
@@ -207,6 +207,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int courses, int[][] prerequisites) {
+        require(courses <= 2_000, "What if there are 100,000 courses?");
         require(
                 Arrays.stream(prerequisites).allMatch(pair -> pair[0] != pair[1]),
                 "What if a course requires itself?");

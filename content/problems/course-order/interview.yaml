@@ -15,7 +15,7 @@ clarifications:
       - Are there duplicates?
       - Are the pairs unique?
   - question: How many courses are there?
-    answer: There are up to 100,000 courses, and all of them may form a single chain.
+    answer: There are up to 2,000 courses, or 100,000 in the follow-up. All of them may form a single chain.
     phrasings:
       - How large is the graph?
       - How long can a chain of prerequisites be?

@@ -1,13 +1,14 @@
 import static onsite.tests.Values.*;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int TOKENS_MAX = 200_000;
     private static final int NUMBER_MAX = 1_000_000_000;
-    private static final int SUMMAND_MAX = 10_000; // of 100,000 of them
+    private static final int SUMMAND_MAX = 200; // of 100,000 of them
     private static final long RESULT_MAX = Integer.MAX_VALUE;
 
     @Override
@@ -57,8 +58,12 @@ public final class Tests implements TestSuite {
         suite.random("short rules", 50, r -> rule(r, r.between(1, 6), 9));
         suite.random("longer rules", 25, r -> rule(r, r.between(10, 40), 100));
         suite.random("large numbers", 20, r -> rule(r, r.between(3, 20), NUMBER_MAX));
-        suite.scale("all numbers first", sizesUpTo(200_000), Tests::numbersFirst);
-        suite.scale("an operator after each number", sizesUpTo(200_000), Tests::chain);
+        suite.scale(
+                "all numbers first", including(10_000, sizesUpTo(200_000)), Tests::numbersFirst);
+        suite.scale(
+                "an operator after each number",
+                including(10_000, sizesUpTo(200_000)),
+                Tests::chain);
         suite.scale("any shape", sizesUpTo(200_000), (r, n) -> rule(r, n / 2, NUMBER_MAX));
     }
 
@@ -165,5 +170,14 @@ public final class Tests implements TestSuite {
             }
         }
         require(values.size() == 1, "the tokens make one rule, not " + values.size());
+    }
+
+    static void known(String[] tokens) {
+        require(tokens.length <= 10_000, "What if there are 200,000 tokens?");
+        require(
+                Arrays.stream(tokens)
+                        .filter(token -> !"+-*/".contains(token))
+                        .allMatch(token -> Math.abs(Long.parseLong(token)) <= 200),
+                "What if the numbers go up to a billion?");
     }
 }

@@ -15,7 +15,7 @@ clarifications:
       - Can there be too few operands?
       - What about division by zero?
   - question: Can the expression be a single number?
-    answer: There are 1 to 200,000 tokens. A single number is valid, and its value is the result.
+    answer: There are 1 to 10,000 tokens, or up to 200,000 in the follow-up. A single number is valid, and its value is the result.
     phrasings:
       - Can it be empty?
       - How long can the expression be?

@@ -57,14 +57,15 @@ public final class Tests implements TestSuite {
         suite.random("deeper recordings", 30, r -> input(recording(r, 4, 2, 3)));
         suite.random("large numbers", 15, r -> input(recording(r, 2, 2, 25)));
         suite.random("similar numbers before the same letters", 30, Tests::similar);
-        suite.scale("deep, each once", sizesUpTo(100_000), Tests::deep);
-        suite.scale("side by side", sizesUpTo(100_000), Tests::sideBySide);
+        suite.scale("deep, each once", including(38, sizesUpTo(100_000)), Tests::deep);
+        suite.scale("side by side", including(76, sizesUpTo(100_000)), Tests::sideBySide);
         suite.scale("nested ten deep, each twice", sizesUpTo(100_000), Tests::tenDeep);
-        suite.scale("a short part many times", sizesUpTo(100_000), Tests::manyTimes);
+        suite.scale(
+                "a short part many times", including(3_000, sizesUpTo(100_000)), Tests::manyTimes);
         suite.extreme(
                 "a deep part many times",
                 "100000[" + "1[".repeat(10_000) + "a" + "]".repeat(10_001));
-        suite.extreme("200,000 letters from small numbers", "250[200[3[a]b]]");
+        suite.extreme("100,000 letters from small numbers", "250[100[3[a]b]]");
     }
 
     private static String recording(Rand r, int depth, int parts, int timesMax) {
@@ -155,7 +156,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String text) {
-        require(text.length() <= 1_000, "What if the text is long and deeply nested?");
+        require(text.length() <= 30, "What if the text is long and deeply nested?");
         for (String number : text.split("\\D+")) {
             require(
                     number.isEmpty() || Integer.parseInt(number) <= 300,

@@ -1,6 +1,6 @@
 clarifications:
   - question: How long can the result get?
-    answer: The result has 1 to 200,000 letters. The text has up to 1,000 characters, or 200,000 in the follow-up.
+    answer: The result has 1 to 200,000 letters. The text has up to 30 characters, or 200,000 in the follow-up.
     phrasings:
       - How long can the text be?
       - Can it be empty?

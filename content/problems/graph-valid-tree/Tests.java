@@ -46,11 +46,15 @@ public final class Tests implements TestSuite {
         suite.random("larger trees", 15, r -> tree(r, r.between(15, 50)));
         suite.random("a larger tree with one edge moved", 40, r -> moved(r, r.between(8, 40)));
         suite.random("a ring and a separate chain", 15, r -> ringAndChain(r, r.between(8, 40)));
-        suite.scale("a chain", sizesUpTo(50_000), (r, n) -> input(n, Shapes.chain(n)));
+        suite.scale(
+                "a chain",
+                including(2_000, sizesUpTo(50_000)),
+                (r, n) -> input(n, Shapes.chain(n)));
         // Union-find that doesn't shorten paths takes n²/2 steps for a star, and that's good
         // enough.
-        suite.scale("a star", sizesUpTo(5_000), (r, n) -> input(n, Shapes.star(n)));
-        suite.scale("a random tree", sizesUpTo(50_000), Tests::tree);
+        suite.scale(
+                "a star", including(2_000, sizesUpTo(5_000)), (r, n) -> input(n, Shapes.star(n)));
+        suite.scale("a random tree", including(2_000, sizesUpTo(50_000)), Tests::tree);
         suite.extreme("100,000 nodes and a single edge", NODES_MAX, rows(ints(0, NODES_MAX - 1)));
         suite.extreme("a flat tree of 66,000 nodes", flat());
     }
@@ -114,5 +118,10 @@ public final class Tests implements TestSuite {
                     seen.add((long) smaller * n + larger),
                     "no edge is listed twice, but " + Arrays.toString(edge) + " is");
         }
+    }
+
+    static void known(int n, int[][] edges) {
+        require(n <= 2_000, "What if there are 100,000 nodes?");
+        require(edges.length <= 5_000, "What if there are 200,000 edges?");
     }
 }

@@ -34,8 +34,9 @@ public final class Tests implements TestSuite {
         suite.random("a palindrome inside", 20, Tests::hidden);
         suite.random("a long palindrome with one letter changed", 30, Tests::flawed);
         suite.random("palindromes that overlap", 30, Tests::overlapping);
-        suite.scale("one letter", sizesUpTo(4_000), (r, n) -> input("a".repeat(n)));
-        suite.scale("no long palindrome", sizesUpTo(4_000), Tests::interrupted);
+        suite.scale(
+                "one letter", including(1_000, sizesUpTo(4_000)), (r, n) -> input("a".repeat(n)));
+        suite.scale("no long palindrome", including(1_000, sizesUpTo(4_000)), Tests::interrupted);
         suite.extreme("a string with the same hash as its reverse", thueMorse(512));
         suite.extreme("a long Thue-Morse string", thueMorse(2_048));
         suite.extreme(
@@ -88,6 +89,10 @@ public final class Tests implements TestSuite {
         require(
                 s.chars().allMatch(c -> c < 128 && Character.isLetterOrDigit(c)),
                 "s has only letters and digits");
+    }
+
+    static void known(String s) {
+        require(s.length() <= 1_000, "What if the string has 5,000 characters?");
     }
 
     static void check(String s, String expected, String actual) {

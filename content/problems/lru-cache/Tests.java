@@ -105,9 +105,13 @@ public final class Tests implements TestSuite {
         suite.random("few keys", 60, r -> calls(r, r.between(1, 4), r.between(5, 40), 6));
         suite.random("more keys", 20, r -> calls(r, r.between(5, 12), r.between(60, 150), 20));
         suite.random("a larger cache, with every key read at the end", 20, Tests::readBack);
-        suite.scale("hits all over the cache", sizesUpTo(200_000), Tests::hits);
-        suite.scale("an eviction at every write", sizesUpTo(200_000), Tests::evictions);
-        suite.extreme("a cache of 10,000 entries overflows by one", overflow());
+        suite.scale("hits all over the cache", including(60_000, sizesUpTo(200_000)), Tests::hits);
+        suite.scale(
+                "an eviction at every write",
+                including(96_000, sizesUpTo(200_000)),
+                Tests::evictions);
+        suite.extreme("a cache of 10,000 entries overflows by one", overflow(KEY_MAX));
+        suite.extreme("a cache of 3,000 entries overflows by one", overflow(3_000));
     }
 
     /// Calls written as `put 1 10` and `get 1`.
@@ -190,9 +194,9 @@ public final class Tests implements TestSuite {
     }
 
     /// The oldest entry is read just before the last key arrives.
-    private static Calls overflow() {
-        var cache = constructed(KEY_MAX);
-        for (int key = 0; key < KEY_MAX; key++) {
+    private static Calls overflow(int capacity) {
+        var cache = constructed(capacity);
+        for (int key = 0; key < capacity; key++) {
             cache.call("put", key, key % 10);
         }
         cache.call("get", 0).call("put", KEY_MAX, 7);
@@ -220,7 +224,7 @@ public final class Tests implements TestSuite {
 
     static void known(Calls cache) {
         int capacity = ((Number) cache.constructor().getFirst()).intValue();
-        require(capacity <= 10_000, "What if the cache holds 100,000 entries?");
+        require(capacity <= 3_000, "What if the cache holds 100,000 entries?");
         for (Calls.Call call : cache.calls()) {
             require(
                     call.intAt(0) <= KEY_MAX

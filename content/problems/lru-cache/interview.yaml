@@ -15,7 +15,7 @@ clarifications:
       - Will several threads use it?
       - Do I need locks?
   - question: How large is the capacity?
-    answer: The capacity is between 1 and 10,000, and there are up to 200,000 calls.
+    answer: The capacity is between 1 and 3,000, or up to 100,000 in the follow-up. There are up to 200,000 calls.
     phrasings:
       - Can the capacity be zero?
       - How many entries can there be?

@@ -32,7 +32,10 @@ public final class Tests implements TestSuite {
                                 r.sortedInts(r.between(0, 12), -50, 50),
                                 r.sortedInts(r.between(1, 12), -50, 50)));
         suite.random("every pair of a few arrays", 20, r -> everyPair(r, r.between(3, 6), 30));
-        suite.scale("two long arrays and many short ones", sizesUpTo(160_000), Tests::uneven);
+        suite.scale(
+                "two long arrays and many short ones",
+                including(1_300, sizesUpTo(160_000)),
+                Tests::uneven);
         suite.extreme("a long array of equal numbers and many tiny ones", plateau());
     }
 
@@ -96,5 +99,11 @@ public final class Tests implements TestSuite {
                     arrays[pair[0]].length + arrays[pair[1]].length > 0,
                     "a pair has at least one number");
         }
+    }
+
+    static void known(int[][] arrays, int[][] pairs) {
+        require(
+                Arrays.stream(arrays).allMatch(array -> array.length <= 1_000),
+                "What if an array has tens of thousands of numbers?");
     }
 }

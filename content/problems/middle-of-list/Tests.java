@@ -28,10 +28,13 @@ public final class Tests implements TestSuite {
         suite.edge("1,001 nodes", list(counting(1_001)));
         suite.random("short queues", 30, r -> queue(r, r.between(0, 9), 3));
         suite.random("longer queues", 20, r -> queue(r, r.between(10, 50), VALUE_MAX));
-        suite.scale("long queues", sizesUpTo(100_000), (r, n) -> queue(r, n, VALUE_MAX));
+        suite.scale(
+                "long queues",
+                including(100, sizesUpTo(100_000)),
+                (r, n) -> queue(r, n, VALUE_MAX));
         suite.scale(
                 "long queues, odd lengths",
-                sizesUpTo(100_000),
+                including(100, sizesUpTo(100_000)),
                 (r, n) -> queue(r, n - 1, VALUE_MAX));
         suite.extreme("140,000 equal values", list(new int[140_000]));
     }
@@ -41,7 +44,7 @@ public final class Tests implements TestSuite {
     }
 
     private static Input queue(Rand r, int n, int bound) {
-        return input(list(r.ints(n, -bound, bound)));
+        return input(list(r.ints(n, 1, bound)));
     }
 
     static void valid(ListValue head) {
@@ -51,6 +54,8 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue head) {
+        require(head.values().length <= 100, "What if the list has 200,000 nodes?");
+        require(allBetween(head, 1, 100), "What if values can be zero or negative?");
         require(head.values().length > 0, "What if the list is empty?");
     }
 }

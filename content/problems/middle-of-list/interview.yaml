@@ -1,6 +1,6 @@
 clarifications:
   - question: Can the list be empty?
-    answer: There are 1 to 200,000 nodes. As a follow-up, return null for an empty list.
+    answer: There are 1 to 100 nodes. As a follow-up, there may be 200,000, or none. Return null for an empty list.
     phrasings:
       - Can head be null?
       - How long can it be?

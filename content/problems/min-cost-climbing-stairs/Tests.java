@@ -24,12 +24,11 @@ public final class Tests implements TestSuite {
         suite.edge("the highest costs", ints(COST_MAX, COST_MAX, COST_MAX));
         suite.random("small costs", 60, r -> input(r.ints(r.between(2, 10), 0, 6)));
         suite.random("any costs", 30, r -> input(r.ints(r.between(5, 18), 0, COST_MAX)));
-        suite.random(
-                "nearly equal costs", 30, r -> input(r.ints(r.between(10, 20), 995, COST_MAX)));
+        suite.random("nearly equal costs", 30, r -> input(r.ints(r.between(10, 20), 994, 999)));
         suite.scale(
                 "many stairs",
-                doubling(STAIRS_MAX / 16, 5),
-                (r, n) -> input(r.ints(n, 0, COST_MAX)));
+                including(1_000, doubling(STAIRS_MAX / 16, 5)),
+                (r, n) -> input(r.ints(n, 0, 999)));
         suite.extreme(
                 "the most stairs, all expensive", Rand.seeded(1).ints(STAIRS_MAX, 999, COST_MAX));
     }
@@ -39,5 +38,11 @@ public final class Tests implements TestSuite {
                 cost.length >= 2 && cost.length <= STAIRS_MAX,
                 "cost has 2 to 100,000 numbers, not " + cost.length);
         requireAll(cost, 0, COST_MAX, "cost");
+    }
+
+    static void known(int[] cost) {
+        require(
+                cost.length <= 1_000 && allBetween(cost, 0, 999),
+                "What if there are 100,000 steps, and each costs up to 1,000?");
     }
 }

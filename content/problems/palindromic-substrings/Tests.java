@@ -28,8 +28,12 @@ public final class Tests implements TestSuite {
         suite.random("two letters", 60, r -> input(r.word(r.between(1, 11), "ab")));
         suite.random("three letters", 30, r -> input(r.word(r.between(5, 11), "abc")));
         suite.random("palindromes inside palindromes", 40, Tests::mirrored);
-        suite.scale("one letter", sizesUpTo(4_000), (r, n) -> input("a".repeat(n)));
-        suite.scale("alternating letters", sizesUpTo(4_000), (r, n) -> input("ab".repeat(n / 2)));
+        suite.scale(
+                "one letter", including(1_000, sizesUpTo(4_000)), (r, n) -> input("a".repeat(n)));
+        suite.scale(
+                "alternating letters",
+                including(1_000, sizesUpTo(4_000)),
+                (r, n) -> input("ab".repeat(n / 2)));
         suite.extreme("a part has the same polynomial hash as its reverse", hashedLikeItsReverse());
     }
 
@@ -66,5 +70,9 @@ public final class Tests implements TestSuite {
         require(
                 s.chars().allMatch(c -> c >= 'a' && c <= 'z'),
                 "s has only lowercase letters from a to z");
+    }
+
+    static void known(String s) {
+        require(s.length() <= 1_000, "What if the string has 5,000 letters?");
     }
 }

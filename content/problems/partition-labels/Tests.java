@@ -27,7 +27,7 @@ public final class Tests implements TestSuite {
         suite.random("letters that drift through the alphabet", 40, Tests::drifting);
         suite.scale(
                 "four long pieces",
-                sizesUpTo(800_000),
+                including(500, sizesUpTo(800_000)),
                 (r, n) ->
                         input(
                                 r.word(n / 4, "abc")
@@ -54,5 +54,9 @@ public final class Tests implements TestSuite {
 
     static void valid(String s) {
         require(s.matches("[a-z]{1,800000}"), "s has 1 to 800,000 lowercase letters");
+    }
+
+    static void known(String s) {
+        require(s.length() <= 500, "What if the string has 800,000 letters?");
     }
 }

@@ -54,8 +54,12 @@ public final class Tests implements TestSuite {
         suite.random(
                 "many letters", 20, r -> search(r, r.between(1, 3), r.between(20, 60), "abcdefgz"));
         suite.random("a permutation with one letter changed", 40, Tests::nearMiss);
-        suite.scale("one letter is missing", sizesUpTo(LENGTH_MAX), Tests::missing);
-        suite.scale("a permutation at the end", sizesUpTo(LENGTH_MAX), Tests::atTheEnd);
+        suite.scale(
+                "one letter is missing", including(15_000, sizesUpTo(LENGTH_MAX)), Tests::missing);
+        suite.scale(
+                "a permutation at the end",
+                including(15_000, sizesUpTo(LENGTH_MAX)),
+                Tests::atTheEnd);
         suite.extreme(
                 "every window has the sum of the pattern", "b".repeat(12_000), "ac".repeat(12_000));
         suite.extreme("counts that look alike as digits in base 65,536", carried(65_536));
@@ -106,6 +110,12 @@ public final class Tests implements TestSuite {
     static void valid(String pattern, String text) {
         requireLetters(pattern, "pattern");
         requireLetters(text, "text");
+    }
+
+    static void known(String pattern, String text) {
+        require(
+                pattern.length() <= 10_000 && text.length() <= 10_000,
+                "What if a string has 200,000 letters?");
     }
 
     private static void requireLetters(String value, String name) {

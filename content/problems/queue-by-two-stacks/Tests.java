@@ -35,9 +35,15 @@ public final class Tests implements TestSuite {
         suite.random("short queues", 50, r -> calls(r, r.between(3, 30), 0.4));
         suite.random("growing queues", 20, r -> calls(r, r.between(20, 80), 0.6));
         suite.random("the queue grows and shrinks in waves", 10, Tests::waves);
-        suite.scale("a long queue, one in and one out", sizesUpTo(100_000), Tests::oneInOneOut);
-        suite.scale("a long queue is looked at", sizesUpTo(100_000), Tests::looks);
-        suite.scale("all values come, then leave", sizesUpTo(100_000), Tests::inThenOut);
+        suite.scale(
+                "a long queue, one in and one out",
+                including(100, sizesUpTo(100_000)),
+                Tests::oneInOneOut);
+        suite.scale("a long queue is looked at", including(100, sizesUpTo(100_000)), Tests::looks);
+        suite.scale(
+                "all values come, then leave",
+                including(100, sizesUpTo(100_000)),
+                Tests::inThenOut);
     }
 
     /// Calls written as a number to enqueue, `-` to dequeue, `?` to peek and `#` for the size.
@@ -58,7 +64,7 @@ public final class Tests implements TestSuite {
         var queue = constructed();
         for (int i = 0; i < n; i++) {
             if (r.chance(share)) {
-                queue.call("enqueue", r.between(0, 9));
+                queue.call("enqueue", r.between(1, 9));
             } else {
                 queue.call(r.pick("dequeue", "dequeue", "peek", "size"));
             }
@@ -69,7 +75,7 @@ public final class Tests implements TestSuite {
     private static Calls.Builder filled(Rand r, int values) {
         var queue = constructed();
         for (int i = 0; i < values; i++) {
-            queue.call("enqueue", r.between(0, 99));
+            queue.call("enqueue", r.between(1, 9));
         }
         return queue;
     }
@@ -80,7 +86,7 @@ public final class Tests implements TestSuite {
             if (i % 2 == 0) {
                 queue.call("dequeue");
             } else {
-                queue.call("enqueue", r.between(0, 99));
+                queue.call("enqueue", r.between(1, 9));
             }
         }
         return input(queue.build());
@@ -131,6 +137,11 @@ public final class Tests implements TestSuite {
     }
 
     static void known(Calls queue) {
-        require(queue.calls().size() <= 2_000, "What if there are 200,000 calls?");
+        require(queue.calls().size() <= 100, "What if there are 200,000 calls?");
+        require(
+                queue.calls().stream()
+                        .filter(call -> call.method().equals("enqueue"))
+                        .allMatch(call -> call.intAt(0) >= 1 && call.intAt(0) <= 9),
+                "What if the values range from 0 to a billion?");
     }
 }

@@ -25,7 +25,7 @@ public final class Tests implements TestSuite {
         suite.random("longer patterns that match or almost match", 80, Tests::almost);
         suite.scale(
                 "no match, with stars on both sides",
-                doubling(31, 5),
+                including(20, doubling(31, 5)),
                 (r, n) -> input("a".repeat(n), ".*a".repeat(n / 7) + "b" + ".*a".repeat(n / 7)));
         suite.extreme(
                 "both letters occur, in the wrong order",
@@ -65,5 +65,11 @@ public final class Tests implements TestSuite {
         require(
                 !p.startsWith("*") && !p.contains("**"),
                 "every star comes right after a letter or a dot");
+    }
+
+    static void known(String s, String p) {
+        require(
+                s.length() <= 20 && p.length() <= 20,
+                "What if the string and the pattern have 500 characters?");
     }
 }

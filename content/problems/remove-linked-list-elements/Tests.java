@@ -32,18 +32,22 @@ public final class Tests implements TestSuite {
         suite.edge("other values share the lowest bits of val", list(261, 5, 65_541, -65_531), 5);
         suite.random("short lists", 40, r -> mixed(r, r.between(0, 8), 2));
         suite.random("longer lists", 20, r -> mixed(r, r.between(15, 60), 4));
-        suite.scale("the second half goes", sizesUpTo(NODES_MAX), Tests::secondHalf);
-        suite.scale("every third node goes", sizesUpTo(NODES_MAX), (r, n) -> mixed(r, n, 1));
+        suite.scale(
+                "the second half goes", including(10_000, sizesUpTo(NODES_MAX)), Tests::secondHalf);
+        suite.scale(
+                "every third node goes",
+                including(10_000, sizesUpTo(NODES_MAX)),
+                (r, n) -> mixed(r, n, 1));
     }
 
     private static Input mixed(Rand r, int n, int bound) {
-        return input(list(r.ints(n, -bound, bound)), r.between(-bound, bound));
+        return input(list(r.ints(n, 1, 2 * bound + 1)), r.between(1, 2 * bound + 1));
     }
 
     private static Input secondHalf(Rand r, int n) {
-        int[] values = r.ints(n, 1, VALUE_MAX);
-        Arrays.fill(values, n / 2, n, 0);
-        return input(list(values), 0);
+        int[] values = r.ints(n, 1, 49);
+        Arrays.fill(values, n / 2, n, 50);
+        return input(list(values), 50);
     }
 
     static void valid(ListValue head, int val) {
@@ -53,5 +57,12 @@ public final class Tests implements TestSuite {
         require(
                 val >= -VALUE_MAX && val <= VALUE_MAX,
                 "val lies between -1,000,000,000 and 1,000,000,000");
+    }
+
+    static void known(ListValue head, int val) {
+        require(head.values().length <= 10_000, "What if the list has 200,000 nodes?");
+        require(
+                allBetween(head, 1, 50) && val >= 0 && val <= 50,
+                "What if the values go up to a billion in either direction?");
     }
 }

@@ -41,20 +41,20 @@ public final class Tests implements TestSuite {
         suite.random("longer lists", 20, r -> snapshots(r, r.between(10, 60), VALUE_MAX));
         suite.scale(
                 "the newest goes",
-                sizesUpTo(100_000),
-                (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), 1));
+                including(30, sizesUpTo(100_000)),
+                (r, n) -> input(list(r.ints(n, 0, VALUE_MAX)), 1));
         suite.scale(
                 "one in the middle goes",
-                sizesUpTo(100_000),
-                (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), n / 2));
+                including(30, sizesUpTo(100_000)),
+                (r, n) -> input(list(r.ints(n, 0, VALUE_MAX)), n / 2));
         suite.scale(
                 "the oldest goes",
-                sizesUpTo(100_000),
-                (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), n));
+                including(30, sizesUpTo(100_000)),
+                (r, n) -> input(list(r.ints(n, 0, VALUE_MAX)), n));
     }
 
     private static Input snapshots(Rand r, int n, int bound) {
-        return input(list(r.ints(n, -bound, bound)), r.between(1, n));
+        return input(list(r.ints(n, 0, bound)), r.between(1, n));
     }
 
     static void valid(ListValue head, int k) {
@@ -63,5 +63,10 @@ public final class Tests implements TestSuite {
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
         require(k >= 1 && k <= n, "k lies between 1 and the number of nodes, " + n);
+    }
+
+    static void known(ListValue head, int k) {
+        require(head.values().length <= 30, "What if the list has 200,000 nodes?");
+        require(allBetween(head, 0, 100), "What if values can be negative?");
     }
 }

@@ -27,11 +27,14 @@ public final class Tests implements TestSuite {
         suite.edge("1,001 nodes", list(IntStream.range(0, 1_001).map(i -> i % 101).toArray()));
         suite.random("short logs", 40, r -> segments(r, r.between(1, 9), 9));
         suite.random("longer logs", 20, r -> segments(r, r.between(10, 60), VALUE_MAX));
-        suite.random("many nodes with few values", 30, r -> segments(r, r.between(10, 40), 1));
-        suite.scale("long logs", sizesUpTo(100_000), (r, n) -> segments(r, n, VALUE_MAX));
+        suite.random("many nodes with few values", 30, r -> segments(r, r.between(10, 40), 3));
+        suite.scale(
+                "long logs",
+                ints(1_562, 3_124, 6_250, 12_500, 25_000, 50_000),
+                (r, n) -> segments(r, n, VALUE_MAX));
         suite.scale(
                 "long logs, odd lengths",
-                sizesUpTo(100_000),
+                ints(1_562, 3_124, 6_250, 12_500, 25_000, 50_000),
                 (r, n) -> segments(r, n - 1, VALUE_MAX));
         suite.extreme(
                 "more than 100,000 nodes",
@@ -39,7 +42,7 @@ public final class Tests implements TestSuite {
     }
 
     private static Input segments(Rand r, int n, int bound) {
-        return input(list(r.ints(n, -bound, bound)));
+        return input(list(r.ints(n, 1, bound)));
     }
 
     static void valid(ListValue head) {
@@ -47,5 +50,10 @@ public final class Tests implements TestSuite {
         require(n >= 1 && n <= NODES_MAX, "the list has 1 to 200,000 nodes");
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length <= 50_000, "What if the list has 200,000 nodes?");
+        require(allBetween(head, 1, 100), "What if values can be zero or negative?");
     }
 }

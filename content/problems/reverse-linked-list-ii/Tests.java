@@ -26,11 +26,11 @@ public final class Tests implements TestSuite {
         suite.edge("the largest and smallest values", list(VALUE_MAX, 0, -VALUE_MAX), 1, 3);
         suite.edge("1,500 nodes", list(IntStream.range(0, 1_500).toArray()), 3, 1_490);
         suite.random("short lists", 50, r -> part(r, r.between(1, 8), 9));
-        suite.random("longer lists", 20, r -> part(r, r.between(15, 60), VALUE_MAX));
+        suite.random("longer lists", 20, r -> part(r, r.between(15, 60), 500));
         suite.scale(
                 "a long part that starts far from the head",
-                sizesUpTo(NODES_MAX),
-                (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), n / 4, n - 1));
+                including(500, sizesUpTo(NODES_MAX)),
+                (r, n) -> input(list(r.ints(n, -500, 500)), n / 4, n - 1));
         suite.extreme(
                 "a short part beyond position 131,072",
                 list(IntStream.range(0, 131_100).map(i -> i % 10).toArray()),
@@ -51,5 +51,10 @@ public final class Tests implements TestSuite {
         require(left >= 1, "left is at least 1, not " + left);
         require(left <= right, "left is at most right, but " + left + " > " + right);
         require(right <= n, "right is at most " + n + ", the number of nodes, not " + right);
+    }
+
+    static void known(ListValue head, int left, int right) {
+        require(head.values().length <= 500, "What if the list has 200,000 nodes?");
+        require(allBetween(head, -500, 500), "What if the values go up to a billion?");
     }
 }

@@ -30,7 +30,7 @@ public final class Tests implements TestSuite {
         suite.random("almost all pixels are equal", 30, Tests::almostPlain);
         suite.scale(
                 "square images",
-                ints(50 * 50, 71 * 71, 100 * 100, 141 * 141, 200 * 200, 400 * 400),
+                including(400, ints(50 * 50, 71 * 71, 100 * 100, 141 * 141, 200 * 200, 400 * 400)),
                 (r, n) -> image(r, (int) Math.round(Math.sqrt(n))));
     }
 
@@ -82,5 +82,9 @@ public final class Tests implements TestSuite {
                             + row.length);
             requireAll(row, -PIXEL_MAX, PIXEL_MAX, "matrix");
         }
+    }
+
+    static void known(int[][] matrix) {
+        require(matrix.length <= 20, "What if the matrix has 400 rows and 400 columns?");
     }
 }

@@ -32,13 +32,12 @@ public final class Tests implements TestSuite {
         suite.random("any k", 20, r -> rotation(r, r.between(1, 30), K_MAX));
         suite.scale(
                 "half the length",
-                sizesUpTo(NODES_MAX),
-                (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), n / 2));
+                including(500, sizesUpTo(NODES_MAX)),
+                (r, n) -> input(list(r.ints(n, -100, 100)), n / 2));
         suite.scale(
                 "k is almost two billion",
-                sizesUpTo(NODES_MAX),
-                (r, n) ->
-                        input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), K_MAX - r.between(0, 1_000)));
+                including(500, sizesUpTo(NODES_MAX)),
+                (r, n) -> input(list(r.ints(n, -100, 100)), K_MAX - r.between(0, 1_000)));
     }
 
     private static Input rotation(Rand r, int n, int largest) {
@@ -50,5 +49,10 @@ public final class Tests implements TestSuite {
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
         require(k >= 0 && k <= K_MAX, "k lies between 0 and 2,000,000,000, not " + k);
+    }
+
+    static void known(ListValue head, int k) {
+        require(head.values().length <= 500, "What if the list has 200,000 nodes?");
+        require(allBetween(head, -100, 100), "What if the values go up to a billion?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How large can k get?
-    answer: k can be as large as two billion, while the list has at most 200,000 nodes.
+    answer: k can be as large as two billion, while the list has at most 500 nodes, or 200,000 in the follow-up.
     phrasings:
       - What's the range of k?
       - Can I simulate every step?

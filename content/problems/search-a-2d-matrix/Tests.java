@@ -54,6 +54,10 @@ public final class Tests implements TestSuite {
         suite.scale("a hundred columns", sizesUpTo(VALUES_MAX), (r, n) -> large(r, n / 100, 100));
         suite.extreme("near the end of one long row", counting(1, 100_003), 100_001);
         suite.extreme("near the end of one long column", counting(70_000, 1), 69_998);
+        suite.scale(
+                "small values",
+                ints(1_200, 2_500, 5_000, 10_000),
+                (r, n) -> matrix(r, n / 100, 100, 10_000));
     }
 
     /// Contains the target about half of the time.
@@ -122,5 +126,14 @@ public final class Tests implements TestSuite {
                             + row
                             + " doesn't");
         }
+    }
+
+    static void known(int[][] matrix, int target) {
+        require(
+                matrix.length <= 100 && matrix[0].length <= 100,
+                "What if the matrix has 200,000 values?");
+        require(
+                allBetween(matrix, -10_000, 10_000) && allBetween(ints(target), -10_000, 10_000),
+                "What if the values can be any 32-bit integer?");
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - Are there duplicates?
       - Are all values distinct?
   - question: Can the target be outside the range of the matrix?
-    answer: It can be any 32-bit integer, even smaller or larger than all values.
+    answer: It can be smaller or larger than all values. It's between -10,000 and 10,000, or any 32-bit integer in the follow-up.
     phrasings:
       - What values can the target have?
       - Is the target always between the first and the last value?

@@ -7,7 +7,7 @@ public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 100_000;
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
-    private static final int KNOWN_MAX = 1_000_000_000;
+    private static final int BILLION = 1_000_000_000;
 
     @Override
     public void define(Suite suite) {
@@ -44,10 +44,11 @@ public final class Tests implements TestSuite {
                 ints(2_000_000_000, -2_000_000_000, 1_500_000_000, -1_500_000_000));
         suite.random("short", 60, r -> ring(r, r.between(1, 8), 10));
         suite.random("longer", 20, r -> ring(r, r.between(10, 40), 60));
-        suite.random("large numbers", 10, r -> ring(r, r.between(3, 30), KNOWN_MAX));
+        suite.random("large numbers", 10, r -> ring(r, r.between(3, 30), BILLION));
         suite.random("any 32-bit numbers", 10, r -> ring(r, r.between(3, 30), GREATEST));
         suite.random("the drop is near an end, and every value is a target", 30, Tests::nearAnEnd);
-        suite.scale("as many targets as numbers", sizesUpTo(200_000), Tests::large);
+        suite.scale(
+                "as many targets as numbers", including(10_000, sizesUpTo(200_000)), Tests::large);
         suite.extreme("one number is far above all others", outlier(36_000));
     }
 
@@ -64,8 +65,8 @@ public final class Tests implements TestSuite {
     }
 
     private static Input large(Rand r, int n) {
-        int[] ring = rotated(r, n / 2, -KNOWN_MAX, KNOWN_MAX);
-        int[] targets = r.ints(n / 2, -KNOWN_MAX, KNOWN_MAX);
+        int[] ring = rotated(r, n / 2, -n, n);
+        int[] targets = r.ints(n / 2, -n, n);
         for (int i = 0; i < targets.length; i += 5) {
             targets[i] = r.pick(ring);
         }
@@ -95,7 +96,7 @@ public final class Tests implements TestSuite {
     /// Not rotated. A guess from the values at both ends of a range is always far off.
     private static Input outlier(int n) {
         int[] ring = new int[n];
-        Arrays.setAll(ring, i -> i < n - 1 ? i : KNOWN_MAX);
+        Arrays.setAll(ring, i -> i < n - 1 ? i : BILLION);
         return input(ring, Rand.seeded(1).ints(n, n / 2, n));
     }
 
@@ -118,12 +119,9 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] ring, int[] targets) {
+        require(ring.length <= 5_000, "What if the array has 100,000 numbers?");
         require(
-                isWithinABillion(ring) && isWithinABillion(targets),
+                allBetween(ring, -10_000, 10_000) && allBetween(targets, -10_000, 10_000),
                 "What if the values can be any 32-bit integer?");
-    }
-
-    private static boolean isWithinABillion(int[] values) {
-        return Arrays.stream(values).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX);
     }
 }

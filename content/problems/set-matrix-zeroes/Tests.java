@@ -61,15 +61,16 @@ public final class Tests implements TestSuite {
                 "larger matrices", 20, r -> matrix(r, r.between(5, 12), r.between(5, 12), 0.02));
         suite.scale(
                 "two long rows without zeros",
-                sizesUpTo(COUNT_MAX),
+                including(400, sizesUpTo(COUNT_MAX)),
                 (r, n) -> matrix(r, 2, n / 2, 0));
         suite.scale(
                 "a hundred rows with a few zeros",
-                ints(3_200, 6_400, 12_800, 25_600, 51_200, COUNT_MAX),
+                including(20_000, ints(3_200, 6_400, 12_800, 25_600, 51_200, COUNT_MAX)),
                 (r, n) -> matrix(r, 100, n / 100, 20.0 / n));
         suite.extreme("two long columns, one with many zeros", tall(70_000));
         suite.extreme("two long rows, one with many zeros", wide(70_000));
         suite.extreme("small numbers and memorable ones stay", memorable());
+        suite.extreme("200 rows and 200 columns", matrix(Rand.seeded(1), 200, 200, 0.001));
     }
 
     /// The whole input is one argument.
@@ -151,5 +152,11 @@ public final class Tests implements TestSuite {
                     row.length == columns,
                     "all rows have the same length, not " + columns + " and " + row.length);
         }
+    }
+
+    static void known(int[][] matrix) {
+        require(
+                matrix.length <= 200 && matrix[0].length <= 200,
+                "What if the matrix has 200,000 elements, in any shape?");
     }
 }

@@ -38,14 +38,18 @@ public final class Tests implements TestSuite {
                                 : matrix(r, r.between(1, 7), 40));
         suite.scale(
                 "as many rows as columns",
-                ints(40 * 40, 56 * 56, 79 * 79, 112 * 112, 158 * 158, 316 * 316),
+                including(100, ints(40 * 40, 56 * 56, 79 * 79, 112 * 112, 158 * 158, 316 * 316)),
                 (r, n) -> {
                     int side = (int) Math.round(Math.sqrt(n));
                     return matrix(r, side, side);
                 });
-        suite.scale("two long rows", sizesUpTo(COUNT_MAX), (r, n) -> matrix(r, 2, n / 2));
+        suite.scale(
+                "two long rows",
+                including(20, sizesUpTo(COUNT_MAX)),
+                (r, n) -> matrix(r, 2, n / 2));
         suite.extreme("one very long column", digits(70_000, 1));
         suite.extreme("one very long row", digits(1, COUNT_MAX));
+        suite.extreme("ten rows and ten columns", numbered(10, 10));
     }
 
     /// The whole input is one argument.
@@ -91,6 +95,9 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[][] matrix) {
+        require(
+                matrix.length <= 10 && matrix[0].length <= 10,
+                "What if the matrix has 100,000 elements?");
         for (int[] row : matrix) {
             require(
                     Arrays.stream(row).allMatch(value -> Math.abs(value) <= 100),

@@ -51,9 +51,10 @@ public final class Tests implements TestSuite {
         suite.random("halls without gaps", 15, r -> any(r, r.between(2, 8), 0.1, 0));
         suite.random("larger halls", 15, r -> any(r, r.between(8, 15), 0.01, 0.25));
         suite.random("diagonal corridors", 10, r -> stairs(r.between(5, 16)));
-        suite.scale("a winding row", squares(), (r, n) -> input((Object) corridor(n)));
-        suite.scale("a full hall", squares(), Tests::full);
-        suite.scale("hosts down all over the hall", squares(), Tests::scattered);
+        suite.scale(
+                "a winding row", including(100, squares()), (r, n) -> input((Object) corridor(n)));
+        suite.scale("a full hall", including(100, squares()), Tests::full);
+        suite.scale("hosts down all over the hall", including(100, squares()), Tests::scattered);
         suite.extreme("a diagonal corridor of more than 131,072 hosts", stairs(450));
     }
 
@@ -157,5 +158,9 @@ public final class Tests implements TestSuite {
             require(row.length() == columns, "all rows have equal length");
             require(row.matches("[XH.]*"), "every character is X, H or .");
         }
+    }
+
+    static void known(String[] grid) {
+        require(grid.length <= 10 && grid[0].length() <= 10, "What if the grid has 250,000 cells?");
     }
 }

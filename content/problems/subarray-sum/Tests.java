@@ -42,12 +42,16 @@ public final class Tests implements TestSuite {
         suite.random("the largest numbers of both signs", 30, Tests::swings);
         suite.scale(
                 "large numbers",
-                sizesUpTo(100_000),
-                (r, n) -> input(r.ints(n, -NUMBER_MAX, NUMBER_MAX), r.between(0, 9)));
-        suite.scale("all zeros", sizesUpTo(ZEROS_MAX), (r, n) -> input(r.ints(n, 0, 0), 0));
+                including(20_000, sizesUpTo(100_000)),
+                (r, n) -> input(r.ints(n, -1_000, 1_000), r.between(0, 9)));
+        suite.scale(
+                "all zeros",
+                including(20_000, sizesUpTo(ZEROS_MAX)),
+                (r, n) -> input(r.ints(n, 0, 0), 0));
         suite.extreme("only zeros before the last of 200,000 numbers", filled(COUNT_MAX, 0, 1), 1);
         suite.extreme("every total has a partner", filled(100_000, 1, 1), 1);
         suite.extreme("the largest k is reached", filled(100_002, NUMBER_MAX, -1), K_MAX);
+        suite.extreme("a sum of ten million", filled(20_000, 1_000, -1), 10_000_000);
     }
 
     /// k is the sum of a run, two times out of three.
@@ -90,6 +94,13 @@ public final class Tests implements TestSuite {
                 k >= -K_MAX && k <= K_MAX,
                 "k lies between -1,000,000,000 and 1,000,000,000, not " + k);
         require(count(nums, k) <= Integer.MAX_VALUE, "the answer fits into 32 bits");
+    }
+
+    static void known(int[] nums, int k) {
+        require(nums.length <= 20_000, "What if there are 200,000 numbers?");
+        require(
+                allBetween(nums, -1_000, 1_000) && Math.abs(k) <= 10_000_000,
+                "What if the values go up to 10,000, and k up to a billion?");
     }
 
     private static long count(int[] nums, int k) {

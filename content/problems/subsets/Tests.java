@@ -34,7 +34,8 @@ public final class Tests implements TestSuite {
         suite.scale(
                 "one module more each time",
                 IntStream.rangeClosed(10, NUMBERS_MAX).toArray(),
-                (r, n) -> input(r.distinctInts(n, 10, 99)));
+                (r, n) -> input(r.distinctInts(n, -10, 10)));
+        suite.random("more modules with small numbers", 15, r -> modules(r, r.between(6, 8), 10));
     }
 
     private static Input modules(Rand r, int n, int bound) {
@@ -50,6 +51,8 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
+        require(nums.length <= 10, "What if there are 15 numbers?");
+        require(allBetween(nums, -10, 10), "What if the values go up to 1,000?");
         require(nums.length > 0, "What if the array is empty?");
     }
 

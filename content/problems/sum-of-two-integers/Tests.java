@@ -35,6 +35,12 @@ public final class Tests implements TestSuite {
                 "a carry through more and more bits",
                 doubling(1, 5),
                 (r, n) -> input((1 << n) - 1, 1));
+        suite.random(
+                "numbers up to 1,000",
+                60,
+                r -> input(r.between(-1_000, 1_000), r.between(-1_000, 1_000)));
+        suite.edge("1,000 twice", 1_000, 1_000);
+        suite.edge("-1,000 twice", -1_000, -1_000);
     }
 
     private static int nearPower(Rand r) {
@@ -43,5 +49,9 @@ public final class Tests implements TestSuite {
 
     static void valid(int a, int b) {
         requireAll(ints(a, b), -NUMBER_MAX, NUMBER_MAX, "the input");
+    }
+
+    static void known(int a, int b) {
+        require(allBetween(ints(a, b), -1_000, 1_000), "What if the numbers go up to a billion?");
     }
 }

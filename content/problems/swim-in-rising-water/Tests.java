@@ -17,9 +17,17 @@ public final class Tests implements TestSuite {
         suite.random("winding routes", 10, r -> winding(r, r.between(5, 9), r.chance(0.5)));
         suite.random("mazes", 30, r -> maze(r, 2 * r.between(3, 8) + 1));
         suite.scale(
-                "a high wall around the target", sizesUpTo(40_000), (r, n) -> walled(r, side(n)));
-        suite.scale("a winding valley", sizesUpTo(40_000), (r, n) -> winding(r, side(n), false));
-        suite.scale("longer routes are lower", sizesUpTo(40_000), (r, n) -> detours(r, side(n)));
+                "a high wall around the target",
+                including(2_500, sizesUpTo(40_000)),
+                (r, n) -> walled(r, side(n)));
+        suite.scale(
+                "a winding valley",
+                including(2_500, sizesUpTo(40_000)),
+                (r, n) -> winding(r, side(n), false));
+        suite.scale(
+                "longer routes are lower",
+                including(2_500, sizesUpTo(40_000)),
+                (r, n) -> detours(r, side(n)));
         suite.extreme("a large valley that winds up and down", winding(Rand.seeded(3), 200, true));
     }
 
@@ -114,5 +122,9 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(grid).flatMapToInt(Arrays::stream).distinct().count() == k * k,
                 "each height appears exactly once");
+    }
+
+    static void known(int[][] grid) {
+        require(grid.length <= 50, "What if the grid has 200 rows and 200 columns?");
     }
 }

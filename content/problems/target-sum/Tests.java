@@ -41,6 +41,11 @@ public final class Tests implements TestSuite {
         suite.extreme("thirty numbers with the largest sum, all minus", filled(33, 43), -SUM_MAX);
         suite.extreme("an odd number of ways above 2^24", filled(1, 3), 2);
         suite.edge("the smallest target, and a zero at the end", ints(SUM_MAX, 0), -SUM_MAX);
+        suite.scale(
+                "twenty numbers",
+                doubling(2_500, 4),
+                (r, n) -> signed(r, r.ints(20, n / 500, n / 400)));
+        suite.extreme("twenty zeros", new int[20], 0);
     }
 
     /// The target is the result for some signs, so there's at least one way.
@@ -83,5 +88,9 @@ public final class Tests implements TestSuite {
         require(
                 Math.abs((long) target) <= SUM_MAX,
                 "target is between -1,000 and 1,000, not " + target);
+    }
+
+    static void known(int[] nums, int target) {
+        require(nums.length <= 20, "What if there are 30 numbers?");
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - Are all values positive?
       - Can the target be below zero?
   - question: How many numbers are there, and how large are they?
-    answer: There are up to 30 numbers, and their sum is at most 1,000.
+    answer: There are up to 20 numbers, or 30 in the follow-up. Their sum is at most 1,000.
     phrasings:
       - Can it be empty?
       - What range do the values have?

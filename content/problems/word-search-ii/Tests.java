@@ -62,6 +62,8 @@ public final class Tests implements TestSuite {
                 "winding words in a wide grid", winding(Rand.seeded(1), 3, SIDE_MAX, "abcdefgh"));
         suite.extreme(
                 "winding words in a tall grid", winding(Rand.seeded(2), SIDE_MAX, 3, "abcdefgh"));
+        suite.extreme(
+                "the most words in a small grid", sameBeginning(Rand.seeded(3), 12, WORDS_MAX));
     }
 
     private static String[] grid(String... rows) {
@@ -103,11 +105,14 @@ public final class Tests implements TestSuite {
 
     /// The grid contains only a's, and each word starts with three of them.
     private static Input sameBeginning(Rand r, int n) {
-        int side = side(n);
+        return sameBeginning(r, side(n), side(n) * side(n));
+    }
+
+    private static Input sameBeginning(Rand r, int side, int count) {
         String[] grid = new String[side];
         Arrays.fill(grid, "a".repeat(side));
         Set<String> words = new LinkedHashSet<>();
-        while (words.size() < side * side) {
+        while (words.size() < count) {
             words.add("aaa" + r.word(7, "bcdefghijklmnopqrstuvwxyz"));
         }
         return input(grid, words.toArray(String[]::new));
@@ -174,6 +179,12 @@ public final class Tests implements TestSuite {
                     "each word has 1 to 10 letters, not " + word.length());
             requireLetters(word);
         }
+    }
+
+    static void known(String[] grid, String[] words) {
+        require(
+                grid.length <= 12 && grid[0].length() <= 12,
+                "What if the grid has 100 rows and 100 columns?");
     }
 
     private static void requireLetters(String text) {

@@ -1,0 +1,7 @@
+# Wrong: moves one step at a time with __add__, which is just another way to write +.
+class Solution:
+    def get_sum(self, a: int, b: int) -> int:
+        step = 1 if b > 0 else -1
+        for _ in range(abs(b)):
+            a = a.__add__(step)
+        return a
