@@ -51,7 +51,12 @@ class EscapesTest {
     void bucketsAreTooSlowWhenWordsShareAPrefix() throws IOException {
         Judgement judgement = judged("word-dictionary", Language.JAVA, "buckets-by-beginning");
 
-        assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
+        // Whether the known 10,000 calls are enough to stop it depends on the computer.
+        assertThat(judgement)
+                .satisfiesAnyOf(
+                        it -> assertThat(it.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED),
+                        it -> assertThat(it.followUp().map(Judgement.FollowUp::bruteForce))
+                                .contains(true));
     }
 
     @ParameterizedTest
