@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import onsite.workshop.sandbox.BrokenToolchainException;
 import onsite.workshop.sandbox.CacheFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,7 +104,7 @@ final class GoGodsSources {
             // As the cause, Go's words could be mistaken for a failure of this computer.
             LOG.warn("{} can't be downloaded: {}", module, e.getMessage());
         }
-        throw new IOException(
+        throw new BrokenToolchainException(
                 "Go couldn't download the library gods. Check your connection and GOPROXY, and try again.");
     }
 }
