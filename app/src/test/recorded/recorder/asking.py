@@ -2,8 +2,10 @@
 import json
 import re
 
+import reading
+from mocks import WORK, subject
 from program import ADDRESS, MORNING, RECORDED, call, first, found, get, moment
-from practice import CAUSE, DRILL, attempts, lab_code, rounds
+from practice import CAUSE, DRILL, attempts, integration_code, lab_code, level_code, rounds, sql_code
 
 asked = []
 
@@ -36,6 +38,7 @@ def answers_to_requests(submissions):
     """@param submissions the id of one for each exercise"""
     read_pages(submissions)
     read_attempts()
+    lessons_and_readings()
     act()
     go_on_with_attempts()
     own_data()
@@ -44,7 +47,15 @@ def answers_to_requests(submissions):
 
 
 def answers_to_long_requests():
-    """Those that wait for a simulation, or for the shop."""
+    """Those that wait for a simulation, a compiler, a database, or the shop."""
+    for body in (level_code("time-clock", 2), integration_code("reprice-catalog", 1), sql_code("follows"), sql_code("orders-in-march", "wrong_answer")):
+        ask("POST", "/api/v1/submissions", json.dumps(body))
+    for language, ending in (("cpp", "cpp"), ("typescript", "ts")):
+        body = {"problem": "two-sum", "language": language, "source": (RECORDED / f"226/files/solution.{ending}").read_text()}
+        ask("POST", "/api/v1/submissions", json.dumps(body))
+    body = {"problem": "two-sum", "language": "python", "source": (RECORDED / "200/files/solution.py").read_text()}
+    ask("POST", "/api/v1/recordings", json.dumps({**body, "inputs": "nums = [3, 4]\ntarget = 7"}))
+    ask("POST", "/api/v1/checks", json.dumps({**body, "source": "def ("}))
     failed = attempts["failed lab"]
     ask("POST", "/api/v1/submissions", json.dumps(lab_code("unique-ids", 1)))
     ask("POST", "/api/v1/submissions", json.dumps(lab_code("unique-ids", 1, "counts-in-memory")))
@@ -60,6 +71,7 @@ def answers_to_long_requests():
     ask("POST", "/api/v1/drill/pin", json.dumps({"text": "cheaper tea"}))
     ask("POST", "/api/v1/drill/tell", json.dumps({"text": "We are looking into it.", "next": "10m", "about": ["browse"]}))
     ask("GET", "/api/v1/drill")
+    ask("GET", "/api/v1/drill/changes")
     ask("POST", "/api/v1/drill/stop", "{}")
     ask("POST", DRILL)
     ask("POST", "/api/v1/drill/stop", "{}")
@@ -86,7 +98,7 @@ def read_pages(submissions):
     paths += [one(r'"(/submissions/[0-9a-z]{26})"', "/submissions"), one(r'"(/own/[0-9a-z]+)"', "/plan")]
     submission = paths[-2].split("/")[-1]
     paths += [f"/api/v1/submissions/{submission}", f"/api/v1/submissions/{submission}/events"]
-    loop = one(r'"(/mocks/[0-9a-z]{26})"', "/mocks")
+    loop = found(r'"(/mocks/[0-9a-z]{26})"', "/mocks")[-1]
     paths += [loop, one(r"(/interviewer/[0-9a-z]{26})", loop), rounds[0]]
     paths += """/applications /applications.ics /welcome /practice /practice/kata /practice/nonsense /kata/hit-counter /object/parking-lot /design/url-shortener
         /counter-offer /negotiation /offers /offers/new /pay /stories /stories/new /stories/ask /systems /systems/url-shortener
@@ -129,7 +141,7 @@ def act():
     ask("POST", submission + "/rating", "rating=3")
     ask("PUT", "/api/v1/drafts/two-sum/go", json.dumps({"source": "package solution", "writer": "a", "edit": 1, "base": 0}))
     ask("PUT", "/api/v1/drafts/two-sum/go", "{")
-    loop = one(r'"(/mocks/[0-9a-z]{26})"', "/mocks")
+    loop = found(r'"(/mocks/[0-9a-z]{26})"', "/mocks")[-1]
     interviewer = one(r"(/interviewer/[0-9a-z]{26})", loop)
     ask("POST", "/mocks", "company=meta&level=senior&seed=9")
     ask("POST", "/interview/two-sum")
@@ -258,7 +270,7 @@ def go_on_with_attempts():
     for action, fields in {"measure": "value=5", "answer": "pool=4", "end": ""}.items():
         ask("POST", f"{attempts['open capacity']}/{action}", fields)
 
-    for kind in ("threads", "lab", "squash", "assisted", "reviews", "incident"):
+    for kind in WORK:
         ask("POST", "/mocks/single", "type=" + kind)
     for action, fields in {"resume": "", "remark": "", "end": "", "predict": "guess=no"}.items():
         ask("POST", f"{attempts['lab round']}/{action}", fields)
@@ -267,6 +279,26 @@ def go_on_with_attempts():
     ask("POST", "/together", "name=A&type=coding&role=candidate")
     ask("POST", "/together", "name=")
     ask("POST", "/simulator", "text=entry%3A+api")
+
+
+def lessons_and_readings():
+    paths = """/lessons /lesson/hashing /lesson/nonsense /worked/url-shortener /levels/settings /integration/upload-archive /sql/follows
+        /practice/levels /practice/integration /practice/sql /import/leetcode /api/v1/drill/changes /read/round/nonsense""".split()
+    unread = subject(attempts["unread round"])
+    for path in [*paths, unread, unread + "/friend"]:
+        ask("GET", path)
+    ask("POST", "/lesson/prefix-sums/check", "answer-0=nonsense")
+    ask("POST", "/lesson/hashing/run", "line=1")
+    ask("POST", "/worked/url-shortener/open")
+    for action, fields in {"reply": "reply=nonsense", "server": "", "wait": "", "friend": "version=stale"}.items():
+        ask("POST", f"{unread}/{action}", fields)
+    for name, action in {"round with follow-ups": "follow-ups", "unconfirmed round": "confirm"}.items():
+        page = subject(attempts[name])
+        ask("POST", f"{page}/{action}", "version=" + reading.version(get(page)))
+    ask("POST", "/sql/sign-in-by-email/hints/1")
+    ask("POST", "/mocks/single", "exercise=levels%3Asettings")
+    ask("POST", "/plan/interviews", "with=meta&on=2027-02-08")
+    ask("POST", "/plan/interviews/remove", "date=2027-02-08")
 
 
 def own_data():
@@ -291,5 +323,5 @@ def judge(submissions):
     ask("POST", "/api/v1/submissions?wait=false", json.dumps({**body, "complexity": "n"}))
     ask("POST", "/api/v1/runs", json.dumps(body))
     ask("POST", "/api/v1/runs", json.dumps({**body, "inputs": "nums = [3, 4]\ntarget = 7"}))
-    ask("POST", "/api/v1/judgements", json.dumps(body))
+    ask("POST", "/api/v1/judgements", json.dumps({**body, "version": "stale"}))
     ask("POST", f"/submissions/{submissions['two-sum']}/judge")

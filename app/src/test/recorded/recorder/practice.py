@@ -2,6 +2,7 @@
 import html
 import json
 import re
+import urllib.parse
 
 import program
 from program import call, first, form, found, get, send, set_clock, text, until, wait
@@ -51,6 +52,13 @@ def done(exercise, times, rating, minutes):
     form(exercise + "/done", times=times, rating=rating, minutes=minutes)
 
 
+def example(page):
+    if "RangeSums" in page:  # a class has calls instead of an input
+        return {"input": "RangeSums([5,-2,8,1])\nsum(1, 3)", "expected": "7"}
+    return {"input": html.unescape(first(r"<dt>Input</dt>\s*<dd><pre[^>]*>([^<]+)", page)),
+            "expected": html.unescape(first(r"<dt>(?:Answer|Output)</dt>\s*<dd><pre[^>]*>([^<]+)", page))}
+
+
 def solve(session, item, file):
     form(session + "/item", item=item)
     page = get(session)
@@ -60,9 +68,7 @@ def solve(session, item, file):
     form(session + "/ask", item=item, text="May I change the input?")
     wait(4)
     form(session + "/approach", item=item, text="One pass, and a map of what I met", time="n", space="n")
-    form(session + "/test", item=item,
-         input=html.unescape(first(r"<dt>Input</dt>\s*<dd><pre[^>]*>([^<]+)", page)),
-         expected=html.unescape(first(r"<dt>(?:Answer|Output)</dt>\s*<dd><pre[^>]*>([^<]+)", page)))
+    form(session + "/test", item=item, **example(page))
     body = {**code(problem, file), "item": item}
     send("PUT", session + "/code", {**body, "source": "# First the main path"})
     wait(9)
@@ -186,8 +192,12 @@ def second_week():
     submit("two-sum", "accepted/Solution.java", 7, "AC")
     crash = "class Solution:\n    def single_number(self, nums):\n        return nums[len(nums)]\n"
     hand_in({"problem": "single-number", "language": "python", "source": crash}, 5, "RTE")
-    form("/plan", company="meta", level="staff", date="2027-01-18", hours="1.5", language="java")
+
+
+def last_evening():
     set_clock("2026-12-09T18:00:00Z")
+    form("/plan", company="meta", level="staff", date="2027-01-18", hours="1.5", language="java")
+    form("/plan/interviews", {"with": "meta", "on": "2027-02-01"})
     get("/today")
     review(3, 2)
 
@@ -274,24 +284,23 @@ def negotiations():
     form(own, {"seq": 1, "say": "range", "amount-range": ""})
 
 
-def designs():
-    set_clock("2026-12-05T14:00:00Z")
-    room = form("/design/url-shortener", level="senior")
+ESTIMATES = {"requests": "3,000,000 * 101 / 86,400 * 2", "codes": "3,000,000 * 1825"}
+
+
+def design(room):
     for question in ("How many links do people create per day?", "How often does each link get clicked?", "Do links expire?"):
         wait(1)
         form(room + "/say", text=question)
     form(room + "/go", step="estimate")
-    estimates = found(r'name="id" value="([a-z-]+)"', room)
-    assert estimates, text(get(room))
-    for each in estimates[:2]:
+    for each in ESTIMATES:
         wait(2)
-        form(room + "/estimate", id=each, text="3,000,000 * 100 / 86,400 = 3472")
+        form(room + "/estimate", id=each, text=ESTIMATES[each])
     form(room + "/go", step="design")
     form(room + "/note", api="POST /links, GET /{code}", data="links: code, target, expires")
     form(room + "/part", part="cache", caller="")
     form(room + "/undo")
     wait(10)
-    form(room + "/draw", text=(program.root / "content/designs/url-shortener/reference.yaml").read_text())
+    form(room + "/draw", text=content("designs/url-shortener/reference.yaml").read_text())
     form(room + "/go", step="deep-dive")
     for _ in range(2):
         page = get(room)
@@ -303,7 +312,12 @@ def designs():
         form(room + "/next")
     form(room + "/end")
     form(room + "/guess", guess="yes")
-    attempts["design"] = room
+
+
+def designs():
+    set_clock("2026-12-05T14:00:00Z")
+    attempts["design"] = form("/design/url-shortener", level="senior")
+    design(attempts["design"])
     form("/design/url-shortener", level="staff")  # begun and left
 
 
@@ -448,9 +462,7 @@ def decide(room, move, **fields):
     form(f"{room}/{move}", fields, offer=first(r'name="offer" value="(\d+)"', get(room)))
 
 
-def assisted_rounds():
-    set_clock("2026-12-06T18:00:00Z")
-    room = attempts["assisted"] = form("/assisted/flags")
+def assisted(room):
     form(room + "/test")
     form(room + "/ask", text="Compare versions as lists of numbers")
     decide(room, "apply")
@@ -470,6 +482,12 @@ def assisted_rounds():
     form(room + "/stop")
     form(room + "/answer", answer0="False", answer1="4")
     form(room + "/replay")
+
+
+def assisted_rounds():
+    set_clock("2026-12-06T18:00:00Z")
+    room = attempts["assisted"] = form("/assisted/flags")
+    assisted(room)
     wait(30)
     room = attempts["open assisted"] = form("/assisted/flags")
     files = files_of("assisted/flags/program")
@@ -573,16 +591,75 @@ def single_rounds():
     form(lab + "/pause")
 
 
+def level_code(task, level, folder="accepted"):
+    source = next(content(f"levels/{task}/submissions/{folder}").glob("*.py")).read_text()
+    return {"problem": f"levels:{task}" + (f"-stage-{level}" if level < 4 else ""), "language": "python", "source": source}
+
+
+def levels():
+    set_clock("2026-12-03T06:00:00Z")
+    for level in (1, 2, 3, 4):
+        keep("levels", "/levels/settings", hand_in(level_code("settings", level), 12, "AC"))
+    hand_in(level_code("time-clock", 1), 9, "AC")
+    keep("open levels", "/levels/time-clock", hand_in(level_code("time-clock", 2, "wrong_answer"), 14, "WA"))
+    write_draft("levels:time-clock-stage-2", "python", "# An overlap is never negative")
+
+
+def integration_code(exercise, part, folder="solution"):
+    files = {name: source for name, source in files_of(f"integration/{exercise}/{folder}").items() if name.endswith(".py")}
+    return python(f"integration:{exercise}" + (f"-stage-{part}" if part < 4 else ""), files)
+
+
+def integrations():
+    set_clock("2026-12-03T08:00:00Z")
+    for part in (1, 2, 3, 4):
+        keep("integration", "/integration/upload-archive", hand_in(integration_code("upload-archive", part), 12, "AC"))
+    keep("open integration", "/integration/reprice-catalog", hand_in(integration_code("reprice-catalog", 1, "starter"), 10, "WA"))
+    write_draft("integration:reprice-catalog-stage-1", "python", "//// main.py\n# Follow the cursor\n")
+
+
+def sql_code(exercise, folder="accepted"):
+    return {"problem": "sql:" + exercise, "language": "sql", "source": next(content(f"sql/{exercise}/submissions/{folder}").iterdir()).read_text()}
+
+
+def sql():
+    """A query, a schema, a race and a slow query."""
+    set_clock("2026-12-03T10:00:00Z")
+    for exercise in ("orders-in-march", "follows", "last-item-in-stock"):
+        keep("failed " + exercise, "/sql/" + exercise, hand_in(sql_code(exercise, "wrong_answer"), 6, "WA"))
+        keep(exercise, "/sql/" + exercise, hand_in(sql_code(exercise), 5, "AC"))
+    form("/sql/sign-in-by-email/hints/0")
+    keep("slow sql", "/sql/sign-in-by-email", hand_in(sql_code("sign-in-by-email", "too_much_work"), 7, "TLE"))
+    write_draft("sql:sign-in-by-email", "sql", "-- The index needs the same expression")
+
+
+def more_languages():
+    set_clock("2026-12-03T11:00:00Z")
+    for language, ending in (("cpp", "cpp"), ("javascript", "js"), ("typescript", "ts")):
+        source = (program.RECORDED / f"226/files/solution.{ending}").read_text()
+        keep(language, "", hand_in({"problem": "two-sum", "language": language, "source": source}, 5, "AC"))
+
+
+def lessons():
+    set_clock("2026-12-03T11:30:00Z")
+    right = re.findall(r"(?m)^  right: (.*)", content("lessons/hashing.md").read_text())
+    answers = urllib.parse.urlencode({f"answer-{i}": answer for i, answer in enumerate(right)})
+    for lesson in ("hashing", "prefix-sums"):  # the second stays open, because these aren't its answers
+        assert call("POST", f"/lesson/{lesson}/check", answers.encode(), "application/x-www-form-urlencoded")[0] == 200
+    form("/worked/url-shortener/open")
+
+
 # In the order of time.
-STEPS = (monday, applications, tuesday, stories, wednesday, own_cards, labs, squashes, mock_interview, designs, code_reviews, sunday, katas, assisted_rounds,
-         offers, shifts, conversations, capacities, object_designs, library, single_rounds, negotiations, second_week)
+STEPS = (monday, applications, tuesday, stories, wednesday, own_cards, levels, integrations, sql, more_languages, lessons, labs, squashes, mock_interview,
+         designs, code_reviews, sunday, katas, assisted_rounds, offers, shifts, conversations, capacities, object_designs, library, single_rounds,
+         negotiations, second_week)
 
 
-def practice():
+def practice(steps):
     set_clock("2026-11-30T18:00:00Z")
     server = program.serve()
     try:
-        for step in STEPS:
+        for step in steps:
             step()
             print(step.__name__, flush=True)
     finally:

@@ -5,7 +5,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 RECORDED = Path(__file__).resolve().parent.parent
-LAYERS = ("80", "200", "223")  # each adds exercises and files to those before it
+LAYERS = ("80", "200", "223", "226")  # each adds exercises and files to those before it
 MORNING = "2026-12-10T08:00:00Z"  # after the last day
 PORT = 7581
 ADDRESS = f"http://127.0.0.1:{PORT}"
@@ -44,7 +44,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 
 public final class Batch {
@@ -54,10 +54,10 @@ public final class Batch {
         for (String line : Files.readAllLines(Path.of(words[0]))) {
             String name = words[0] + "." + number++;
             try (var out = new PrintStream(name + ".out", "UTF-8")) {
-                var surroundings = new Surroundings(Terminal.of(out, System.err, false, false, environment), environment,
+                var context = new CommandContext(Terminal.of(out, System.err, false, false, environment), environment,
                         Path.of(System.getProperty("user.home")), Path.of(environment.get("ONSITE_CONTENT")), Optional.empty(),
-                        new SetClock(), Features.ALL);
-                int exit = QuickStart.run(surroundings, port -> port, line.split("\\t"));
+                        new SetClock(), FeatureRegistry.ALL);
+                int exit = FastPathLauncher.run(context, port -> port, line.split("\\t"));
                 Files.writeString(Path.of(name + ".exit"), String.valueOf(exit));
             }
         }

@@ -14,15 +14,16 @@ import subprocess
 import sys
 from pathlib import Path
 
+import mocks
 import program
-from practice import attempts, practice, rounds
+from practice import STEPS, attempts, last_evening, practice, rounds
 from program import RECORDED, found, get, run, text
 from asking import answers_to_long_requests, answers_to_requests, short
 
 MONTHS = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec"
 CALCULATED = re.compile("/(today|plan|progress|roadmap|review|problems|questions|practice)$")
 VERDICTS = "Accepted|Wrong Answer|Time Limit Exceeded|Runtime Error|Compile Error|Doesn.t compile|Thread-safe|Lost update|Stage . passed|Bug found"
-RESULTS = r"\b\d+ of \d+\b|[\d,]+ (?:stories|hints|hidden tests|wrong proposals?)|\b(?:Caught|Merged|Missed|Paused|Solved)\b|You found the cause|You guessed [a-z ]+"
+RESULTS = r"\b\d+ of \d+\b(?:: (?:Strong yes|Strong no|Yes|No)\b)?|[\d,]+ (?:stories|hints|hidden tests|wrong proposals?)|\b(?:Caught|Merged|Missed|Paused|Solved)\b|You found the cause|You guessed [a-z ]+|Read by [a-z ]+"
 
 # FAILED stands for the id of a lab's submission that has a story.
 NEW_COMMANDS = """lab
@@ -83,7 +84,15 @@ address
 models
 models fetch --from @missing
 invite
-worker""".splitlines()
+worker
+start two-sum --lang cpp --dir @cpp
+start two-sum --lang typescript --dir @typescript
+start levels:time-clock --lang python --dir @levels
+start integration:reprice-catalog --lang python --dir @integration
+start sql:follows --dir @sql
+judge --json --no-explain --problem two-sum @solution.js
+drill changes --json
+cards import @missing.apkg""".splitlines()
 
 
 def hints():
@@ -95,7 +104,7 @@ def hints():
 def facts(path, shown):
     """What the candidate typed, and the money, dates, verdicts, scores and hints that a page showed. Not the words around them."""
     there = [value for value in [*program.typed, *hints()] if all(line.strip() in shown for line in value.splitlines())]
-    if path in attempts.values():
+    if path in [*attempts.values(), *rounds, "/lessons"]:
         there += re.findall(RESULTS, shown)
     if path == attempts["capacity"]:
         there += re.findall(r"\d+ ms\b", shown)
@@ -103,6 +112,12 @@ def facts(path, shown):
         there += re.findall(r"[$€][\d.,]*\d[KMB]?", shown) + re.findall(VERDICTS, shown)[:1]
         there += [" ".join(date) for date in re.findall(rf"\b({MONTHS})[a-z]* (\d+)\b", shown)]
     return sorted({line.strip() for value in there for line in value.splitlines() if line.strip()})
+
+
+def votes(pages):
+    """The vote of each debrief, and the decision of each loop."""
+    headings = {path: re.search(r'<h\d id="(?:score|state)">([^<]*)', get(path)) for path in pages}
+    return {path: text(heading.group(1)) for path, heading in headings.items() if heading}
 
 
 def pack(source, target):
@@ -138,6 +153,9 @@ def addresses():
     pages += [*attempts.values(), "/cards", "/assisted/flags", "/reviews/problems", "/reviews/threads", "/drill/shop-is-down",
               "/capacity/how-many-customers", "/capacity/smallest-pool", "/lab/unique-ids?stage=1", "/lab/whos-alive?stage=2",
               "/squash/phone-book", "/squash/menu-of-the-day", "/object/library?stage=4"]
+    api += [f"/api/v1/drafts/{d}" for d in ("levels:time-clock-stage-2/python", "integration:reprice-catalog-stage-1/python", "sql:sign-in-by-email/sql")]
+    pages += ["/lessons", "/levels/time-clock?stage=2", "/integration/reprice-catalog?stage=1", "/sql/sign-in-by-email"]
+    pages += [mocks.subject(attempts[name]) for name in ("round with follow-ups", "unconfirmed round")]
     return list(dict.fromkeys(api)), list(dict.fromkeys(pages))
 
 
@@ -161,6 +179,7 @@ def record_folder():
         api, pages = addresses()
         said = {path: json.loads(get(path)) for path in api}
         shown = {path: facts(path, text(get(path))) for path in pages}
+        write("votes.json", votes(pages))
     finally:
         program.stop(server)
     for path, value in said.items():
@@ -177,10 +196,12 @@ def record_folder():
 
 def record_usage():
     """How each command is used, as its help says."""
-    lines, left = [], [""]
+    lines, left, helps = [], [""], {}
     while left:
+        if left[0] not in helps:
+            helps = dict(zip(left, program.run_all([[*each.split(), "--help"] for each in left])))
         command = left.pop(0)
-        said = run(*command.split(), "--help").stdout
+        _, said = helps[command]
         synopsis = re.search(r"Usage: ((.+\n)(\s{10,}.+\n)*)", said).group(1)
         lines.append(re.sub(r"\s+", " ", synopsis).strip())
         lines += ["  " + option for option in re.findall(r"\S.*default: .*", said) if option.startswith("-")]
@@ -247,7 +268,7 @@ if __name__ == "__main__":
     program.prepare(sys.argv[1])
     to = RECORDED / sys.argv[2]
     to.mkdir(exist_ok=True)
-    practice()
+    practice([*STEPS, *mocks.STEPS, last_evening])
     program.stop_the_clock()
     submitted = record_folder()
     record_usage()

@@ -37,7 +37,8 @@ final class CodeNames {
             "labs-go",
             "assisted-java",
             "assisted-python",
-            "assisted-go");
+            "assisted-go",
+            "integration-java");
 
     private static final String TESTS =
             "Calls GraphValue Input InvalidInput ListValue Rand RandomListValue Shapes Suite TestSuite TreeValue Values";
@@ -117,6 +118,12 @@ final class CodeNames {
             }
             case "assisted-python" -> only("(?!answer\\b).*", python(PYTHON_FILE, assisted.resolve("python.txt")));
             case "assisted-go" -> found(assisted.resolve("go.txt"), "func (?!check|main)(\\w+)");
+            case "integration-java" -> {
+                Files.copy(
+                        engine.resolve("integration/src/main/resources/onsite/integration/Json.java.txt"),
+                        temp.resolve("Json.java"));
+                yield compiled(temp, temp, "Json");
+            }
             default -> throw new IllegalArgumentException(list);
         };
     }

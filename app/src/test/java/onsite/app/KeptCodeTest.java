@@ -20,15 +20,16 @@ class KeptCodeTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "tests, 40 200 223",
-        "objects, 200 223",
-        "objects-go, 223",
-        "katas-java, 200 223",
-        "katas-go, 200 223",
-        "labs-java, 223",
-        "labs-go, 223",
-        "assisted-java, 223",
-        "assisted-go, 223"
+        "tests, 40 200 223 226",
+        "objects, 200 223 226",
+        "objects-go, 223 226",
+        "katas-java, 200 223 226",
+        "katas-go, 200 223 226",
+        "labs-java, 223 226",
+        "labs-go, 223 226",
+        "assisted-java, 223 226",
+        "assisted-go, 223 226",
+        "integration-java, 226"
     })
     void javaAndGoCanUseTheSameNames(String list, String formats) throws Exception {
         assertKept(list, formats);
@@ -36,7 +37,12 @@ class KeptCodeTest {
 
     @Tag("slow")
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"objects-python, 223", "katas-python, 200 223", "labs-python, 223", "assisted-python, 223"})
+    @CsvSource({
+        "objects-python, 223 226",
+        "katas-python, 200 223 226",
+        "labs-python, 223 226",
+        "assisted-python, 223 226"
+    })
     void pythonCanUseTheSameNames(String list, String formats) throws Exception {
         assertKept(list, formats);
     }

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// People's scripts keep working: commands have the options, exit codes and JSON fields that they
 /// had in older versions.
 class KeptCommandsTest {
-    private static final RecordedVersion NEWEST = new RecordedVersion(223);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: onsite(.*(?:\\n {10,}.*)*)\\n");
     private static final Pattern DEFAULT = Pattern.compile("  (--[a-z-]+)=.*default: (\\w+).*");
@@ -36,7 +35,7 @@ class KeptCommandsTest {
     private Path temp;
 
     @ParameterizedTest(name = "format {0}")
-    @ValueSource(ints = {40, 200, 223})
+    @ValueSource(ints = {40, 200, 223, 226})
     void commandsHaveTheSameOptions(int format) throws IOException {
         List<String> lost = new ArrayList<>();
         String help = "";
@@ -75,16 +74,28 @@ class KeptCommandsTest {
     @Tag("slow")
     @Timeout(300)
     void commandsExitAndPrintJsonAsBefore() throws Exception {
-        Path content = NEWEST.exercises(temp);
-        Path home = NEWEST.open(Source.FOLDER, temp, content);
-        Path files = NEWEST.files(temp);
+        assertAsBefore(new RecordedVersion(226));
+    }
+
+    /// The last release recorded these commands again, on other data.
+    @Test
+    @Tag("long")
+    @Timeout(300)
+    void commandsExitAndPrintJsonAsBeforeOnOlderData() throws Exception {
+        assertAsBefore(new RecordedVersion(223));
+    }
+
+    private void assertAsBefore(RecordedVersion recorded) throws Exception {
+        Path content = recorded.exercises(temp);
+        Path home = recorded.open(Source.FOLDER, temp, content);
+        Path files = recorded.files(temp);
         Map<String, Ran> ran = new HashMap<>();
         List<String> lost = new ArrayList<>();
-        for (int format : new int[] {223, 200, 40}) {
+        for (int format : new int[] {recorded.format(), 200, 40}) {
             String all = new RecordedVersion(format).text("commands.txt");
             for (String block : all.substring(2).split("\n\\$ ")) {
                 String[] before = block.split("\n");
-                if (format == NEWEST.format()) {
+                if (format == recorded.format()) {
                     // It repeats some commands, which then find other data. Older records share its runs.
                     ran.remove(before[0]);
                 }

@@ -15,10 +15,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import onsite.app.RecordedVersion.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +37,7 @@ class KeptFactsTest {
     private static final Map<String, List<String>> BEHIND_TILES =
             Map.of("/practice", List.of("/practice/own", "/practice/story"));
 
+    private static final Pattern VOTE = Pattern.compile("<h\\d id=\"(?:score|state)\"[^>]*>([^<]*)");
     private static final TimeZone ZONE = TimeZone.getDefault();
 
     @BeforeAll
@@ -47,14 +51,20 @@ class KeptFactsTest {
     }
 
     @ParameterizedTest(name = "format {0}: {1}")
-    @CsvSource({"40, FOLDER", "40, EXPORT", "200, FOLDER", "200, EXPORT", "223, FOLDER", "223, EXPORT"})
+    @CsvSource({"40, FOLDER", "40, EXPORT", "200, FOLDER", "200, EXPORT", "223, FOLDER", "223, EXPORT", "226, FOLDER"})
     void nothingIsLost(int format, Source source, @TempDir Path temp) throws Exception {
         assertNothingIsLost(format, source, temp);
     }
 
     @Tag("long")
+    @Test
+    void nothingIsLostInAnExportOfFormat226(@TempDir Path temp) throws Exception {
+        assertNothingIsLost(226, Source.EXPORT, temp);
+    }
+
+    @Tag("long")
     @ParameterizedTest(name = "format {0}")
-    @CsvSource({"200", "223"})
+    @CsvSource({"200", "223", "226"})
     void nothingIsLostInANewExportOfOldData(int format, @TempDir Path temp) throws Exception {
         assertNothingIsLost(format, Source.NEW_EXPORT, temp);
     }
@@ -83,6 +93,9 @@ class KeptFactsTest {
                 RecordedJson.differences(answer.getValue(), now)
                         .forEach(difference -> lost.add(answer.getKey() + ": " + difference));
             }
+            if (format >= 226) {
+                lost.addAll(changedVotes(api, recorded.json("votes.json")));
+            }
             String address = "";
             String page = "";
             for (String line : recorded.text("pages.txt").split("\n")) {
@@ -100,6 +113,20 @@ class KeptFactsTest {
 
         assertThat(lost).isEmpty();
         assertThat(entriesOfTheSameTime(home)).isZero();
+    }
+
+    /// Compares whole votes, because every "No vote" contains a "No".
+    private static List<String> changedVotes(ApiClient api, JsonNode votes) throws Exception {
+        List<String> changed = new ArrayList<>();
+        for (var vote : votes.properties()) {
+            Matcher heading = VOTE.matcher(page(api, vote.getKey()));
+            String now =
+                    heading.find() ? RecordedVersion.readable(heading.group(1)).strip() : "missing";
+            if (!now.equals(vote.getValue().asText())) {
+                changed.add(vote.getKey() + " was " + vote.getValue() + " and is " + now);
+            }
+        }
+        return changed;
     }
 
     /// Such as `/days/sessions/title`.

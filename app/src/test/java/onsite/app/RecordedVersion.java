@@ -72,7 +72,7 @@ record RecordedVersion(int format) {
     /// Each record only has what those before it lack. Format 40 shares the files of 200.
     private Path gather(String name, Path temp) throws IOException {
         Path all = Files.createDirectory(temp.resolve(name));
-        for (int layer : new int[] {80, 200, 223}) {
+        for (int layer : new int[] {80, 200, 223, 226}) {
             Path folder = new RecordedVersion(layer).file(name);
             if (layer <= Math.max(format, 200) && Files.exists(folder)) {
                 copy(folder, all);

@@ -1,0 +1,4 @@
+CREATE TABLE follows (
+  follower_id int,
+  followed_id int
+);

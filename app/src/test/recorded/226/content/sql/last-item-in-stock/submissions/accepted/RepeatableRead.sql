@@ -1,0 +1,13 @@
+-- Right: the second buyer's UPDATE fails, and they try again.
+BEGIN ISOLATION LEVEL REPEATABLE READ;
+
+INSERT INTO orders (customer_id, product_id, quantity)
+SELECT :customer, id, :quantity
+FROM products
+WHERE id = :product AND stock >= :quantity;
+
+UPDATE products
+SET stock = stock - :quantity
+WHERE id = :product AND stock >= :quantity;
+
+COMMIT;

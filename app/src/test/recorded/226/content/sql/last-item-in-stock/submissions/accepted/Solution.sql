@@ -1,0 +1,14 @@
+BEGIN;
+
+SELECT stock FROM products WHERE id = :product FOR UPDATE;
+
+INSERT INTO orders (customer_id, product_id, quantity)
+SELECT :customer, id, :quantity
+FROM products
+WHERE id = :product AND stock >= :quantity;
+
+UPDATE products
+SET stock = stock - :quantity
+WHERE id = :product AND stock >= :quantity;
+
+COMMIT;

@@ -1,0 +1,5 @@
+CREATE INDEX ON customers (LOWER(email));
+
+SELECT id, email
+FROM customers
+WHERE LOWER(email) = LOWER(:email);
