@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TimeZone;
 import onsite.app.RecordedVersion.Source;
 import org.junit.jupiter.api.Tag;
@@ -26,26 +27,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptRequestsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /// Refusals that were lifted on purpose, and today's answer. A judgement no longer needs a `version`.
+    private static final Map<String, String> ACCEPTED_SINCE =
+            Map.of("/api/v1/judgements 422 application/problem+json", "200 text/event-stream");
+
     @TempDir
     private Path temp;
 
     @Test
     void requestsAreAnsweredAsTheLastReleaseDid() throws Exception {
-        assertAnsweredAsBefore(new RecordedVersion(223), "requests.txt");
+        assertAnsweredAsBefore(new RecordedVersion(226), "requests.txt");
     }
 
     @Tag("long")
     @ParameterizedTest(name = "format {0}")
-    @ValueSource(ints = {40, 200})
+    @ValueSource(ints = {40, 200, 223})
     void requestsAreAnsweredAsOlderReleasesDid(int format) throws Exception {
         assertAnsweredAsBefore(new RecordedVersion(format), "requests.txt");
     }
 
-    @Test
+    @ParameterizedTest(name = "format {0}")
+    @ValueSource(ints = {223, 226})
     @Tag("long")
     @Timeout(600)
-    void labsAndLiveDrillsAreAnsweredAsBefore() throws Exception {
-        assertAnsweredAsBefore(new RecordedVersion(223), "long-requests.txt");
+    void labsAndLiveDrillsAreAnsweredAsBefore(int format) throws Exception {
+        assertAnsweredAsBefore(new RecordedVersion(format), "long-requests.txt");
     }
 
     private void assertAnsweredAsBefore(RecordedVersion recorded, String requests) throws Exception {
@@ -72,7 +78,8 @@ class KeptRequestsTest {
     /// @param before such as `200 application/json {}` or `303 /plan`
     private static List<String> lost(ApiClient api, String request, String before) throws Exception {
         String[] asked = request.split(" ", 3);
-        String[] answered = before.split(" ", 3);
+        String[] answered =
+                ACCEPTED_SINCE.getOrDefault(asked[1] + " " + before, before).split(" ", 3);
         HttpResponse<String> now = send(api, asked[0], asked[1], asked.length > 2 ? asked[2] : "");
         int status = Integer.parseInt(answered[0]);
         if (status < 300 && now.statusCode() / 100 == 3) {

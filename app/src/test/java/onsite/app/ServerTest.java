@@ -182,6 +182,13 @@ class ServerTest {
     }
 
     @Test
+    void aJudgementNeedsNoVersion() throws Exception {
+        assertThat(api.post("/api/v1/judgements", body("two-sum", "python", SOLUTION))
+                        .body())
+                .contains("event: verdict", "\"verdict\":\"AC\"");
+    }
+
+    @Test
     void aRunOnTheSamplesShowsEachWithItsAnswer() throws Exception {
         JsonNode verdict = json(api.post("/api/v1/runs", body("two-sum", "python", SOLUTION)));
 

@@ -42,7 +42,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
         handIn(user, context, submission, new TestScope.All());
     }
 
-    /// Streams the events and stores nothing. `version` is the problem's, because its files may
+    /// Streams the events and stores nothing. The optional `version` is the problem's, because its files may
     /// have changed since this server read them. For other exercises, it's the content folder.
     private void judge(UserContext user, Context context) throws InterruptedException {
         ObjectNode body = RequestBody.json(context);
@@ -50,7 +50,7 @@ public record SubmissionRoutes(AppContext app) implements Routes {
         String version = submission.exercise().is(ExerciseId.PROBLEM)
                 ? user.lookup().problem(submission.exercise().slug().text()).version()
                 : app.content().root().toString();
-        if (!version.equals(RequestBody.text(body, "version"))) {
+        if (body.hasNonNull("version") && !version.equals(RequestBody.text(body, "version"))) {
             throw HttpErrors.conflict(
                     "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
         }
