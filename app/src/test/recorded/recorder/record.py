@@ -104,6 +104,8 @@ def hints():
 def facts(path, shown):
     """What the candidate typed, and the money, dates, verdicts, scores and hints that a page showed. Not the words around them."""
     there = [value for value in [*program.typed, *hints()] if all(line.strip() in shown for line in value.splitlines())]
+    if path == "/progress" and "Payments" in there:  # also a topic's name, which its tips don't always pick
+        there.remove("Payments")
     if path in [*attempts.values(), *rounds, "/lessons"]:
         there += re.findall(RESULTS, shown)
     if path == attempts["capacity"]:
