@@ -134,16 +134,23 @@ final class JudgingPipeline {
                 : compilations.of(task.progress().owner(), support, task.problem(), submission)) {
             Compilation<Program> compilation = shared.compile();
             var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
-            return switch (compilation) {
-                case Compilation.Rejected(List<CompilerMessage> messages) -> {
-                    var timings =
-                            new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began));
-                    yield Judgement.compileError(
-                            submission, messages, known(cases).size(), timings, sandbox.apply(submission.language()));
-                }
-                case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
-            };
+            return conclude(task, compilation, cases, compiled, began);
         }
+    }
+
+    private Judgement conclude(
+            Task task, Compilation<Program> compilation, List<TestCase> cases, Duration compiled, long began)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Submission submission = task.submission();
+        return switch (compilation) {
+            case Compilation.Rejected(List<CompilerMessage> messages) -> {
+                var timings =
+                        new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began));
+                yield Judgement.compileError(
+                        submission, messages, known(cases).size(), timings, sandbox.apply(submission.language()));
+            }
+            case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
+        };
     }
 
     private List<TestCase> cases(Problem problem, Language language, TestScope scope)
@@ -193,20 +200,18 @@ final class JudgingPipeline {
         QuadraticTimeCheck.hintAtShift(judged);
         banEnforcer.enforce(judged);
         VerdictBuilder conclusion = judged.conclusion();
-        if (conclusion.verdict() != Verdict.ACCEPTED
-                && !program.errorsAsWritten().isEmpty()) {
-            return Judgement.compileError(
-                    submission,
-                    program.errorsAsWritten(),
-                    cases.size(),
-                    Judgement.Timings.since(began),
-                    sandbox.apply(submission.language()));
+        Optional<Compilation<Program>> asWritten = program.asWritten();
+        if (conclusion.verdict() != Verdict.ACCEPTED && asWritten.isPresent()) {
+            return conclude(task, asWritten.get(), given, compiled, began);
         }
         FollowUpQuestionFinder.Asked asked = FollowUpQuestionFinder.Asked.nothing(judged);
         if (all && conclusion.verdict() == Verdict.ACCEPTED) {
             List<TestCase> beyond =
                     given.stream().filter(test -> !test.countsForVerdict()).toList();
             asked = followUps.ask(judged, beyond, task.cpuLimit());
+            if (asked.broken().isPresent() && asWritten.orElse(null) instanceof Compilation.Done(Program original)) {
+                asked = followUps.ask(continuedBy(original, judged), beyond, task.cpuLimit());
+            }
         }
         RunLog log = asked.passed().log();
         var timings = new Judgement.Timings(compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
@@ -220,6 +225,20 @@ final class JudgingPipeline {
             CheckedBuildDiagnosis.add(judged);
         }
         return judgement(judged, complexity, Optional.empty(), timings);
+    }
+
+    /// The same results, with another program for any further runs.
+    private VerdictExplainer.JudgedRun continuedBy(Program program, VerdictExplainer.JudgedRun judged) {
+        FlakinessCheck before = judged.repetition();
+        var repetition = new FlakinessCheck(runner, program, before.language(), before.limits(), before.cpuPerTest());
+        return new VerdictExplainer.JudgedRun(
+                judged.problem(),
+                judged.submission(),
+                program,
+                judged.cases(),
+                judged.log(),
+                judged.conclusion(),
+                repetition);
     }
 
     /// Runs the tests, and retries with fewer small ones if the whole run times out. Some correct solutions have a

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What people write in JavaScript and TypeScript, and what Onsite says about their mistakes.
 @Tag("long")
@@ -34,6 +35,9 @@ class NodeHabitsTest {
             two-sum ~ class Solution { twoSum = function PAIR }
             two-sum ~ function Solution() {} Solution.prototype.two_sum = function PAIR
             two-sum ~ var twoSum = () => []; var twoSum = function PAIR
+            two-sum ~ const pair = function PAIR, twoSum = (a, t) => pair(a, t).map(String);
+            two-sum ~ const queue = [0]; structuredClone(queue); queue.shift(); function twoSum PAIR
+            two-sum ~ const q = [1, 2]; q.shift(); if (q.push !== [].push) throw q; function twoSum PAIR
             two-sum ~ export default function PAIR
             two-sum ~ module.exports = { twoSum PAIR };
             two-sum ~ import { range } from "lodash"; range(2); _.range(2); export const twoSum = function PAIR
@@ -58,6 +62,8 @@ class NodeHabitsTest {
             q = new MinPriorityQueue(); [3, 1, 2].forEach((x) => q.enqueue(x)); print(q.pop(), q.back(), q.size()) ~ 1 3 2
             q = MaxPriorityQueue.fromArray([[1], [3], [2]], (x) => x[0]); print(q.toArray().join()) ~ 3,2,1
             q = new PriorityQueue({ compare: (a, b) => b - a }); q.push(1).push(2); print(q.pop(), q.pop(), q.pop()) ~ 2 1 null
+            q = new MaxHeap(); [1, 3, 2].forEach((x) => q.insert(x)); print(q.extractRoot(), q.root(), q.size()) ~ 3 2 2
+            q = MinHeap.heapify([[2], [1], [3]], (x) => x[0]); print(q.pop()[0], q.top()[0]) ~ 1 2
             q = new Deque([1, 2, 3]); q.pushFront(0); print(q.popBack(), q.popFront(), q.popFront(), q.back()) ~ 3 0 1 2
             const depth = (n) => n && 1 + depth(n - 1); print(depth(1e6)) ~ 1000000
             """)
@@ -88,9 +94,29 @@ class NodeHabitsTest {
     }
 
     @Test
+    void aTypeMayHaveTheNameOfAQueue() {
+        String source = "type queue = [number][]; const queue: queue = [[1]]; queue.shift(); function twoSum" + PAIR;
+
+        assertThat(said(samples("two-sum", Language.TYPESCRIPT, source))).isEqualTo("ACCEPTED");
+    }
+
+    @Test
+    void anErrorQuotesTheCodeAsItWasWritten() {
+        assertThat(said(samples("two-sum", JAVASCRIPT, "function twoSum(a, t) { const q = [a].first(); q.shift(); }")))
+                .contains("[a].first is not a function");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Object.groupBy([], String)", "new Map().values().toArray()", "new Set().union(new Set())"})
+    void aNewerFeatureWorksOrNamesTheNodeThatItNeeds(String feature) {
+        assertThat(said(samples("two-sum", JAVASCRIPT, feature + "; function twoSum" + PAIR)))
+                .matches("ACCEPTED|.* needs Node 2[12] or newer, and this computer has Node .*");
+    }
+
+    @Test
     void aQueueBehavesLikeAnyArray() {
         String source = """
-                function twoSum() {
+                function twoSum(nums, target) {
                   const queue = [], plain = new Array();
                   let seed = 1;
                   const random = (n) => (seed = seed * 48271 % 2147483647) % n;
@@ -104,9 +130,9 @@ class NodeHabitsTest {
                   }
                   queue.shift();
                   console.log(require("util").types.isProxy(queue));
-                  return [0, 1];
+                  return (function PAIR)(nums, target);
                 }
-                """;
+                """.replace("PAIR", PAIR);
 
         assertThat(samples("two-sum", JAVASCRIPT, source).cases().getFirst().printed())
                 .isEqualTo("true\n");
@@ -117,7 +143,7 @@ class NodeHabitsTest {
             two-sum ~ function twoSum(a, t) {} ~ WRONG_ANSWER: the answer has undefined where an array is expected: look for a missing return
             two-sum ~ const twoSum = (a, t) => [0, a[-1] + 1]; ~ WRONG_ANSWER: the answer has NaN where an integer is expected
             two-sum ~ const twoSum = (a, t) => [0, 3 / 2]; ~ WRONG_ANSWER: the answer has 1.5 where an integer is expected: / doesn't round
-            two-sum ~ const twoSum = (a, t) => ["0", "1"]; ~ WRONG_ANSWER: the answer has the string "0" where an integer
+            two-sum ~ const twoSum = (a, t) => ["0" + 1, 1]; ~ WRONG_ANSWER: the answer has the string "01" where an integer
             two-sum ~ async function twoSum PAIR ~ WRONG_ANSWER: the answer has a Promise where an array
             two-sum ~ const twoSum = (a, t) => twoSum(a, t); ~ RUN_TIME_ERROR: the recursion is too deep: stack overflow @1
             two-sum ~ const twoSum = (a, t) => { throw "up"; }; ~ RUN_TIME_ERROR: Error: your code threw up

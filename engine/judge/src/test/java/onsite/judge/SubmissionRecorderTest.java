@@ -256,4 +256,25 @@ class SubmissionRecorderTest {
         assertThat(faults).isEmpty();
         assertThat(recorded).isGreaterThanOrEqualTo(75);
     }
+
+    @Tag("slow")
+    @Test
+    void javaScriptShowsUndeclaredVariablesAndKeepsShadowingOnesAtAReturn() throws Exception {
+        String source = """
+        function twoSum(nums, target) {
+          let index = "outer";
+          leaked = 7;
+          for (const value of nums) {
+            let index = nums.indexOf(value) + 1;
+            return [index, 2];
+          }
+        }
+        """;
+
+        JsonNode atReturn =
+                variables(record("two-sum", Language.JAVASCRIPT, source, INPUT)).getLast();
+
+        assertThat(atReturn.path("leaked").asInt()).isEqualTo(7);
+        assertThat(atReturn.path("index").asInt()).isOne();
+    }
 }

@@ -131,7 +131,7 @@ function run(input) {
 
 /** Like `require`, with the judge's libraries. @param {string} name @returns {any} */
 function library(name) {
-  if (/^@datastructures-js\/(priority-queue|queue|deque)$/.test(name)) return queues;
+  if (/^@datastructures-js\/(priority-queue|queue|deque|heap)$/.test(name)) return queues;
   if (name === "lodash") return load("./lodash.cjs");
   if (name.startsWith("lodash/")) return library("lodash")[name.slice("lodash/".length)];
   return load(name);

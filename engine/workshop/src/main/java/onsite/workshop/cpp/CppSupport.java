@@ -215,8 +215,10 @@ final class CppSupport implements Installation {
         }
 
         @Override
-        public List<CompilerMessage> errorsAsWritten() {
-            return errorsAsWritten;
+        public Optional<Compilation<Program>> asWritten() {
+            return errorsAsWritten.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Compilation.Rejected<>(errorsAsWritten));
         }
 
         @Override

@@ -1,9 +1,7 @@
 package onsite.workshop.language;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
-import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.workshop.sandbox.SandboxedProcess;
@@ -26,10 +24,10 @@ public interface Program extends AutoCloseable {
         return Optional.empty();
     }
 
-    /// The submission's compile errors, if this program was built from an approximation of it. If such a program fails,
-    /// the approximation may be at fault, so the candidate gets these errors instead.
-    default List<CompilerMessage> errorsAsWritten() {
-        return List.of();
+    /// The submission as it was written, if this program is a rewritten version that may behave differently. Only a
+    /// pass counts for such a program: any failure has to come from the code as written. It needs no closing.
+    default Optional<Compilation<Program>> asWritten() {
+        return Optional.empty();
     }
 
     /// Deletes the build output, if there is any on disk.

@@ -1,6 +1,7 @@
 package onsite.workshop.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ final class NodeSupport implements Installation {
     private static final Map<String, String> LIBRARIES = Map.of(
             "sucrase", "dist/(?!esm/).*\\.js", "ts-interface-checker", "dist/.*\\.js", "lodash", "lodash\\.min\\.js");
 
+    private static final String FAST_QUEUES = "fastQueues";
     private static final String LIBRARIES_FILE = "libraries.json";
 
     private final LanguageHost host;
@@ -113,19 +115,31 @@ final class NodeSupport implements Installation {
 
     @Override
     public Compilation<Program> compile(Submission submission, Signature signature) {
+        return compile(submission, signature, true);
+    }
+
+    @Override
+    public Compilation<Program> compileForRecording(Submission submission, Signature signature) {
+        return compile(submission, signature, false);
+    }
+
+    /// @param mayRewrite whether `shift.cjs` may speed up its queues
+    private Compilation<Program> compile(Submission submission, Signature signature, boolean mayRewrite) {
         Language language = submission.language();
         String file = submission.files().firstKey();
         if (submission.files().size() > 1) {
             return Compilation.Rejected.because(file, "put all your " + language.label() + " into one file");
         }
         String text = submission.files().firstEntry().getValue();
+        String bare = JavaScriptSyntax.blank(text);
         var source = JsonNodeFactory.instance
                 .objectNode()
                 .put("file", file)
                 .put("text", text)
-                .put("bare", JavaScriptSyntax.blank(text))
+                .put("bare", bare)
+                .put(FAST_QUEUES, mayRewrite && bare.contains(".shift()"))
                 .put("typed", language == Language.TYPESCRIPT);
-        return new Compilation.Done<>(new Script(pool, signature, source.toString()));
+        return new Compilation.Done<>(new Script(pool, signature, source));
     }
 
     @Override
@@ -190,8 +204,17 @@ final class NodeSupport implements Installation {
                         1 << 20));
     }
 
-    /// @param source one line of JSON
-    private record Script(PrestartedProcessPool pool, Signature signature, String source) implements Program {
+    /// @param source the `Source` of `loader.cjs`
+    private record Script(PrestartedProcessPool pool, Signature signature, ObjectNode source) implements Program {
+        @Override
+        public Optional<Compilation<Program>> asWritten() {
+            if (!source.path(FAST_QUEUES).asBoolean()) {
+                return Optional.empty();
+            }
+            return Optional.of(new Compilation.Done<>(
+                    new Script(pool, signature, source.deepCopy().put(FAST_QUEUES, false))));
+        }
+
         @Override
         public SandboxedProcess start(Limits limits) throws IOException, InterruptedException {
             return pool.take(limits);

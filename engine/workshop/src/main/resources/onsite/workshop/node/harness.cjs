@@ -8,6 +8,7 @@ const { Console } = require("node:console");
 const fs = require("node:fs");
 const { Writable } = require("node:stream");
 const { Worker, isMainThread, workerData } = require("node:worker_threads");
+const { withVersionAdvice } = require("./versions.cjs");
 
 // In Node 18, requiring it would open the standard streams, which makes them non-blocking.
 const process = Reflect.get(globalThis, "process");
@@ -95,7 +96,7 @@ function described(error, file) {
   try {
     if (!(error instanceof Error)) return JSON.stringify({ type: "Error", message: `your code threw ${error}` });
     let type = String(error.name);
-    const message = String(error.message).slice(0, MESSAGE_CHARACTERS_MAX);
+    const message = withVersionAdvice(String(error.message).slice(0, MESSAGE_CHARACTERS_MAX), process.versions.node);
     if (message === "Maximum call stack size exceeded") type = "RecursionError";
     if (message === "Array buffer allocation failed") type = "MemoryError";
     const frame = String(error.stack)

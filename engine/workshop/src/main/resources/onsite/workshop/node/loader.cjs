@@ -11,6 +11,7 @@ const { onsiteQueue, withQueues } = require("./shift.cjs");
  * @property {string} text
  * @property {string} bare the text with comments and literals blanked out
  * @property {boolean} typed whether it's TypeScript
+ * @property {boolean} fastQueues whether shift.cjs may rewrite it
  * @typedef {Map<string, any>} Definitions the functions and classes at a file's top level, by name
  */
 
@@ -90,12 +91,12 @@ class Loader {
   }
 
   /** @param {Source} source @param {string} suffix code to append @returns {() => any} */
-  compiled({ file, text, bare, typed }, suffix) {
+  compiled({ file, text, bare, typed, fastQueues }, suffix) {
     try {
       const isPlain = !typed && !/^\s*(import|export)\b/m.test(bare);
       const script = (/** @type {string} */ code) => (isPlain ? code : this.stripped(code));
       vm.compileFunction(script(text), [], { filename: file }); // errors are about the code as it was written
-      return vm.compileFunction(script(withQueues({ file, text, bare, typed })) + suffix, [], { filename: file });
+      return vm.compileFunction(script(fastQueues ? withQueues(text, bare) : text) + suffix, [], { filename: file });
     } catch (/** @type {any} */ error) {
       const message = error.message.replace(/ \(\d+:\d+\)$/, "");
       if (error.loc) throw new CompileError(message, file, error.loc.line, error.loc.column);
@@ -110,7 +111,7 @@ class Loader {
     const queues = queuesFor(bare);
     /** @param {string} name @returns {any} */
     const required = (name) => {
-      if (/^@datastructures-js\/(priority-queue|queue|deque)$/.test(name)) return queues;
+      if (/^@datastructures-js\/(priority-queue|queue|deque|heap)$/.test(name)) return queues;
       if (name === "lodash") return this.library("lodash/lodash.min");
       if (name.startsWith("lodash/")) return required("lodash")[name.slice("lodash/".length)];
       if (isBuiltin(name)) return require(name);

@@ -96,6 +96,31 @@ function ordered(sign, usesPairs) {
   };
 }
 
+/** The same heap, with the names of the library's `heap` package. */
+class Heap extends PriorityQueue {
+  /** @param {Iterable<any>} values @param {any} compare */
+  static heapify(values, compare) { return new this(compare, values); }
+  /** @param {any} value */
+  insert(value) { return this.enqueue(value); }
+  extractRoot() { return this.dequeue(); }
+  root() { return this.front(); }
+  top() { return this.front(); }
+  leaf() { return this.back(); }
+}
+
+/** @param {number} sign 1 for the lowest key first */
+function keyedHeap(sign) {
+  return class extends Heap {
+    /** @param {((value: any) => any) | null} [keyOf] @param {Iterable<any>} [values] */
+    constructor(keyOf, values) {
+      const key = keyOf ?? ((value) => value);
+      /** @type {(a: any, b: any) => number} */
+      const compare = (a, b) => (key(a) < key(b) ? -sign : key(a) > key(b) ? sign : 0);
+      super(compare, values);
+    }
+  };
+}
+
 /** Two stacks, back to back. An empty one takes half of the other. @param {any[]} stack @param {any[]} other */
 function popped(stack, other) {
   if (stack.length === 0) for (const value of other.splice(0, (other.length + 1) >> 1).reverse()) stack.push(value);
@@ -151,5 +176,8 @@ module.exports = (bare) => {
     MaxPriorityQueue: ordered(-1, usesPairs),
     Deque,
     Queue,
+    Heap,
+    MinHeap: keyedHeap(1),
+    MaxHeap: keyedHeap(-1),
   };
 };

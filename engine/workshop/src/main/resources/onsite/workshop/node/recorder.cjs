@@ -3,7 +3,6 @@
 // It uses V8's debugger from the submission's own thread, without a port: each answer arrives before `post` returns.
 const { Session } = require("node:inspector");
 const { types } = require("node:util");
-const { unwrapped } = require("./shift.cjs");
 
 /** Fewer than in other languages: a step takes about a millisecond. */
 const STEPS_MAX = 1000;
@@ -11,13 +10,41 @@ const OBJECTS_MAX = 200;
 const ITEMS_MAX = 100;
 const CHARACTERS_MAX = 200;
 
-/** @typedef {{name: string, line: number, variables: Map<string, unknown>}} Frame */
+/** Globals that hold data, but aren't the submission's. */
+const PROVIDED = new Set("_ module exports console process global globalThis Infinity NaN undefined".split(" "));
+
+/**
+ * @typedef {object} Frame
+ * @property {string} name
+ * @property {number} line
+ * @property {Map<string, unknown>} variables
+ * @property {string[]} shadowing the variables that hide others of the same name
+ */
 
 /** The own properties that hold data. A getter is the submission's code, so it's left out. @param {object} object */
 function fields(object) {
-  return Object.entries(Object.getOwnPropertyDescriptors(object))
-    .filter(([, property]) => "value" in property && typeof property.value !== "function")
-    .map(([name, property]) => /** @type {[string, unknown]} */ ([name, property.value]));
+  /** @type {[string, unknown][]} */
+  const found = [];
+  for (const name of Object.getOwnPropertyNames(object)) {
+    const property = descriptorOf(object, name);
+    if (property && "value" in property && typeof property.value !== "function") found.push([name, property.value]);
+  }
+  return found;
+}
+
+/** @param {object} object @param {string} name */
+function descriptorOf(object, name) {
+  try {
+    return Object.getOwnPropertyDescriptor(object, name);
+  } catch {
+    return undefined; // since Node 22, a scope throws for a variable whose declaration hasn't run yet
+  }
+}
+
+/** The global variables that the code created by assigning to an undeclared name. @param {string[]} assigned */
+function undeclared(assigned) {
+  const properties = assigned.map((name) => [name, descriptorOf(globalThis, name)]);
+  return fields(Object.create(null, Object.fromEntries(properties.filter(([, property]) => property))));
 }
 
 /** @template T @param {Iterable<T>} items */
@@ -34,9 +61,8 @@ class Snapshot {
   /** @type {Set<object>} */
   reached = new Set();
 
-  /** @param {unknown} given @returns {unknown} */
-  value(given) {
-    const value = unwrapped(given);
+  /** @param {unknown} value @returns {unknown} */
+  value(value) {
     if (value === null || typeof value === "boolean" || Number.isFinite(value)) return value;
     if (typeof value === "string")
       return value.length <= CHARACTERS_MAX ? value : { text: `${JSON.stringify(value.slice(0, CHARACTERS_MAX))}…` };
@@ -98,6 +124,9 @@ function typeOf(object) {
  */
 function record({ file, bare }, run, send) {
   const lines = bare.split("\n");
+  const assigned = [...new Set(bare.match(/(?<![\w$.])[\w$]+(?=\s*=[^=>]|\s+(?:of|in)\b)/g))].filter(
+    (name) => !PROVIDED.has(name),
+  );
   const session = new Session();
   /** @param {string} method @param {object} [parameters] */
   const post = (method, parameters) => session.post(method, parameters);
@@ -131,13 +160,20 @@ function record({ file, bare }, run, send) {
     // Before its declaration, a variable looks undefined, or still has its value from the previous iteration.
     const isHead = line === functionLocation.lineNumber + 1 || /\bfor\b/.test(lines[line - 1] ?? "");
     const above = namesIn(lines.slice(functionLocation.lineNumber, line - 1));
+    for (const [name, each] of undeclared(assigned)) variables.set(name, each);
+    /** @type {string[]} */
+    const shadowing = [];
     objects.forEach((object, i) => {
       const isOwn = i >= scopes.findIndex((/** @type {any} */ scope) => scope.type === "local");
-      for (const [name, each] of fields(object))
-        if (above.includes(name) || (each !== undefined && (!isOwn || isHead))) variables.set(name, each);
+      for (const [name, each] of fields(object)) {
+        const isDeclared = above.includes(name) || (each !== undefined && (!isOwn || isHead));
+        if (!isDeclared) continue;
+        if (variables.has(name)) shadowing.push(name);
+        variables.set(name, each);
+      }
     });
     variables.delete("arguments");
-    return { frame: { name: functionName || "function", line, variables }, value };
+    return { frame: { name: functionName || "function", line, variables, shadowing }, value };
   }
 
   /** @param {any[]} calls innermost first */
@@ -152,6 +188,12 @@ function record({ file, bare }, run, send) {
     // The caller's line may have set variables before the call, as a loop on one line does.
     if (own.length > 1 && own.length > stack.length) stack[own.length - 2] = read(own[1]).frame;
     const { frame, value } = read(own[0]);
+    // At a return, V8 has already left the blocks. A variable that one of them hid would seem to have been assigned.
+    const before = stack[own.length - 1];
+    if (returnValue && before?.line === frame.line) {
+      for (const name of before.shadowing.filter((each) => !frame.shadowing.includes(each)))
+        frame.variables.set(name, before.variables.get(name));
+    }
     stack.length = Math.min(stack.length, own.length - 1);
     stack.push(frame);
     send(++steps > STEPS_MAX ? '{"full":true}' : new Snapshot().text(stack, returnValue && { value }));

@@ -1,10 +1,10 @@
 // Makes `shift()` take constant time on arrays that are used as queues. That's how everybody writes a BFS in JavaScript,
 // and it's fast in other engines. In V8, it moves every element once an array has about 16,000 of them.
+//
+// This rewrites the source, and can change its meaning. So only a pass counts: after any failure, the judge runs the
+// code as it was written, and reports that. The debugger never uses it. Don't extend it.
 
 const LENGTH_MIN = 1000;
-
-/** For each queue, a function that returns it as a plain array. @type {WeakMap<object, () => unknown[]>} */
-const queues = new WeakMap();
 
 /** Behaves like the array, but skips shifted elements until something else needs them gone. @param {unknown[]} array */
 function onsiteQueue(array) {
@@ -37,22 +37,22 @@ function onsiteQueue(array) {
   for (const name of ["set", "has", "deleteProperty", "defineProperty", "ownKeys", "getOwnPropertyDescriptor"])
     traps[name] = (/** @type {unknown} */ _, /** @type {unknown[]} */ ...rest) =>
       Reflect.get(Reflect, name)(plain(), ...rest.slice(0, 2));
-  const queue = new Proxy(array, traps);
-  queues.set(queue, plain);
-  return queue;
+  return new Proxy(array, traps);
 }
 
 /**
  * Wraps each new array that's assigned to a name whose `shift` is called. A proxy is slow at indexing, so names that are
  * indexed anywhere but at their ends are left alone. Every line stays where it is.
- * @param {import("./loader.cjs").Source} source
+ * @param {string} text @param {string} bare the text with comments and literals blanked out
  */
-function withQueues({ text, bare }) {
+function withQueues(text, bare) {
   const names = [...new Set(bare.match(/\w+(?=[!?]?\.shift\(\))/g))].filter(
     (name) => !new RegExp(`\\b${name}!?\\[(?!\\s*(0|[\\w.]+\\.length\\s*-\\s*1)\\s*](?!\\s*=[^=]))`).test(bare),
   );
   if (names.length === 0 || bare.length !== text.length) return text;
-  const assignment = new RegExp(`(\\b(?:${names.join("|")})\\s*(?::[^=;\\n]+)?=\\s*)(?:\\[|(?:new Array|Array\\.from|[\\w.]+\\.split)\\()`, "g");
+  const variable = `(?<!\\btype\\s+)\\b(?:${names.join("|")})\\s*(?::[^=;\\n]+)?`;
+  const newArray = "\\[|(?:new Array|Array\\.from|[\\w.]+\\.split)\\(";
+  const assignment = new RegExp(`(${variable}=\\s*)(?:${newArray})`, "g");
   let wrapped = "";
   let done = 0;
   for (const { 0: all, 1: target, index = 0 } of bare.matchAll(assignment)) {
@@ -66,7 +66,4 @@ function withQueues({ text, bare }) {
   return wrapped + text.slice(done);
 }
 
-/** @param {any} value */
-const unwrapped = (value) => queues.get(value)?.() ?? value;
-
-module.exports = { onsiteQueue, unwrapped, withQueues };
+module.exports = { onsiteQueue, withQueues };

@@ -147,6 +147,8 @@ function refuse(type, value) {
 /** Writes an integer with all its digits, and -0 as 0. @param {any} value */
 function integer(value) {
   if (Number.isSafeInteger(value) || typeof value === "bigint") return `${value}`;
+  // LeetCode takes "4" for 4, so solutions return an object's keys or a number's digits as they are.
+  if (typeof value === "string" && /^(?:0|-?[1-9]\d*)$/.test(value)) return value;
   return Number.isInteger(value) ? `${BigInt(value)}` : refuse("int", value);
 }
 
