@@ -56,6 +56,32 @@ jobs:
           name: packages-${{ matrix.os }}
           path: target/packages/onsite-*
 
+  toolchains:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The same as in scripts/toolchains.sh
+        toolchain: [python-oldest, python-3.13, python-newest, node-oldest, node-newest, gcc-newest, clang-libcxx]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: |
+          sudo apt-get update
+          sudo apt-get install -y bubblewrap
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: ./check toolchains
+        env:
+          CHECK_TOOLCHAINS: ${{ matrix.toolchain }}
+
   image:
     strategy:
       matrix:
@@ -87,7 +113,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: [test, image]
+    needs: [test, toolchains, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
