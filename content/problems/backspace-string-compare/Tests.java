@@ -37,7 +37,10 @@ public final class Tests implements TestSuite {
         suite.random("two letters", 80, r -> twice(r, r.between(1, 9), "ab#"));
         suite.random("almost the same text", 40, r -> retyped(r, r.between(2, 30)));
         suite.random("one letter in a long text may differ", 30, Tests::oneLetter);
-        suite.scale("a long text with long corrections", sizesUpTo(LENGTH_MAX), Tests::corrected);
+        suite.scale(
+                "a long text with long corrections",
+                including(200, sizesUpTo(LENGTH_MAX)),
+                Tests::corrected);
         suite.extreme(
                 "the longest texts differ only in the middle",
                 "a".repeat(LENGTH_MAX),
@@ -92,6 +95,10 @@ public final class Tests implements TestSuite {
     static void valid(String s, String t) {
         requireKeys(s, "s");
         requireKeys(t, "t");
+    }
+
+    static void known(String s, String t) {
+        require(s.length() <= 200 && t.length() <= 200, "What if a string has 200,000 characters?");
     }
 
     private static void requireKeys(String keys, String name) {

@@ -37,15 +37,15 @@ public final class Tests implements TestSuite {
         suite.random("deep and narrow trees", 30, r -> narrow(r, r.between(8, 90)));
         suite.scale(
                 "a chain to the left",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "a chain to the right",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> input(rightChain(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "a full tree",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
         suite.extreme("a level of more than 32,768 nodes", filledTree(NODES_MAX, i -> i % 7));
     }
@@ -72,5 +72,9 @@ public final class Tests implements TestSuite {
                     value == null || Math.abs((long) value) <= VALUE_MAX,
                     "each val is between -100 and 100, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 100, "What if the tree has 100,000 nodes?");
     }
 }

@@ -11,7 +11,7 @@ clarifications:
       - Are the values sorted?
       - Is the rightmost node the largest?
   - question: Is the tree balanced?
-    answer: The tree can have any shape, even a chain of 100,000 nodes.
+    answer: The tree can have any shape, even a chain of 100 nodes, or 100,000 in the follow-up.
     phrasings:
       - How deep can the tree get?
       - Can I use recursion?

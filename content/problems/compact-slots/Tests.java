@@ -32,8 +32,12 @@ public final class Tests implements TestSuite {
         suite.extreme("70,000 free slots and 70,000 taken ones", takingTurns(140_000));
         suite.random("small pages", 60, r -> page(r, r.between(0, 8), 4));
         suite.random("larger pages", 20, r -> page(r, r.between(20, 60), 100));
-        suite.scale("every other slot is free", sizesUpTo(100_000), Tests::turns);
-        suite.scale("the first half is free", sizesUpTo(100_000), Tests::freeThenTaken);
+        suite.scale(
+                "every other slot is free", including(10_000, sizesUpTo(100_000)), Tests::turns);
+        suite.scale(
+                "the first half is free",
+                including(10_000, sizesUpTo(100_000)),
+                Tests::freeThenTaken);
     }
 
     private static Input page(Rand r, int n, int bound) {
@@ -67,6 +71,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] slots) {
+        require(slots.length <= 10_000, "What if there are 200,000 slots?");
         require(slots.length > 0, "What if the array is empty?");
     }
 }

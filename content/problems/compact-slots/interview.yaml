@@ -1,6 +1,6 @@
 clarifications:
   - question: How many slots are there?
-    answer: There are 1 to 200,000 slots. As a follow-up, there may be none, and then there's nothing to do.
+    answer: There are 1 to 10,000 slots. As a follow-up, there may be 200,000, or none at all.
     phrasings:
       - Can it be empty?
       - How big can it get?

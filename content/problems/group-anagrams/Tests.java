@@ -82,7 +82,7 @@ public final class Tests implements TestSuite {
         suite.random(
                 "three letters", 20, r -> input((Object) r.words(r.between(20, 50), 1, 4, "abc")));
         suite.random("long words that differ in one letter", 30, Tests::almostEqual);
-        suite.scale("few words belong together", sizesUpTo(25_000), Tests::many);
+        suite.scale("few words belong together", including(10_000, sizesUpTo(25_000)), Tests::many);
         suite.extreme("every choice of three letters", (Object) triples());
         suite.extreme("the same word 70,000 times", (Object) "a ".repeat(70_000).split(" "));
     }
@@ -164,6 +164,10 @@ public final class Tests implements TestSuite {
         require(
                 letters <= LETTERS_MAX,
                 "all words together have at most 500,000 letters, not " + letters);
+    }
+
+    static void known(String[] words) {
+        require(words.length <= 10_000, "What if there are 100,000 words?");
     }
 
     static void check(String[] words, List<List<String>> expected, List<List<String>> actual) {

@@ -20,7 +20,7 @@ clarifications:
       - Should I drop groups of one?
       - Do single words count as a group?
   - question: How many words are there?
-    answer: There are 1 to 100,000 words. You get them all at once, and they fit in memory.
+    answer: There are 1 to 10,000 words, or up to 100,000 in the follow-up. You get them all at once, and they fit in memory.
     phrasings:
       - Can it be empty?
       - Does it fit in memory?

@@ -31,7 +31,7 @@ public final class Tests implements TestSuite {
                 "almost equal values", 40, r -> input(r.ints(r.between(7, 15), 995, VALUE_MAX)));
         suite.scale(
                 "many houses",
-                doubling(HOUSES_MAX / 16, 5),
+                including(100, doubling(HOUSES_MAX / 16, 5)),
                 (r, n) -> input(r.ints(n, 0, VALUE_MAX)));
         suite.extreme("a hundred houses without money", new int[100]);
         suite.extreme(
@@ -53,5 +53,9 @@ public final class Tests implements TestSuite {
                 nums.length >= 1 && nums.length <= HOUSES_MAX,
                 "nums has 1 to 100,000 numbers, not " + nums.length);
         requireAll(nums, 0, VALUE_MAX, "nums");
+    }
+
+    static void known(int[] nums) {
+        require(nums.length <= 100, "What if there are 100,000 houses?");
     }
 }

@@ -40,8 +40,8 @@ public final class Tests implements TestSuite {
         suite.extreme("the largest backlog at a rate of 1", ints(BACKLOG_MAX), HOURS_MAX);
         suite.extreme("one message too many for a rate of 2", ints(999_999_999), 499_999_999);
         suite.extreme(
-                "20,000 of the largest backlogs and the most hours",
-                IntStream.range(0, 20_000).map(i -> BACKLOG_MAX).toArray(),
+                "10,000 of the largest backlogs and the most hours",
+                IntStream.range(0, 10_000).map(i -> BACKLOG_MAX).toArray(),
                 HOURS_MAX);
         for (int n : ints(3, 5, 9, 13)) {
             int[] backlogs = IntStream.range(0, n).map(i -> BACKLOG_MAX - i).toArray();
@@ -51,9 +51,14 @@ public final class Tests implements TestSuite {
         suite.random("longer queues", 20, r -> queues(r, r.between(5, 30), 200));
         suite.random("very long queues", 10, r -> queues(r, r.between(2, 10), BACKLOG_MAX));
         suite.random("backlogs close to multiples of a large rate", 40, Tests::tight);
-        suite.scale("two hours per queue", sizesUpTo(100_000), (r, n) -> large(r, n, 2 * n));
         suite.scale(
-                "a hundred hours per queue", sizesUpTo(100_000), (r, n) -> large(r, n, 100 * n));
+                "two hours per queue",
+                including(10_000, sizesUpTo(100_000)),
+                (r, n) -> large(r, n, 2 * n));
+        suite.scale(
+                "a hundred hours per queue",
+                including(10_000, sizesUpTo(100_000)),
+                (r, n) -> large(r, n, 100 * n));
     }
 
     private static Input queues(Rand r, int n, int backlogMax) {
@@ -80,5 +85,9 @@ public final class Tests implements TestSuite {
         require(
                 hours >= backlogs.length && hours <= HOURS_MAX,
                 "hours is between the number of queues and 1,000,000,000, not " + hours);
+    }
+
+    static void known(int[] backlogs, int hours) {
+        require(backlogs.length <= 10_000, "What if there are 100,000 queues?");
     }
 }

@@ -47,4 +47,8 @@ public final class Tests implements TestSuite {
                 digits.chars().allMatch(c -> c >= '2' && c <= '9'),
                 "digits has only digits from 2 to 9, unlike '" + digits + "'");
     }
+
+    static void known(String digits) {
+        require(digits.length() <= 4, "What if there are 8 digits?");
+    }
 }

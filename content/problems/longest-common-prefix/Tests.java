@@ -42,7 +42,10 @@ public final class Tests implements TestSuite {
                 "one of many long keys differs in one letter",
                 30,
                 r -> oneDiffers(r, r.between(7, 30), r.between(10, LENGTH_MAX)));
-        suite.scale("keys with a long shared prefix", sizesUpTo(10_000), Tests::longPrefix);
+        suite.scale(
+                "keys with a long shared prefix",
+                including(200, sizesUpTo(10_000)),
+                Tests::longPrefix);
         suite.extreme("only the next to last of 10,000 keys differs", nextToLast());
     }
 
@@ -99,6 +102,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String[] keys) {
+        require(keys.length <= 200, "What if there are 10,000 keys?");
         require(
                 Arrays.stream(keys).allMatch(key -> key.matches("[a-z]*")),
                 "What if the keys can contain capitals, digits, and punctuation?");

@@ -49,8 +49,8 @@ public final class Tests implements TestSuite {
                 10,
                 r -> input((Object) r.intervals(r.between(2, 12), 0, KNOWN_MAX, 2_000)));
         suite.random("long windows over many short ones", 30, Tests::covered);
-        suite.scale("groups of five", sizesUpTo(50_000), Tests::groups);
-        suite.scale("one chain", sizesUpTo(50_000), Tests::chain);
+        suite.scale("groups of five", including(10_000, sizesUpTo(50_000)), Tests::groups);
+        suite.scale("one chain", including(10_000, sizesUpTo(50_000)), Tests::chain);
         suite.extreme("the same window 65,536 times", copies(65_536));
         suite.extreme("40,000 very long windows", veryLong(40_000));
     }
@@ -124,6 +124,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[][] windows) {
+        require(windows.length <= 10_000, "What if there are 100,000 windows?");
         require(windows.length > 0, "What if the list is empty?");
         require(
                 Arrays.stream(windows).allMatch(window -> window[1] <= KNOWN_MAX),

@@ -10,7 +10,7 @@ clarifications:
       - Are there duplicates?
       - Can the same window appear twice?
   - question: How many windows are there?
-    answer: There are 1 to 100,000 windows.
+    answer: There are 1 to 10,000 windows, or up to 100,000 in the follow-up.
     phrasings:
       - Can it be empty?
       - How big can it get?

@@ -56,8 +56,11 @@ public final class Tests implements TestSuite {
         suite.random("few equal numbers", 20, r -> runs(r, 30, 200));
         suite.random("large numbers", 10, r -> runs(r, 15, KNOWN_MAX));
         suite.random("one is much longer, with many zeros", 30, Tests::lopsided);
-        suite.scale("the second is smaller", sizesUpTo(200_000), (r, n) -> batch(r, n, 5, 0));
-        suite.scale("mixed", sizesUpTo(200_000), (r, n) -> batch(r, n, 0, 0));
+        suite.scale(
+                "the second is smaller",
+                including(200, sizesUpTo(200_000)),
+                (r, n) -> batch(r, n, 5, 0));
+        suite.scale("mixed", including(200, sizesUpTo(200_000)), (r, n) -> batch(r, n, 0, 0));
         suite.extreme(
                 "one small number before the most equal ones",
                 IntStream.rangeClosed(0, NUMBERS_MAX).map(i -> i < NUMBERS_MAX ? 7 : 0).toArray(),
@@ -126,6 +129,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] first, int count, int[] second) {
+        require(first.length <= 200, "What if each array has 100,000 numbers?");
         require(first.length > 0, "What if both arrays are empty?");
         require(
                 Arrays.stream(first, count, first.length).allMatch(value -> value == 0),

@@ -15,7 +15,7 @@ clarifications:
       - Does the merge have to be stable?
       - Which one comes first if two values are equal?
   - question: How many values are there?
-    answer: Each array holds up to 100,000 values. Either one can be empty.
+    answer: Together they hold up to 200 values, and in the follow-up, 100,000 each. Either one can be empty.
     phrasings:
       - Can it be empty?
       - Can count be zero?

@@ -46,8 +46,12 @@ public final class Tests implements TestSuite {
         suite.extreme("90,000 equal values", list(new int[70_000]), list(new int[20_000]));
         suite.random("short lists", 40, r -> queues(r, r.between(0, 6), r.between(0, 6), 4));
         suite.random("longer lists", 20, r -> queues(r, r.between(5, 40), r.between(5, 40), 60));
-        suite.scale("mixed", sizesUpTo(100_000), (r, n) -> queues(r, n / 2, n / 2, KNOWN_MAX));
-        suite.scale("one after the other", sizesUpTo(100_000), Tests::oneAfterTheOther);
+        suite.scale(
+                "mixed",
+                including(100, sizesUpTo(100_000)),
+                (r, n) -> queues(r, n / 2, n / 2, KNOWN_MAX));
+        suite.scale(
+                "one after the other", including(100, sizesUpTo(100_000)), Tests::oneAfterTheOther);
     }
 
     private static Input queues(Rand r, int n, int m, int bound) {
@@ -78,6 +82,9 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue first, ListValue second) {
+        require(
+                first.values().length <= 50 && second.values().length <= 50,
+                "What if each list has 100,000 nodes?");
         require(
                 isSmall(first) && isSmall(second),
                 "What if you don't know the range of the values?");

@@ -15,7 +15,7 @@ clarifications:
       - Does the merge have to be stable?
       - Does the order of equal jobs matter?
   - question: Can the two lists have very different lengths?
-    answer: Their lengths are independent. One list may have a single node and the other 100,000.
+    answer: Their lengths are independent. One list may have a single node and the other 50, or 100,000 in the follow-up.
     phrasings:
       - How long can the lists get?
       - How many nodes are there?

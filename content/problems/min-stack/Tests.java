@@ -46,9 +46,16 @@ public final class Tests implements TestSuite {
                 15,
                 r -> calls(r, r.between(5, 40), Integer.MIN_VALUE, Integer.MAX_VALUE));
         suite.random("a stack that grows and shrinks twice", 20, Tests::waves);
-        suite.scale("a high stack is asked often", sizesUpTo(200_000), Tests::asks);
-        suite.scale("each pop takes the minimum", sizesUpTo(200_000), Tests::falling);
-        suite.scale("the minimum stays at the bottom", sizesUpTo(200_000), Tests::rising);
+        suite.scale(
+                "a high stack is asked often", including(30_000, sizesUpTo(200_000)), Tests::asks);
+        suite.scale(
+                "each pop takes the minimum",
+                including(30_000, sizesUpTo(200_000)),
+                Tests::falling);
+        suite.scale(
+                "the minimum stays at the bottom",
+                including(30_000, sizesUpTo(200_000)),
+                Tests::rising);
     }
 
     /// Calls written as a number to push, `-` to pop, `^` for the top and `?` for the minimum.
@@ -144,5 +151,9 @@ public final class Tests implements TestSuite {
                 height -= call.method().equals("pop") ? 1 : 0;
             }
         }
+    }
+
+    static void known(Calls stack) {
+        require(stack.calls().size() <= 30_000, "What if there are 200,000 calls?");
     }
 }

@@ -42,15 +42,15 @@ public final class Tests implements TestSuite {
         suite.random("deep, narrow trees", 20, r -> input(narrow(r, r.between(10, 80), 0, 1)));
         suite.scale(
                 "a chain to the left",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "a chain that turns at each node",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> input(zigzag(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "full levels",
-                sizesUpTo(50_000),
+                including(100, sizesUpTo(50_000)),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
         suite.extreme("a long chain to the right", rightChain(40_000, depth -> depth % 10));
         suite.extreme("the most nodes", filledTree(NODES_MAX, i -> i % 7));
@@ -77,5 +77,10 @@ public final class Tests implements TestSuite {
                     value == null || Math.abs((long) value) <= VALUE_MAX,
                     "each val lies between -1,000 and 1,000, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 100, "What if the tree has 100,000 nodes?");
+        require(allBetween(root, -100, 100), "What if the values go up to 1,000?");
     }
 }

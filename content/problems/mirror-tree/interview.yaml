@@ -16,7 +16,7 @@ clarifications:
       - Do I have to keep a search order?
       - Are there duplicate values?
   - question: How deep can the tree get?
-    answer: In the worst case, it's a chain of 100,000 nodes.
+    answer: In the worst case, it's a chain of 100 nodes, or 100,000 in the follow-up.
     phrasings:
       - Is the tree balanced?
       - Can I use recursion?

@@ -51,4 +51,10 @@ public final class Tests implements TestSuite {
                     "a number has 1 to 400 digits, without leading zeros");
         }
     }
+
+    static void known(String num1, String num2) {
+        require(
+                num1.length() <= 200 && num2.length() <= 200,
+                "What if the numbers have 400 digits?");
+    }
 }

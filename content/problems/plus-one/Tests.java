@@ -38,8 +38,8 @@ public final class Tests implements TestSuite {
         suite.random("short numbers", 30, r -> number(r, r.between(1, 6), r.between(0, 3)));
         suite.random("longer numbers", 20, r -> number(r, r.between(15, 60), r.between(0, 10)));
         suite.random("runs of zeros and nines", 40, Tests::runs);
-        suite.scale("any digits", sizesUpTo(DIGITS_MAX), (r, n) -> number(r, n, 0));
-        suite.scale("only nines", sizesUpTo(DIGITS_MAX), (r, n) -> number(r, n, n));
+        suite.scale("any digits", including(100, sizesUpTo(DIGITS_MAX)), (r, n) -> number(r, n, 0));
+        suite.scale("only nines", including(100, sizesUpTo(DIGITS_MAX)), (r, n) -> number(r, n, n));
     }
 
     /// @param nines how many digits at the end are 9, at least
@@ -68,5 +68,9 @@ public final class Tests implements TestSuite {
                 "digits has 1 to 4,000 digits, not " + digits.length);
         requireAll(digits, 0, 9, "digits");
         require(digits[0] != 0 || digits.length == 1, "only the number 0 starts with a 0");
+    }
+
+    static void known(int[] digits) {
+        require(digits.length <= 100, "What if the number has 4,000 digits?");
     }
 }

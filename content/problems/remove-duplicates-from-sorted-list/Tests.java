@@ -32,7 +32,10 @@ public final class Tests implements TestSuite {
         suite.random("longer lists", 20, r -> sorted(r, r.between(15, 60), 20));
         suite.random("large values", 10, r -> sorted(r, r.between(5, 40), VALUE_MAX));
         suite.scale("few duplicates", sizesUpTo(NODES_MAX), (r, n) -> sorted(r, n, VALUE_MAX));
-        suite.scale("many duplicates", sizesUpTo(NODES_MAX), (r, n) -> sorted(r, n, 100));
+        suite.scale(
+                "many duplicates",
+                including(300, sizesUpTo(NODES_MAX)),
+                (r, n) -> sorted(r, n, 100));
         suite.extreme("each value 65,536 times", runs(0, 2, 65_536));
     }
 
@@ -62,6 +65,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue head) {
+        require(head.values().length <= 300, "What if the list has 200,000 nodes?");
         require(
                 Arrays.stream(head.values()).allMatch(value -> Math.abs((long) value) <= 100),
                 "What if the values go up to a billion?");

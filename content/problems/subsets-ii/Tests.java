@@ -84,6 +84,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
+        require(nums.length <= 10, "What if there are 12 numbers?");
         require(
                 Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= 10),
                 "What if you don't know the range of the numbers?");

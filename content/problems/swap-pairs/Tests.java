@@ -29,8 +29,11 @@ public final class Tests implements TestSuite {
         suite.edge("2,001 nodes", list(counting(2_001)));
         suite.random("short rows", 40, r -> digits(r, r.between(0, 9)));
         suite.random("longer rows", 20, r -> digits(r, r.between(10, 60)));
-        suite.scale("long rows", sizesUpTo(100_000), Tests::digits);
-        suite.scale("long rows, odd lengths", sizesUpTo(100_000), (r, n) -> digits(r, n - 1));
+        suite.scale("long rows", including(100, sizesUpTo(100_000)), Tests::digits);
+        suite.scale(
+                "long rows, odd lengths",
+                including(100, sizesUpTo(100_000)),
+                (r, n) -> digits(r, n - 1));
     }
 
     private static int[] counting(int n) {
@@ -45,5 +48,9 @@ public final class Tests implements TestSuite {
         require(head.values().length <= NODES_MAX, "the list has 0 to 400,000 nodes");
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), 0, 9, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length <= 100, "What if the list has 400,000 nodes?");
     }
 }

@@ -15,7 +15,7 @@ clarifications:
       - Do I swap the second node again with the third?
       - Are the pairs disjoint?
   - question: How long can the list get?
-    answer: The list can have 400,000 nodes, so think about recursion depth.
+    answer: The list has up to 100 nodes. In the follow-up, it can have 400,000, so think about recursion depth.
     phrasings:
       - Can I use recursion?
       - How many nodes are there?

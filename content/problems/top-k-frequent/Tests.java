@@ -56,8 +56,11 @@ public final class Tests implements TestSuite {
         suite.random("more messages", 20, r -> log(r, r.between(30, 60), 3, "abz"));
         suite.random("spaces", 10, r -> log(r, r.between(1, 15), 2, "ab "));
         suite.random("long messages that differ in one letter", 30, Tests::similar);
-        suite.scale("most are different", sizesUpTo(80_000), (r, n) -> large(r, n, 100));
-        suite.scale("k is large", sizesUpTo(25_000), (r, n) -> large(r, n, n / 2));
+        suite.scale(
+                "most are different",
+                including(500, sizesUpTo(80_000)),
+                (r, n) -> large(r, n, 100));
+        suite.scale("k is large", including(500, sizesUpTo(25_000)), (r, n) -> large(r, n, n / 2));
     }
 
     private static Input log(Rand r, int n, int lengthMax, String letters) {
@@ -110,6 +113,10 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String[] messages, int k) {
+        require(messages.length <= 500, "What if there are 100,000 messages?");
+        require(
+                Arrays.stream(messages).allMatch(message -> message.length() <= 10),
+                "What if a message has 30 letters?");
         require(
                 Arrays.stream(messages).noneMatch(message -> message.contains(" ")),
                 "What if messages can contain spaces?");

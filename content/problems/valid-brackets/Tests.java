@@ -55,13 +55,20 @@ public final class Tests implements TestSuite {
         suite.random("brackets at random", 25, r -> input(r.word(r.between(1, 6), "()[]{}")));
         suite.random("two closing brackets are swapped", 60, Tests::swapped);
         suite.random("two kinds cross around deep nesting", 30, Tests::crossed);
-        suite.scale("nested as deep as possible", sizesUpTo(200_000), Tests::deep);
-        suite.scale("brackets open, none closes", sizesUpTo(200_000), Tests::opening);
+        suite.scale(
+                "nested as deep as possible", including(10_000, sizesUpTo(200_000)), Tests::deep);
+        suite.scale(
+                "brackets open, none closes",
+                including(10_000, sizesUpTo(200_000)),
+                Tests::opening);
         suite.scale(
                 "side by side and nested",
-                sizesUpTo(200_000),
+                including(10_000, sizesUpTo(200_000)),
                 (r, n) -> input(right(r, n / 2, false)));
-        suite.scale("nested deep, the first is not closed", sizesUpTo(200_000), Tests::notClosed);
+        suite.scale(
+                "nested deep, the first is not closed",
+                including(10_000, sizesUpTo(200_000)),
+                Tests::notClosed);
     }
 
     /// Right brackets, `pairs` pairs of them, with other characters in between if asked for.
@@ -149,6 +156,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String text) {
+        require(text.length() <= 10_000, "What if the string has 200,000 brackets?");
         require(!text.isEmpty(), "What if the text is empty?");
         require(
                 text.chars().allMatch(c -> (OPENING + CLOSING).indexOf(c) >= 0),

@@ -11,7 +11,7 @@ clarifications:
       - Can a bracket be escaped?
       - Do I have to parse strings?
   - question: How deep can the brackets be nested?
-    answer: There's no limit. In the worst case, all 200,000 characters are opening brackets.
+    answer: There's no limit. In the worst case, all characters are opening brackets.
     phrasings:
       - Is there a limit on the depth?
       - Is recursion safe here?

@@ -38,14 +38,17 @@ public final class Tests implements TestSuite {
         suite.random("short strings", 80, r -> input(r.word(r.between(1, 8), "()*")));
         suite.random("balanced, with some stars", 40, r -> starred(r, r.between(2, 10), 0.3));
         suite.random("balanced, with a few characters changed", 60, Tests::changed);
-        suite.scale("stars only", sizesUpTo(LENGTH_MAX), (r, n) -> input("*".repeat(n)));
+        suite.scale(
+                "stars only",
+                including(100, sizesUpTo(LENGTH_MAX)),
+                (r, n) -> input("*".repeat(n)));
         suite.scale(
                 "stars close everything",
-                sizesUpTo(LENGTH_MAX),
+                including(100, sizesUpTo(LENGTH_MAX)),
                 (r, n) -> input("(".repeat(n / 2) + "*".repeat(n / 2)));
         suite.scale(
                 "balanced, with many stars",
-                sizesUpTo(LENGTH_MAX),
+                including(100, sizesUpTo(LENGTH_MAX)),
                 (r, n) -> starred(r, n / 2, 0.5));
     }
 
@@ -77,5 +80,9 @@ public final class Tests implements TestSuite {
         require(
                 text.chars().allMatch(c -> c == '(' || c == ')' || c == '*'),
                 "text has only parentheses and stars");
+    }
+
+    static void known(String text) {
+        require(text.length() <= 100, "What if the string has 1,000 characters?");
     }
 }
