@@ -28,7 +28,9 @@ public final class Tests implements TestSuite {
         suite.random("small prices", 60, r -> input(r.ints(r.between(1, 10), 0, 6)));
         suite.random("any prices", 40, r -> input(r.ints(r.between(4, 14), 0, PRICE_MAX)));
         suite.scale(
-                "many days", doubling(DAYS_MAX / 16, 5), (r, n) -> input(r.ints(n, 0, PRICE_MAX)));
+                "many days",
+                including(5_000, doubling(DAYS_MAX / 16, 5)),
+                (r, n) -> input(r.ints(n, 0, PRICE_MAX)));
         suite.extreme("a slow rise with many dips", days(900, i -> i + i % 2 * 2));
         suite.extreme("a slow fall with many peaks", days(900, i -> 900 - i + i % 2 * 3));
         suite.extreme("up and down for 101 days", days(101, i -> i % 2 * (500 + i * i % 17)));
@@ -45,5 +47,9 @@ public final class Tests implements TestSuite {
                 prices.length >= 1 && prices.length <= DAYS_MAX,
                 "prices has 1 to 100,000 numbers, not " + prices.length);
         requireAll(prices, 0, PRICE_MAX, "prices");
+    }
+
+    static void known(int[] prices) {
+        require(prices.length <= 5_000, "What if there are 100,000 days?");
     }
 }

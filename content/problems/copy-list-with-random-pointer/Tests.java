@@ -26,7 +26,10 @@ public final class Tests implements TestSuite {
         suite.random("short lists", 30, r -> linked(r, r.between(0, 7), 2));
         suite.random("longer lists", 15, r -> linked(r, r.between(15, 60), VALUE_MAX));
         suite.random("longer lists of equal values", 20, r -> linked(r, r.between(10, 40), 0));
-        suite.scale("long lists", sizesUpTo(NODES_MAX), (r, n) -> linked(r, n, VALUE_MAX));
+        suite.scale(
+                "long lists",
+                including(1_000, sizesUpTo(NODES_MAX)),
+                (r, n) -> linked(r, n, VALUE_MAX));
         suite.extreme("40,000 equal values that point to their mirror images", mirrored(40_000));
     }
 
@@ -50,5 +53,9 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(head.randoms()).allMatch(i -> i >= -1 && i < head.values().length),
                 "random pointers point to nodes of the list");
+    }
+
+    static void known(RandomListValue head) {
+        require(head.values().length <= 1_000, "What if the list has 100,000 nodes?");
     }
 }

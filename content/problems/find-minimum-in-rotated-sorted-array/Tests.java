@@ -46,7 +46,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> rotated(r.sortedDistinctInts(n, LEAST, GREATEST), n / 2));
         suite.scale(
                 "rotated by a third",
-                sizesUpTo(2 * KNOWN_MAX),
+                including(5_000, sizesUpTo(2 * KNOWN_MAX)),
                 (r, n) -> rotated(r.sortedDistinctInts(n, -KNOWN_MAX, KNOWN_MAX), n / 3));
         suite.extreme("10,000 values, the minimum is last", consecutive(10_000, 9_999));
         suite.extreme("thousands of values, the minimum is second", consecutive(4_097, 1));
@@ -93,7 +93,7 @@ public final class Tests implements TestSuite {
 
     static void known(int[] nums) {
         require(
-                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
+                nums.length <= 5_000 && allBetween(nums, -KNOWN_MAX, KNOWN_MAX),
                 "What if there are 200,000 values, and they can be any 32-bit integer?");
     }
 }

@@ -64,8 +64,12 @@ public final class Tests implements TestSuite {
         suite.random("larger images", 20, r -> any(r, r.between(6, 12), r.between(6, 12), 2));
         suite.random("more colors", 20, r -> any(r, r.between(2, 6), r.between(2, 6), 3));
         suite.random("ragged areas", 30, r -> ragged(r, r.between(12, 24), r.between(12, 24)));
-        suite.scale("a winding corridor", sizes(), (r, n) -> input(corridor(n), 0, 0, 2));
-        suite.scale("a single color", sizes(), (r, n) -> input(plain(n), 0, 0, 2));
+        suite.scale(
+                "a winding corridor",
+                including(2_500, sizes()),
+                (r, n) -> input(corridor(n), 0, 0, 2));
+        suite.scale(
+                "a single color", including(2_500, sizes()), (r, n) -> input(plain(n), 0, 0, 2));
     }
 
     /// Numbers of pixels that make squares.
@@ -133,5 +137,11 @@ public final class Tests implements TestSuite {
         require(sr >= 0 && sr < rows, "sr is a row of the image, not " + sr);
         require(sc >= 0 && sc < columns, "sc is a column of the image, not " + sc);
         require(color >= 0 && color < COLORS, "color is between 0 and 65,535, not " + color);
+    }
+
+    static void known(int[][] image, int sr, int sc, int color) {
+        require(
+                image.length <= 50 && image[0].length <= 50,
+                "What if the image has 250,000 pixels?");
     }
 }

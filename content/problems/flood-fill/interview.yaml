@@ -11,7 +11,7 @@ clarifications:
       - Is the image rectangular?
       - Can the rows have different lengths?
   - question: Can the area be very large?
-    answer: It can cover the whole image, which has up to 250,000 pixels.
+    answer: It can cover the whole image, which has up to 2,500 pixels, or 250,000 in the follow-up.
     phrasings:
       - Can I use recursion?
       - How deep could recursion get?

@@ -44,11 +44,11 @@ public final class Tests implements TestSuite {
         suite.random("deep, narrow trees", 15, Tests::narrow);
         suite.scale(
                 "one node on each level",
-                sizesUpTo(50_000),
+                including(2_000, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> r.between(-99, 99))));
         suite.scale(
                 "full levels",
-                sizesUpTo(50_000),
+                including(2_000, sizesUpTo(50_000)),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
         suite.extreme("a very wide last level", filledTree(NODES_MAX, i -> i % 7));
     }
@@ -85,5 +85,9 @@ public final class Tests implements TestSuite {
                     value == null || Math.abs((long) value) <= VALUE_MAX,
                     "each val lies between -1,000 and 1,000, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 2_000, "What if the tree has 100,000 nodes?");
     }
 }

@@ -15,7 +15,7 @@ clarifications:
       - Are the values unique?
       - Can I use the value as a key?
   - question: How deep can the tree get?
-    answer: There are up to 100,000 nodes. In the worst case, they form a single chain.
+    answer: There are up to 2,000 nodes, or 100,000 in the follow-up. In the worst case, they form a single chain.
     phrasings:
       - How many nodes are there?
       - Is the tree balanced?

@@ -29,7 +29,7 @@ public final class Tests implements TestSuite {
         suite.edge("a letter appears 256 times", "a".repeat(256) + "Z".repeat(257));
         suite.random("few letters", 60, r -> input(r.word(r.between(1, 9), "abA")));
         suite.random("any letters", 30, r -> input(r.word(r.between(10, 60), letters())));
-        suite.scale("many letters", sizesUpTo(200_000), Tests::many);
+        suite.scale("many letters", including(2_000, sizesUpTo(200_000)), Tests::many);
         suite.extreme("one letter 199,999 times, then another", "z".repeat(LENGTH_MAX - 1) + "A");
     }
 
@@ -48,5 +48,9 @@ public final class Tests implements TestSuite {
         require(
                 letters.chars().allMatch(c -> c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'),
                 "letters has only English letters");
+    }
+
+    static void known(String letters) {
+        require(letters.length() <= 2_000, "What if there are 200,000 letters?");
     }
 }

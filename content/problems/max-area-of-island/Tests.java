@@ -20,8 +20,14 @@ public final class Tests implements TestSuite {
                 "ragged islands", 30, r -> grid(r, r.between(12, 22), r.between(12, 22), 0.58));
         suite.random("wide grids", 5, r -> grid(r, r.between(1, 3), 300, 0.7));
         suite.random("tall grids", 5, r -> grid(r, 300, r.between(1, 3), 0.7));
-        suite.scale("only land", sizesUpTo(90_000), (r, n) -> grid(r, side(n), side(n), 1));
-        suite.scale("many islands", sizesUpTo(90_000), (r, n) -> grid(r, side(n), side(n), 0.4));
+        suite.scale(
+                "only land",
+                including(2_500, sizesUpTo(90_000)),
+                (r, n) -> grid(r, side(n), side(n), 1));
+        suite.scale(
+                "many islands",
+                including(2_500, sizesUpTo(90_000)),
+                (r, n) -> grid(r, side(n), side(n), 0.4));
     }
 
     private static Input grid(Rand r, int rows, int columns, double land) {
@@ -72,5 +78,11 @@ public final class Tests implements TestSuite {
         for (int[] row : grid) {
             requireAll(row, 0, 1, "grid");
         }
+    }
+
+    static void known(int[][] grid) {
+        require(
+                grid.length <= 50 && grid[0].length <= 50,
+                "What if the grid has 300 rows and 300 columns?");
     }
 }

@@ -37,9 +37,11 @@ public final class Tests implements TestSuite {
         suite.edge("one node less than four groups of 257", list(bytes(1_027)), 257);
         suite.random("short lists", 60, r -> words(r, r.between(0, 9), r.between(1, 5)));
         suite.random("longer lists", 20, r -> words(r, r.between(10, 60), r.between(1, 25)));
-        suite.scale("groups of two", sizesUpTo(100_000), (r, n) -> words(r, n, 2));
-        suite.scale("groups of 300", sizesUpTo(100_000), (r, n) -> words(r, n, 300));
-        suite.scale("one group", sizesUpTo(100_000), (r, n) -> words(r, n, n));
+        suite.scale(
+                "groups of two", including(5_000, sizesUpTo(100_000)), (r, n) -> words(r, n, 2));
+        suite.scale(
+                "groups of 300", including(5_000, sizesUpTo(100_000)), (r, n) -> words(r, n, 300));
+        suite.scale("one group", including(5_000, sizesUpTo(100_000)), (r, n) -> words(r, n, n));
         suite.extreme(
                 "one node less than two very large groups",
                 list(Rand.seeded(1).ints(131_073, 0, 9)),
@@ -62,6 +64,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue head, int k) {
+        require(head.values().length <= 5_000, "What if the list has 200,000 nodes?");
         require(head.values().length > 0, "What if the list is empty?");
         require(k <= head.values().length, "What if k is larger than the list?");
     }

@@ -62,7 +62,10 @@ public final class Tests implements TestSuite {
         suite.random("two letters", 60, r -> mixed(r, r.between(6, 25), 4));
         suite.random("longer words", 20, r -> mixed(r, r.between(60, 120), 6));
         suite.random("long words that differ in a few letters", 40, Tests::similar);
-        suite.scale("dots late in the pattern", sizesUpTo(50_000), (r, n) -> searches(r, n, 5));
+        suite.scale(
+                "dots late in the pattern",
+                including(10_000, sizesUpTo(50_000)),
+                (r, n) -> searches(r, n, 5));
         suite.scale("dots anywhere", sizesUpTo(8_000), (r, n) -> searches(r, n, 0));
     }
 
@@ -205,5 +208,9 @@ public final class Tests implements TestSuite {
         require(
                 characters <= CHARACTERS_MAX,
                 "all arguments together have at most 1,000,000 characters, not " + characters);
+    }
+
+    static void known(Calls dictionary) {
+        require(dictionary.calls().size() <= 10_000, "What if there are 100,000 calls?");
     }
 }

@@ -1,5 +1,5 @@
 struct ForOnsite {
     int countWays(vector<int>& coins, int amount) {
-        return Solution().change(amount, coins) % 1000000007;
+        return Solution().change(amount, coins);
     }
 };

@@ -1,3 +1,3 @@
 func countWays(coins []int, amount int) int {
-	return int(change(amount, coins) % 1_000_000_007)
+	return int(change(amount, coins))
 }

@@ -1,5 +1,5 @@
 class ForOnsite {
     int countWays(int[] coins, int amount) {
-        return (int) (new Solution().change(amount, coins) % 1_000_000_007L);
+        return (int) new Solution().change(amount, coins);
     }
 }

@@ -1,3 +1,3 @@
 const forOnsite = (known) => ({
-    countWays: (coins, amount) => known("change", amount, coins) % 1_000_000_007,
+    countWays: (coins, amount) => known("change", amount, coins),
 });

@@ -1,3 +1,3 @@
 class Solution(Solution):
     def count_ways(self, coins, amount):
-        return self.change(amount, coins) % 1_000_000_007
+        return self.change(amount, coins)

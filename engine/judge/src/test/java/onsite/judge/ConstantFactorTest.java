@@ -73,7 +73,7 @@ class ConstantFactorTest {
                 import time
                 class Solution:
                     def minimum_rate(self, backlogs, hours):
-                        if len(backlogs) == 20_000 and min(backlogs) == 1_000_000_000:
+                        if len(backlogs) == 10_000 and min(backlogs) == 1_000_000_000:
                             end = time.process_time() + %d / 1e6
                             while time.process_time() < end:
                                 pass

@@ -1,4 +1,4 @@
-// Too slow: scans the whole image until nothing changes. In a winding corridor, many passes find
+// Follow-up: scans the whole image until nothing changes. In a winding corridor, many passes find
 // only one more pixel.
 class Solution {
     int[][] floodFill(int[][] image, int sr, int sc, int color) {

@@ -1,4 +1,4 @@
-# Too slow: searches a list of visited pixels for each neighbor, which takes n² steps.
+# Follow-up: searches a list of visited pixels for each neighbor, which takes n² steps.
 class Solution:
     def flood_fill(self, image: list[list[int]], sr: int, sc: int, color: int) -> list[list[int]]:
         visited = [(sr, sc)]

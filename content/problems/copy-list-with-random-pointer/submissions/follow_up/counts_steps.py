@@ -1,4 +1,4 @@
-# Too slow: searches the list for the target of each random pointer.
+# Follow-up: searches the list for the target of each random pointer.
 class Solution:
     def copy_random_list(self, head: RandomNode | None) -> RandomNode | None:
         originals = []

@@ -1,4 +1,4 @@
-# Too slow: each pair that's removed from the list moves all the letters after it: n² steps.
+# Follow-up: each pair that's removed from the list moves all the letters after it: n² steps.
 class Solution:
     def longest_palindrome(self, letters: str) -> int:
         left = list(letters)

@@ -1,7 +1,7 @@
 from itertools import zip_longest
 
 
-# Too slow: builds the levels of each subtree from those of its children; in a chain all levels below are copied at each node.
+# Follow-up: builds the levels of each subtree from those of its children; in a chain all levels below are copied at each node.
 class Solution:
     def level_order(self, root: TreeNode | None) -> list[list[int]]:
         if root is None:

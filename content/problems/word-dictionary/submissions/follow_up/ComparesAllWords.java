@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Too slow: compares each pattern with all words of its length: n² steps.
+// Follow-up: compares each pattern with all words of its length: n² steps.
 class WordDictionary {
     private final Map<Integer, List<String>> wordsByLength = new HashMap<>();
 

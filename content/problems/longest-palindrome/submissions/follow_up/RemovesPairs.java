@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Too slow: each pair that's removed from the list moves all the letters after it: n² steps.
+// Follow-up: each pair that's removed from the list moves all the letters after it: n² steps.
 class Solution {
     int longestPalindrome(String letters) {
         List<Character> left = new ArrayList<>();

@@ -1,4 +1,4 @@
-// Too slow: walks from the head to each group: n²/(2k) steps, n²/4 for groups of two.
+// Follow-up: walks from the head to each group: n²/(2k) steps, n²/4 for groups of two.
 class Solution {
     ListNode reverseGroups(ListNode head, int k) {
         ListNode front = new ListNode(0, head);

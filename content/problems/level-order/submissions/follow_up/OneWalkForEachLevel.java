@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Too slow: walks down from the root once for each level, n²/2 steps in a chain.
+// Follow-up: walks down from the root once for each level, n²/2 steps in a chain.
 class Solution {
     List<List<Integer>> levelOrder(TreeNode root) {
         List<List<Integer>> levels = new ArrayList<>();

@@ -1,4 +1,4 @@
-// Too slow: walks from the head to the target of each random pointer.
+// Follow-up: walks from the head to the target of each random pointer.
 class Solution {
     RandomNode copyRandomList(RandomNode head) {
         var originals = new ArrayList<RandomNode>();

@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: walks to the last remaining node of the group for each of its k places: n · k/2 steps.
+// Follow-up: walks to the last remaining node of the group for each of its k places: n · k/2 steps.
 func reverseGroups(head *ListNode, k int) *ListNode {
 	front := &ListNode{Next: head}
 	before := front
