@@ -87,6 +87,19 @@ final class SqlGraderTest {
             SELECT name FROM customers                      | Return name, orders, spent_cents and place.
             SELECT coalesce(name, "Guest") FROM customers   | single quotes
             SELECT * FROM customers JOIN orders WHERE true  | a JOIN needs ON
+            SELECT date(placed_at) day, id FROM orders      | needs AS
+            SELECT MONTH(placed_at) month FROM orders       | needs AS
+            SELECT (status = 'paid') * id FROM orders       | a condition isn't a number
+            SELECT id + (id > 1) FROM orders                | a condition isn't a number
+            SELECT MAX(id > 1) FROM orders                  | BOOL_OR
+            SELECT id FROM orders WHERE id % 2              | a number isn't a condition
+            SELECT IF(id % 2, 1, 0) FROM orders             | a number isn't a condition
+            SELECT LEFT(placed_at, 7) FROM orders           | TO_CHAR
+            SELECT SUBSTRING(placed_at, 1, 7) FROM orders   | TO_CHAR
+            SELECT placed_at LIKE '2025%' FROM orders       | TO_CHAR
+            SELECT date(placed_at) NOT LIKE '2%' FROM orders | TO_CHAR
+            SELECT LENGTH(id) FROM orders                   | a number isn't text
+            SELECT id LIKE '1%' FROM orders                 | a number isn't text
             SHOW TABLES                                     | no SHOW TABLES
             SELCT 1                                         | Syntax error
             SELECT 1; SELECT 2                              | Write one SELECT.
