@@ -1,19 +1,39 @@
 package onsite.harness;
 
+import java.io.StringWriter;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.CharBuffer;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.DoubleSummaryStatistics;
 import java.util.IdentityHashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -113,6 +133,20 @@ public final class StepRecorder {
                         ? quoted(letters)
                         : text(quoted(letters.subSequence(0, CHARACTERS_MAX)) + "…");
             }
+            case StringJoiner _, StringWriter _, CharBuffer _
+            when !isSubmitted(value.getClass()) -> value(value.toString());
+            case AtomicBoolean flag -> String.valueOf(flag.get());
+            case OptionalInt _,
+                    OptionalLong _,
+                    OptionalDouble _,
+                    IntSummaryStatistics _,
+                    LongSummaryStatistics _,
+                    DoubleSummaryStatistics _,
+                    TemporalAccessor _,
+                    TemporalAmount _,
+                    Pattern _,
+                    UUID _
+            when !isSubmitted(value.getClass()) -> text(HumanFormat.truncate(value.toString(), CHARACTERS_MAX));
             case Enum<?> constant -> text(constant.name());
             case Number number
             when !isSubmitted(number.getClass()) -> text(HumanFormat.truncate(number.toString(), CHARACTERS_MAX));
@@ -138,8 +172,15 @@ public final class StepRecorder {
         var fields = new StringJoiner(",", "\"kind\":\"object\",\"fields\":{", "}");
         try {
             if (object.getClass().isArray()) {
-                int size = Array.getLength(object);
-                return items("list", size, IntStream.range(0, size).mapToObj(i -> value(Array.get(object, i))));
+                return list(Array.getLength(object), i -> value(Array.get(object, i)));
+            } else if (object instanceof AtomicIntegerArray array) {
+                return list(array.length(), i -> value(array.get(i)));
+            } else if (object instanceof AtomicLongArray array) {
+                return list(array.length(), i -> value(array.get(i)));
+            } else if (object instanceof AtomicReferenceArray<?> array) {
+                return list(array.length(), i -> value(array.get(i)));
+            } else if (object instanceof BitSet bits) {
+                return items("set", bits.cardinality(), bits.stream().mapToObj(this::value));
             } else if (object instanceof Collection<?> all) {
                 return items(
                         all instanceof Set ? "set" : "list",
@@ -149,6 +190,10 @@ public final class StepRecorder {
                 return items("map", map.size(), map.entrySet().stream().map(this::pair));
             } else if (object instanceof Map.Entry<?, ?> entry && !isSubmitted(object.getClass())) {
                 fields.add("\"key\":" + value(entry.getKey())).add("\"value\":" + value(entry.getValue()));
+            } else if (object instanceof Optional<?> optional) {
+                optional.ifPresent(content -> fields.add("\"value\":" + value(content)));
+            } else if (object instanceof AtomicReference<?> holder) {
+                fields.add("\"value\":" + value(holder.get()));
             }
             for (Class<?> type = object.getClass(); type != null && isSubmitted(type); type = type.getSuperclass()) {
                 for (Field field : type.getDeclaredFields()) {
@@ -168,6 +213,10 @@ public final class StepRecorder {
 
     private String pair(Map.Entry<?, ?> entry) {
         return "[" + value(entry.getKey()) + "," + value(entry.getValue()) + "]";
+    }
+
+    private static String list(int size, IntFunction<String> item) {
+        return items("list", size, IntStream.range(0, size).mapToObj(item));
     }
 
     private static String items(String kind, int size, Stream<String> items) {

@@ -277,4 +277,62 @@ class SubmissionRecorderTest {
         assertThat(atReturn.path("leaked").asInt()).isEqualTo(7);
         assertThat(atReturn.path("index").asInt()).isOne();
     }
+
+    @Tag("slow")
+    @Test
+    void javaShowsTheContentsOfLibraryContainers() throws Exception {
+        String body = """
+                var bits = new BitSet(); bits.set(3);
+                var joiner = new StringJoiner("-").add("a").add("b");
+                var counts = new AtomicIntegerArray(new int[] {5, 6});
+                var holder = new AtomicReference<>("x");
+                var found = Optional.of(4);
+                var largest = Arrays.stream(nums).max();
+                return new int[] {1, 2};
+                """;
+
+        JsonNode state = variables(twoSum(Language.JAVA, body, "", "", "")).getLast();
+
+        assertThat(state.at("/bits/kind").asText()).isEqualTo("set");
+        assertThat(state.at("/bits/items")).hasToString("[3]");
+        assertThat(state.at("/joiner").asText()).isEqualTo("a-b");
+        assertThat(state.at("/counts/items")).hasToString("[5,6]");
+        assertThat(state.at("/holder/fields/value").asText()).isEqualTo("x");
+        assertThat(state.at("/found/fields/value").asInt()).isEqualTo(4);
+        assertThat(state.at("/largest/text").asText()).isEqualTo("OptionalInt[7]");
+    }
+
+    @Tag("slow")
+    @Test
+    void goShowsTheContentsOfLibraryContainers() throws Exception {
+        String source = """
+                import ("bytes"; "container/list"; "container/ring"; "math/big"; "strings")
+
+                func twoSum(nums []int, target int) []int {
+                    var empty list.List
+                    queue := list.New()
+                    element := queue.PushBack(3)
+                    queue.PushBack(4)
+                    circle := ring.New(2)
+                    circle.Value = element.Value
+                    var owner struct{ word strings.Builder }
+                    owner.word.WriteByte('h')
+                    buffer := bytes.NewBufferString("abc")
+                    buffer.ReadByte()
+                    number := big.NewInt(-12)
+                    return []int{empty.Len(), number.Sign()}
+                }
+                """;
+
+        JsonNode state =
+                variables(record("two-sum", Language.GO, source, INPUT)).getLast();
+
+        assertThat(state.at("/empty/items")).hasToString("[]");
+        assertThat(state.at("/queue/items")).hasToString("[3,4]");
+        assertThat(state.at("/element/fields")).hasToString("{\"Value\":3}");
+        assertThat(state.at("/circle/items")).hasToString("[3,null]");
+        assertThat(state.at("/owner/fields/word").asText()).isEqualTo("h");
+        assertThat(state.at("/buffer").asText()).isEqualTo("bc");
+        assertThat(state.at("/number/text").asText()).isEqualTo("-12");
+    }
 }

@@ -112,6 +112,14 @@ func (s *onsiteSnapshot) value(value onsiteReflect.Value) string {
 	switch {
 	case !value.IsValid() || kind == onsiteReflect.Map && value.IsNil():
 		return "null"
+	case onsiteIsType(value, "strings.Builder", "bytes.Buffer"):
+		return s.value(onsiteReflect.ValueOf(onsiteStringOf(value)))
+	case onsiteIsType(value, "math/big.Int", "math/big.Rat", "math/big.Float", "time.Time"):
+		text := onsiteStringOf(value)
+		if len(text) > onsiteCharactersMax {
+			text = text[:onsiteCharactersMax] + "…"
+		}
+		return onsiteText(text)
 	case kind == onsiteReflect.Bool:
 		return onsiteStrconv.FormatBool(value.Bool())
 	case kind == onsiteReflect.Uint8 && ' ' <= value.Uint() && value.Uint() <= '~': // nearly always a character
@@ -162,6 +170,14 @@ func (s *onsiteSnapshot) reference(value onsiteReflect.Value, identity onsiteIde
 }
 
 func (s *onsiteSnapshot) contents(value onsiteReflect.Value) string {
+	switch {
+	case onsiteIsType(value, "container/list.List"):
+		return s.chain(onsiteNextNode(value.FieldByName("root")), int(value.FieldByName("len").Int()))
+	case onsiteIsType(value, "container/list.Element"): // its links lead to the list's sentinel
+		return `"kind":"object","fields":{"Value":` + s.value(value.FieldByName("Value")) + "}"
+	case onsiteIsType(value, "container/ring.Ring"):
+		return s.chain(value, onsiteRingSize(value))
+	}
 	var items []string
 	kind := "list"
 	switch value.Kind() {
@@ -182,8 +198,59 @@ func (s *onsiteSnapshot) contents(value onsiteReflect.Value) string {
 			items = append(items, s.value(value.Index(i)))
 		}
 	}
-	return `"kind":"` + kind + `","size":` + onsiteStrconv.Itoa(value.Len()) +
+	return onsiteCollection(kind, value.Len(), items)
+}
+
+// chain lists the values of a container/list or a container/ring, starting at a node.
+func (s *onsiteSnapshot) chain(node onsiteReflect.Value, size int) string {
+	var items []string
+	for ; node.IsValid() && len(items) < size && len(items) < onsiteItemsMax; node = onsiteNextNode(node) {
+		items = append(items, s.value(node.FieldByName("Value")))
+	}
+	return onsiteCollection("list", size, items)
+}
+
+func onsiteNextNode(node onsiteReflect.Value) onsiteReflect.Value {
+	return node.FieldByName("next").Elem()
+}
+
+// onsiteRingSize replaces Len, which changes a zero ring and never ends on a copied one.
+func onsiteRingSize(ring onsiteReflect.Value) int {
+	seen := map[uintptr]bool{}
+	for ; ring.IsValid() && !seen[ring.FieldByName("next").Pointer()]; ring = onsiteNextNode(ring) {
+		seen[ring.FieldByName("next").Pointer()] = true
+	}
+	return len(seen)
+}
+
+func onsiteCollection(kind string, size int, items []string) string {
+	return `"kind":"` + kind + `","size":` + onsiteStrconv.Itoa(size) +
 		`,"items":[` + onsiteStrings.Join(items, ",") + "]"
+}
+
+// onsiteIsType compares names, so that the recorder doesn't have to link these packages.
+func onsiteIsType(value onsiteReflect.Value, names ...string) bool {
+	own := value.Type().PkgPath() + "." + value.Type().Name()
+	for _, name := range names {
+		if name == own {
+			return true
+		}
+	}
+	return false
+}
+
+// onsiteStringOf calls the String method of a standard library type, even in an unexported field.
+func onsiteStringOf(value onsiteReflect.Value) string {
+	pointer := onsiteReflect.New(value.Type())
+	switch {
+	case value.CanAddr():
+		pointer = onsiteReflect.NewAt(value.Type(), value.Addr().UnsafePointer())
+	case value.CanInterface():
+		pointer.Elem().Set(value)
+	default:
+		return "…"
+	}
+	return pointer.Interface().(interface{ String() string }).String()
 }
 
 // onsiteOrder gives a map's keys a stable order. Go's own changes with each iteration.
