@@ -18,8 +18,12 @@ final class DefaultImports {
     private static final Pattern MATH =
             Pattern.compile("\\bBig(?:Integer|Decimal)\\b|\\bRoundingMode\\b|\\bMathContext\\b");
     private static final Pattern ATOMIC = Pattern.compile("\\bAtomic[A-Z]");
-    private static final Pattern CONCURRENT = Pattern.compile("\\bConcurrent[A-Z]|\\bThreadLocalRandom\\b");
+    private static final Pattern CONCURRENT = Pattern.compile(
+            "\\b(?:Concurrent|CopyOnWrite)[A-Z]|Blocking(?:Queue|Deque)\\b|\\b(?:ThreadLocalRandom|TimeUnit|Executors)\\b");
     private static final Pattern REGEX = Pattern.compile("\\bPattern\\.[a-z]");
+    private static final Pattern IO = Pattern.compile(
+            "(?:Reader|Writer|putStream|PrintStream|IOException)\\b|\\b(?:File\\w*|Serializable|StreamTokenizer)\\b");
+    private static final Pattern TEXT = Pattern.compile("(?:Decimal|Number|Date)Format\\b");
     private static final int TAB = 8;
 
     private final String text;
@@ -39,6 +43,8 @@ final class DefaultImports {
         add("java.util.concurrent.*", CONCURRENT.matcher(bare).find(), imports);
         add("java.util.concurrent.atomic.*", ATOMIC.matcher(bare).find(), imports);
         add("java.util.regex.*", REGEX.matcher(bare).find(), imports);
+        add("java.io.*", IO.matcher(bare).find(), imports);
+        add("java.text.*", TEXT.matcher(bare).find(), imports);
         add("javafx.util.*", PairShim.isMissing(source), imports);
         while (imports.length() % TAB != 0) { // so that a tab after them ends at the same column
             imports.append(' ');

@@ -142,7 +142,8 @@ final class InMemoryCompiler implements AutoCloseable {
                     line,
                     known ? ((Source) diagnostic.getSource()).columnOf(line, column) : column,
                     true,
-                    HumanFormat.truncate(diagnostic.getMessage(Locale.ROOT), MESSAGE_CHARACTERS_MAX)));
+                    HumanFormat.truncate(diagnostic.getMessage(Locale.ROOT), MESSAGE_CHARACTERS_MAX)
+                            + (mode == Mode.SOLUTION ? adviceOnMain(diagnostic) : "")));
         }
         if (!success && messages.isEmpty()) {
             return gaveUp(); // javac swallows its own stack overflow and says nothing
@@ -154,15 +155,26 @@ final class InMemoryCompiler implements AutoCloseable {
         return new Result(success, false, messages, success ? outputs.classes() : Map.of());
     }
 
+    /// One more line for an error inside an [UnusedMain]; otherwise empty.
+    private static String adviceOnMain(Diagnostic<? extends JavaFileObject> error) {
+        if (!(error.getSource() instanceof Source source)) {
+            return "";
+        }
+        return UnusedMain.in(source.text)
+                .filter(main -> main.contains(error.getPosition()))
+                .map(main -> "\n" + main.advice())
+                .orElse("");
+    }
+
     private static List<Message> missingLibraries(List<Message> messages) {
         var missing = new LinkedHashMap<String, Message>();
         for (Message each : messages) {
             Matcher name = NO_PACKAGE.matcher(each.text());
-            if (name.matches()) {
+            if (name.lookingAt()) {
                 String sentence = "the library "
                         + name.group(1)
                         + " is missing: Onsite has Java's standard library and"
-                        + " javafx.util.Pair";
+                        + " javafx.util.Pair" + each.text().substring(name.end());
                 missing.putIfAbsent(sentence, new Message(each.file(), each.line(), each.column(), true, sentence));
             }
         }

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -30,6 +32,10 @@ import onsite.workshop.language.LanguageRegistry;
 /// the solution by name, and returns what the problem asks for.
 public final class SignatureAdapters {
     private static final String FOLDER = "known";
+    private static final String SOLUTION = "Solution";
+
+    /// Where an adapter refers to the solution's class, which may have another name.
+    private static final Pattern USE_OF_SOLUTION = Pattern.compile("(?<!class )\\bSolution\\b");
 
     private SignatureAdapters() {}
 
@@ -52,9 +58,10 @@ public final class SignatureAdapters {
         }
         for (Path adapter : adapters) {
             String[] parts = adapter.getFileName().toString().split("\\.");
-            if (isFor(parts[0], parts[1], source, language)) {
+            Optional<String> solutionClass = solutionClass(parts[0], parts[1], source, language);
+            if (solutionClass.isPresent()) {
                 var files = new TreeMap<>(submission.files());
-                String text = Files.readString(adapter);
+                String text = USE_OF_SOLUTION.matcher(Files.readString(adapter)).replaceAll(solutionClass.get());
                 files.replaceAll((_, code) -> code.stripTrailing() + "\n\n\n" + text);
                 return new Submission(submission.exercise(), submission.language(), files, submission.statedTime());
             }
@@ -102,15 +109,24 @@ public final class SignatureAdapters {
                                 .isPresent());
     }
 
+    /// The class that an adapter's `Solution` stands for; empty if the adapter isn't for this code.
+    ///
     /// @param name the function's or class's name
     /// @param detail the function's parameter count, or the name of a method of the class
-    private static boolean isFor(String name, String detail, SourceText source, Language language) {
-        if (Character.isDigit(detail.charAt(0))) {
-            boolean inClass = !LanguageRegistry.of(language).syntax().solutionClass() || declares(source, "Solution");
-            return inClass && has(source, name, Integer.parseInt(detail));
+    private static Optional<String> solutionClass(String name, String detail, SourceText source, Language language) {
+        if (!Character.isDigit(detail.charAt(0))) {
+            boolean hasMethod =
+                    source.functions().stream().anyMatch(function -> NameMatcher.alike(function.name(), detail));
+            return declares(source, name) && hasMethod ? Optional.of(SOLUTION) : Optional.empty();
         }
-        return declares(source, name)
-                && source.functions().stream().anyMatch(function -> NameMatcher.alike(function.name(), detail));
+        Optional<Function> function = find(source, name, Integer.parseInt(detail));
+        if (function.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!LanguageRegistry.of(language).syntax().solutionClass() || declares(source, SOLUTION)) {
+            return Optional.of(SOLUTION);
+        }
+        return source.classOf(function.get(), language);
     }
 
     private static boolean declares(SourceText source, String type) {
@@ -118,9 +134,13 @@ public final class SignatureAdapters {
     }
 
     private static boolean has(SourceText source, String name, int parameters) {
+        return find(source, name, parameters).isPresent();
+    }
+
+    private static Optional<Function> find(SourceText source, String name, int parameters) {
         return source.functions().stream()
                 .filter(function -> NameMatcher.alike(function.name(), name))
-                .map(Function::parameters)
-                .anyMatch(names -> names.size() == parameters);
+                .filter(function -> function.parameters().size() == parameters)
+                .findFirst();
     }
 }
