@@ -42,13 +42,13 @@ public final class Tests implements TestSuite {
     static void known(int stages) {
         require(
                 stages <= KNOWN_MAX,
-                "What if there are a million steps, and you return the result modulo 1,000,000,007?");
+                "What if there are a million steps, and above 45 you return the result modulo 1,000,000,007?");
     }
 
-    /// For 44 and 45 steps, the exact number is above the modulus. It's right, and so is its
-    /// remainder.
+    /// Only for `countWays`, which may also return the remainder for 44 and 45 steps.
     static void check(int stages, int expected, int actual) {
-        int ways = stages == 44 || stages == 45 ? expected + MODULUS : expected;
-        require(actual == ways || actual == expected, "the answer is " + ways + ", not " + actual);
+        require(
+                actual == expected || actual == expected % MODULUS,
+                "the answer is " + expected + ", not " + actual);
     }
 }

@@ -10,7 +10,7 @@ clarifications:
       - Do I have to land exactly on the last step?
       - May I overshoot?
   - question: Why do you want the result modulo 1,000,000,007?
-    answer: Up to 45 steps, the result fits into 32 bits. Only the follow-up with a million steps needs the remainder.
+    answer: Up to 45 steps, return the exact count, which fits into 32 bits. Only the follow-up with a million steps needs the remainder.
     phrasings:
       - How large can the result get?
       - Does the count fit into a long?

@@ -3,7 +3,7 @@ difficulty: easy
 category: dynamic-programming
 topics: [math, dynamic-programming]
 aliases: [LeetCode 70, staircase, fibonacci, dp]
-signature: "countWays(stages: int) -> int"
-knownAs: climbStairs
-checker: any-valid
+signature: "climbStairs(stages: int) -> int"
+knownAs: countWays
+checker: {exactExceptFor: countWays}
 complexity: {time: n, space: "1", n: stages}

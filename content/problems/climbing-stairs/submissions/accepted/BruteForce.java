@@ -2,12 +2,15 @@ import java.math.BigInteger;
 
 /// For each number of double steps, counts the ways to arrange them, using exact arithmetic.
 class Solution {
-    int countWays(int stages) {
+    int climbStairs(int stages) {
         BigInteger ways = BigInteger.ZERO;
         for (int doubles = 0; 2 * doubles <= stages; doubles++) {
             ways = ways.add(choose(stages - doubles, doubles));
         }
-        return ways.mod(BigInteger.valueOf(1_000_000_007)).intValue();
+        if (stages > 45) {
+            ways = ways.mod(BigInteger.valueOf(1_000_000_007));
+        }
+        return ways.intValue();
     }
 
     private static BigInteger choose(int n, int k) {

@@ -1,13 +1,13 @@
 class Solution {
 public:
-    int countWays(int stages) {
+    int climbStairs(int stages) {
         const int modulus = 1'000'000'007;
         int previous = 0; // ways to reach the previous step
         int ways = 1; // ways to reach the current step
         for (int stage = 1; stage <= stages; stage++) {
-            int next = (previous + ways) % modulus;
+            int next = previous + ways;
             previous = ways;
-            ways = next;
+            ways = stages > 45 ? next % modulus : next; // only the follow-up takes a remainder
         }
         return ways;
     }

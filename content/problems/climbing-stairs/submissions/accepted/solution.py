@@ -2,8 +2,10 @@ MODULUS = 1_000_000_007
 
 
 class Solution:
-    def count_ways(self, stages: int) -> int:
+    def climb_stairs(self, stages: int) -> int:
         previous, ways = 0, 1  # ways to reach the previous and the current step
         for _ in range(stages):
-            previous, ways = ways, (previous + ways) % MODULUS
+            previous, ways = ways, previous + ways
+            if stages > 45:  # only the follow-up takes a remainder
+                ways %= MODULUS
         return ways

@@ -1,6 +1,6 @@
 // Takes the remainder only at the end, when the numbers have overflowed long ago.
 class Solution {
-    int countWays(int stages) {
+    int climbStairs(int stages) {
         long before = 0;
         long ways = 1;
         for (int stage = 1; stage <= stages; stage++) {
@@ -8,6 +8,6 @@ class Solution {
             before = ways;
             ways = next;
         }
-        return (int) (ways % 1_000_000_007);
+        return (int) (stages > 45 ? ways % 1_000_000_007 : ways);
     }
 }

@@ -1,6 +1,6 @@
 # Too slow: counts the ways below each stage again and again: exponential.
 class Solution:
-    def count_ways(self, stages: int) -> int:
+    def climb_stairs(self, stages: int) -> int:
         if stages <= 1:
             return 1
-        return (self.count_ways(stages - 1) + self.count_ways(stages - 2)) % 1_000_000_007
+        return self.climb_stairs(stages - 1) + self.climb_stairs(stages - 2)

@@ -1,6 +1,6 @@
 # Wrong: keeps 45 counts, from 0 to 44, and returns the last one for 45 steps.
 class Solution:
-    def count_ways(self, stages: int) -> int:
+    def climb_stairs(self, stages: int) -> int:
         ways = [1, 1]
         while len(ways) < 45:
             ways.append(ways[-1] + ways[-2])

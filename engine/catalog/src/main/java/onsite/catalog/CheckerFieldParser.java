@@ -18,7 +18,7 @@ final class CheckerFieldParser {
     private CheckerFieldParser() {}
 
     static Optional<AnswerCheckerType> read(YamlValue value, Optional<Signature> signature) {
-        Optional<AnswerCheckerType> checker = value.isMapping() ? tolerance(value) : word(value);
+        Optional<AnswerCheckerType> checker = value.isMapping() ? mapping(value) : word(value);
         return checker.filter(c -> signature.isEmpty() || suits(value, c, signature.get()));
     }
 
@@ -40,8 +40,18 @@ final class CheckerFieldParser {
         };
     }
 
-    private static Optional<AnswerCheckerType> tolerance(YamlValue value) {
-        Optional<YamlValue> field = value.entries(List.of("tolerance")).map(entries -> entries.get("tolerance"));
+    private static Optional<AnswerCheckerType> mapping(YamlValue value) {
+        var fields = value.entries(List.of("tolerance", "exactExceptFor"));
+        Optional<YamlValue> tolerance = fields.map(entries -> entries.get("tolerance"));
+        Optional<YamlValue> formerName = fields.map(entries -> entries.get("exactExceptFor"));
+        if (formerName.isEmpty()) {
+            return tolerance(value, tolerance);
+        }
+        tolerance.ifPresent(field -> field.mistake("an exact checker has no tolerance: remove it"));
+        return Optional.of(new AnswerCheckerType.Exact(formerName.get().text()));
+    }
+
+    private static Optional<AnswerCheckerType> tolerance(YamlValue value, Optional<YamlValue> field) {
         if (field.isEmpty()) {
             value.mistake("tolerance is missing: write tolerance: 1e-6");
         }
@@ -59,7 +69,11 @@ final class CheckerFieldParser {
 
     private static boolean suits(YamlValue value, AnswerCheckerType checker, Signature signature) {
         String reason = switch (checker) {
-            case AnswerCheckerType.Exact _, AnswerCheckerType.AnyValid _ -> "";
+            case AnswerCheckerType.AnyValid _ -> "";
+            case AnswerCheckerType.Exact(Optional<String> exceptFor) ->
+                exceptFor.isEmpty() || exceptFor.equals(otherName(signature))
+                        ? ""
+                        : "exactExceptFor needs a function with that other name: write knownAs: " + exceptFor.get();
             case AnswerCheckerType.Unordered unordered ->
                 isList(signature)
                         ? ""
@@ -71,6 +85,12 @@ final class CheckerFieldParser {
             value.mistake(reason);
         }
         return reason.isEmpty();
+    }
+
+    private static Optional<String> otherName(Signature signature) {
+        return signature instanceof Signature.Function function
+                ? function.method().knownAs()
+                : Optional.empty();
     }
 
     private static boolean isList(Signature signature) {

@@ -177,6 +177,7 @@ class ProblemYamlMistakesTest {
             quoteCharacter = '`',
             value = {
                 "unorderd           | did you mean unordered?",
+                "{exactExceptFor: oldName} | write knownAs: oldName",
                 "{tolerance: 2}     | makes no sense",
                 "{tolerance: small} | 'small' is not a tolerance",
                 "{tolerance: 1e-6}  | needs an answer with double in it",

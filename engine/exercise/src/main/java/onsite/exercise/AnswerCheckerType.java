@@ -1,10 +1,18 @@
 package onsite.exercise;
 
+import java.util.Optional;
+
 /// How an answer is compared with the expected one.
 public sealed interface AnswerCheckerType {
 
     /// Exact equality.
-    record Exact() implements AnswerCheckerType {
+    ///
+    /// @param exceptFor a former name of the function. Code that uses it is checked as by [AnyValid].
+    record Exact(Optional<String> exceptFor) implements AnswerCheckerType {
+        public Exact() {
+            this(Optional.empty());
+        }
+
         @Override
         public String toString() {
             return "exact";

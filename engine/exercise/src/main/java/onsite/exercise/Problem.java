@@ -45,4 +45,27 @@ public record Problem(
     public ExerciseId id() {
         return ExerciseId.problem(slug);
     }
+
+    public Problem with(Signature signature, AnswerCheckerType checker) {
+        return new Problem(
+                slug,
+                name,
+                aliases,
+                similarTo,
+                followUpTo,
+                difficulty,
+                category,
+                topics,
+                signature,
+                levels,
+                checker,
+                limits,
+                complexity,
+                statement,
+                examples,
+                interview,
+                editorial,
+                directory,
+                version);
+    }
 }

@@ -162,7 +162,8 @@ public final class Judge implements AutoCloseable {
     private void compile(Problem problem, Submission draft, String owner) {
         LanguageSupport language = Objects.requireNonNull(languages.get(draft.language()));
         try (var _ = programRunner.awaitIdleSlot();
-                CompilationCache.Shared program = compilations.of(owner, language, problem, draft)) {
+                CompilationCache.Shared program =
+                        compilations.of(owner, language, FormerName.taskFor(problem, draft), draft)) {
             var _ = program.compileDraft();
         } catch (IOException e) { // a submission will report this
             LOG.debug("a draft could not be compiled: {}", e.getMessage());
@@ -178,8 +179,8 @@ public final class Judge implements AutoCloseable {
     public List<CompilerMessage> compileErrors(Problem problem, Submission draft, String owner)
             throws IOException, InterruptedException {
         boolean loads = draft.language() == Language.JAVASCRIPT || draft.language() == Language.TYPESCRIPT;
-        try (CompilationCache.Shared shared =
-                compilations.of(owner, programRunner.support(draft.language()), problem, draft)) {
+        try (CompilationCache.Shared shared = compilations.of(
+                owner, programRunner.support(draft.language()), FormerName.taskFor(problem, draft), draft)) {
             return switch (shared.compileDraft()) {
                 case Compilation.Rejected(List<CompilerMessage> messages) -> messages;
                 case Compilation.Done(Program program) ->
@@ -204,7 +205,10 @@ public final class Judge implements AutoCloseable {
     /// @return Judge Error if Onsite or the package fails
     public Judgement judge(Problem problem, Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
-        return inTurn(submission, progress, slot -> pipeline.judge(slot, problem, submission, scope, progress));
+        return inTurn(
+                submission,
+                progress,
+                slot -> pipeline.judge(slot, FormerName.taskFor(problem, submission), submission, scope, progress));
     }
 
     /// Waits for a free slot, then judges without explanations, stopping at the first failing test.
@@ -214,7 +218,7 @@ public final class Judge implements AutoCloseable {
         return inTurn(
                 submission,
                 JudgingListener.NONE,
-                slot -> pipeline.verdict(slot, problem, submission, Optional.empty()));
+                slot -> pipeline.verdict(slot, FormerName.taskFor(problem, submission), submission, Optional.empty()));
     }
 
     /// Like [#verdict], but overrides the problem's CPU limit per test.
@@ -222,7 +226,8 @@ public final class Judge implements AutoCloseable {
         return inTurn(
                 submission,
                 JudgingListener.NONE,
-                slot -> pipeline.verdict(slot, problem, submission, Optional.of(cpuLimit)));
+                slot -> pipeline.verdict(
+                        slot, FormerName.taskFor(problem, submission), submission, Optional.of(cpuLimit)));
     }
 
     private interface Turn {

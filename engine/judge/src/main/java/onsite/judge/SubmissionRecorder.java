@@ -40,7 +40,8 @@ public record SubmissionRecorder(ProgramRunner programRunner, Duration cpu) {
         LanguageSupport language = programRunner.support(submission.language());
         try (var _ = programRunner.acquire(owner)) {
             return switch (language.compileForRecording(
-                    CompilationCache.adapted(problem, submission), problem.signature())) {
+                    CompilationCache.adapted(problem, submission),
+                    FormerName.taskFor(problem, submission).signature())) {
                 case Compilation.Rejected(List<CompilerMessage> messages) -> {
                     CompilerMessage first = messages.stream()
                             .filter(CompilerMessage::error)

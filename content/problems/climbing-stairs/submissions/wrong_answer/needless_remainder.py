@@ -1,0 +1,10 @@
+# Wrong: takes a remainder for 44 and 45 steps, where the exact count is required.
+MODULUS = 1_000_000_007
+
+
+class Solution:
+    def climb_stairs(self, stages: int) -> int:
+        previous, ways = 0, 1  # ways to reach the previous and the current step
+        for _ in range(stages):
+            previous, ways = ways, (previous + ways) % MODULUS
+        return ways
