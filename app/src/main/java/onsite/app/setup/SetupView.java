@@ -28,7 +28,7 @@ public record SetupView(JudgeEnvironment here, int problems, List<Diagnostic> br
             return "The sandbox is missing.";
         }
         List<String> missing = here.toolchains().stream()
-                .filter(tool -> !tool.isPresent())
+                .filter(tool -> !tool.works())
                 .map(tool -> tool.language().label())
                 .toList();
         if (!missing.isEmpty()) {

@@ -11,7 +11,7 @@
   <ul class="tasks checked">
     @template.setup.check(works = chrome.isolated(), name = "Sandbox", state = chrome.isolated() ? "No network or access to files" : "Missing", remarks = manages ? machine.here().warnings() : java.util.List.of())
     @for(var tool : machine.here().toolchains())
-    @template.setup.check(works = tool.isPresent(), name = tool.language().label(), state = tool.version().orElse("Missing"), remarks = manages ? onsite.app.setup.SetupView.remarks(tool) : java.util.List.of())
+    @template.setup.check(works = tool.works(), name = tool.language().label(), state = tool.version().orElse("Missing"), remarks = manages ? onsite.app.setup.SetupView.remarks(tool) : java.util.List.of())
     @endfor
     @template.setup.check(id = "content", works = machine.broken().isEmpty(), name = "Content", state = machine.content(), remarks = manages ? machine.broken().stream().map(Object::toString).toList() : java.util.List.of())
     @for(var row : view.models().rows())

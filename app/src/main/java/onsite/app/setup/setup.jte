@@ -11,7 +11,7 @@
     <ul class="tasks checked">
       @template.setup.check(works = chrome.isolated(), name = "Sandbox", state = chrome.isolated() ? "No network or access to your files" : "Missing", remarks = machine.here().warnings())
       @for(var tool : machine.here().toolchains())
-      @template.setup.check(works = tool.isPresent(), name = tool.language().label(), state = tool.version().orElse("Missing"), remarks = SetupView.remarks(tool))
+      @template.setup.check(works = tool.works(), name = tool.language().label(), state = tool.version().orElse("Missing"), remarks = SetupView.remarks(tool))
       @endfor
       @template.setup.check(id = "content", works = machine.broken().isEmpty(), name = "Content", state = machine.content(), remarks = machine.broken().stream().map(Object::toString).toList())
     </ul>

@@ -20,6 +20,8 @@ class SetupViewTest {
         var found = Toolchain.found(Language.GO, "1.26", Path.of("go"));
         var missing = Toolchain.missing(Language.GO, "Install Go.");
 
+        var broken = new Toolchain(Language.GO, found.version(), found.home(), "", List.of("It has no linker."), true);
+        assertThat(with(broken).headline(true)).isEqualTo("Onsite can't run Go yet.");
         assertThat(with(found).headline(true)).isEqualTo("Ready to run your code.");
         assertThat(with(missing).headline(true)).isEqualTo("Onsite can't run Go yet.");
         assertThat(with(missing).headline(false)).isEqualTo("The sandbox is missing.");

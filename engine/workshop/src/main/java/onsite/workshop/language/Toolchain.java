@@ -37,4 +37,9 @@ public record Toolchain(
     public boolean isPresent() {
         return version.isPresent();
     }
+
+    /// Whether it's installed, and not known to be broken.
+    public boolean works() {
+        return isPresent() && !isBroken;
+    }
 }
