@@ -46,15 +46,15 @@ public final class Tests implements TestSuite {
         suite.random("deep, narrow trees", 40, r -> input(narrow(r, r.between(8, 25), -9, 9)));
         suite.scale(
                 "a chain to the left",
-                sizesUpTo(50_000),
+                including(30_000, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> r.between(-9, 10))));
         suite.scale(
                 "a chain to the right",
-                sizesUpTo(50_000),
+                including(30_000, sizesUpTo(50_000)),
                 (r, n) -> input(rightChain(n, depth -> r.between(-9, 10))));
         suite.scale(
                 "a full tree",
-                sizesUpTo(50_000),
+                including(30_000, sizesUpTo(50_000)),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
         suite.extreme("a sum of almost fifty million", leftChain(49_999, depth -> 999));
         suite.extreme(
@@ -84,5 +84,9 @@ public final class Tests implements TestSuite {
                     value == null || Math.abs((long) value) <= VALUE_MAX,
                     "each val is between -1,000 and 1,000, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 30_000, "What if the tree has 100,000 nodes?");
     }
 }

@@ -11,7 +11,7 @@ clarifications:
       - Does it only go downward?
       - Can the path turn around?
   - question: Can I use recursion?
-    answer: Recursion may overflow the stack, because the tree can be a single chain of 100,000 nodes.
+    answer: Recursion may overflow the stack, because the tree can be a single chain of 30,000 nodes, or 100,000 in the follow-up.
     phrasings:
       - How deep can the tree get?
       - Is the tree balanced?

@@ -33,7 +33,10 @@ public final class Tests implements TestSuite {
         suite.random("31 bits", 30, r -> input(r.nextLong() >>> 33));
         suite.random("any number", 40, r -> input(r.nextLong()));
         suite.random("one run of set bits", 40, r -> run(r.between(0, 15), r.between(16, 31)));
-        suite.scale("set bits from the lowest up", doubling(4, 5), (r, n) -> input(-1L >>> 64 - n));
+        suite.scale(
+                "set bits from the lowest up",
+                including(30, doubling(4, 5)),
+                (r, n) -> input(-1L >>> 64 - n));
     }
 
     private static Input run(int from, int to) {
@@ -46,5 +49,6 @@ public final class Tests implements TestSuite {
     static void known(long n) {
         require(n >= 0, "What if n is a negative 64-bit number?");
         require(n <= Integer.MAX_VALUE, "What if n has 64 bits?");
+        require(n != 0, "What if n is 0?");
     }
 }

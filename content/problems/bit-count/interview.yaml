@@ -5,7 +5,7 @@ clarifications:
       - Should I treat n as unsigned?
       - How do I count a negative number?
   - question: What should I return for 0?
-    answer: Return 0, because no bit is set.
+    answer: That only happens in the follow-up. Return 0, because no bit is set.
     phrasings:
       - Can n be zero?
       - Is zero a valid input?

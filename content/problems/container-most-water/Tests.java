@@ -78,4 +78,8 @@ public final class Tests implements TestSuite {
                 "heights has 2 to 200,000 numbers, not " + heights.length);
         requireAll(heights, 0, HEIGHT_MAX, "heights");
     }
+
+    static void known(int[] heights) {
+        require(heights.length <= 100_000, "What if there are 200,000 heights?");
+    }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How many walls are there?
-    answer: There are 2 to 200,000 walls, with heights from 0 to 10,000.
+    answer: There are 2 to 100,000 walls, or up to 200,000 in the follow-up. Their heights range from 0 to 10,000.
     phrasings:
       - Can it be empty?
       - Can a height be zero or negative?

@@ -80,4 +80,8 @@ public final class Tests implements TestSuite {
                 "invoices has 1 to 200,000 numbers, not " + invoices.length);
         requireAll(invoices, 0, NUMBER_MAX, "invoices");
     }
+
+    static void known(int[] invoices) {
+        require(invoices.length <= 100_000, "What if there are 200,000 invoices?");
+    }
 }

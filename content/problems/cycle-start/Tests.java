@@ -37,11 +37,17 @@ public final class Tests implements TestSuite {
         suite.random("short chains", 40, r -> chain(r, r.between(1, 9), 2));
         suite.random("longer chains", 20, r -> chain(r, r.between(10, 60), VALUE_MAX));
         suite.random("longer chains of equal values", 30, r -> chain(r, r.between(10, 70), 0));
-        suite.scale("back to the middle", sizesUpTo(200_000), (r, n) -> cycle(r, n, n / 2));
-        suite.scale("back almost to the end", sizesUpTo(200_000), (r, n) -> cycle(r, n, n - 3));
+        suite.scale(
+                "back to the middle",
+                including(10_000, sizesUpTo(200_000)),
+                (r, n) -> cycle(r, n, n / 2));
+        suite.scale(
+                "back almost to the end",
+                including(10_000, sizesUpTo(200_000)),
+                (r, n) -> cycle(r, n, n - 3));
         suite.scale(
                 "without a cycle",
-                sizesUpTo(200_000),
+                including(10_000, sizesUpTo(200_000)),
                 (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX))));
         suite.extreme(
                 "a cycle of 100,001 equal values after the head", cyclic(1, new int[100_002]));
@@ -77,5 +83,9 @@ public final class Tests implements TestSuite {
     static void valid(ListValue head) {
         require(head.values().length <= NODES_MAX, "the list has 0 to 200,000 nodes");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length <= 10_000, "What if the list has 200,000 nodes?");
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - Are the values unique?
       - Can I identify a node by its value?
   - question: Can the list be empty?
-    answer: There are up to 200,000 nodes. The list may be empty; then it has no cycle, so return -1.
+    answer: There are up to 10,000 nodes, or 200,000 in the follow-up. The list may be empty; then it has no cycle, so return -1.
     phrasings:
       - Can head be null?
       - How long can it be?

@@ -44,7 +44,7 @@ public final class Tests implements TestSuite {
         suite.random("all letters, almost anagrams", 30, Tests::nearMisses);
         suite.scale(
                 "long windows that often match",
-                sizesUpTo(100_000),
+                including(30_000, sizesUpTo(100_000)),
                 (r, n) -> input("abz".repeat(n / 3), "zab".repeat(n / 6)));
         suite.extreme(
                 "counts that differ by 65,536", "b" + "a".repeat(65_536) + "c", "b".repeat(65_537));
@@ -72,5 +72,11 @@ public final class Tests implements TestSuite {
     static void valid(String s, String p) {
         require(s.matches("[a-z]{1,100000}"), "s has 1 to 100,000 lowercase letters");
         require(p.matches("[a-z]{1,100000}"), "p has 1 to 100,000 lowercase letters");
+    }
+
+    static void known(String s, String p) {
+        require(
+                s.length() <= 30_000 && p.length() <= 30_000,
+                "What if a string has 100,000 letters?");
     }
 }

@@ -46,8 +46,14 @@ public final class Tests implements TestSuite {
         suite.random("many equal numbers", 60, r -> index(r, r.between(0, 12), 3));
         suite.random("few equal numbers", 20, r -> index(r, r.between(20, 60), 50));
         suite.random("large numbers", 10, r -> index(r, r.between(1, 40), KNOWN_MAX));
-        suite.scale("random", sizesUpTo(200_000), (r, n) -> large(r, n, n / 8));
-        suite.scale("all numbers are equal", sizesUpTo(200_000), (r, n) -> large(r, n, 0));
+        suite.scale(
+                "random",
+                ints(4_062, 8_124, 16_250, 32_500, 65_000, 130_000),
+                (r, n) -> large(r, n, n / 8));
+        suite.scale(
+                "all numbers are equal",
+                ints(4_062, 8_124, 16_250, 32_500, 65_000, 130_000),
+                (r, n) -> large(r, n, 0));
         suite.extreme("consecutive numbers and one that is far larger", outlier(40_000));
     }
 
@@ -86,6 +92,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] sorted, int[] targets) {
+        require(sorted.length <= 100_000, "What if there are 150,000 numbers?");
         require(
                 isWithinABillion(sorted) && isWithinABillion(targets),
                 "What if the values can be any 32-bit integer?");

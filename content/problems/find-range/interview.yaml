@@ -15,7 +15,7 @@ clarifications:
       - Can the same target appear twice?
       - Do the targets have an order?
   - question: Can the array be empty?
-    answer: It has up to 150,000 elements, and it may be empty. Then every range is `[-1, -1]`.
+    answer: It has up to 100,000 elements, or 150,000 in the follow-up. It may be empty, and then every range is `[-1, -1]`.
     phrasings:
       - How big can it get?
       - What if there are no log lines?

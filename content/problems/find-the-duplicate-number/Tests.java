@@ -30,7 +30,7 @@ public final class Tests implements TestSuite {
         suite.random("exactly twice", 20, r -> numbers(r, r.between(10, 50), 2));
         suite.random("many times", 20, r -> numbers(r, r.between(10, 50), 50));
         suite.random("a few times among many", 30, r -> numbers(r, r.between(65, 300), 4));
-        suite.scale("a long path into a long cycle", sizesUpTo(LENGTH_MAX), Tests::longPath);
+        suite.scale("a long path into a long cycle", doubling(100_000 / 32, 6), Tests::longPath);
         suite.extreme(
                 "the same number 65,536 times",
                 IntStream.range(0, 65_537).map(i -> i == 0 ? 1 : 9).toArray());
@@ -92,5 +92,9 @@ public final class Tests implements TestSuite {
         require(
                 IntStream.of(counts).filter(count -> count > 1).count() == 1,
                 "exactly one number appears more than once");
+    }
+
+    static void known(int[] nums) {
+        require(nums.length <= 100_001, "What if there are 200,000 numbers?");
     }
 }

@@ -48,10 +48,13 @@ public final class Tests implements TestSuite {
                 "more characters",
                 10,
                 r -> input(r.word(r.between(15, 40), "abcdefghijABCDE12345")));
-        suite.scale("none is unique", sizesUpTo(250_000), (r, n) -> input(r.word(n, LOWERCASE)));
+        suite.scale(
+                "none is unique",
+                including(100_000, sizesUpTo(250_000)),
+                (r, n) -> input(r.word(n, LOWERCASE)));
         suite.scale(
                 "the last is unique",
-                sizesUpTo(250_000),
+                including(100_000, sizesUpTo(250_000)),
                 (r, n) -> input(r.word(n - 1, "abcdefgh") + "x"));
         suite.extreme(
                 "the longest text, and only its last letter is unique",
@@ -68,6 +71,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String text) {
+        require(text.length() <= 100_000, "What if the string has 500,000 letters?");
         require(
                 text.chars().allMatch(c -> c >= 'a' && c <= 'z'),
                 "What if there are uppercase letters and digits too?");

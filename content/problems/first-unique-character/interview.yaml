@@ -1,6 +1,6 @@
 clarifications:
   - question: Which characters can the string contain?
-    answer: It has 1 to 500,000 lowercase letters. As a follow-up, it may contain uppercase letters and digits too.
+    answer: It has 1 to 100,000 lowercase letters. As a follow-up, it may have 500,000 characters, including uppercase letters and digits.
     phrasings:
       - Can it be empty?
       - How long can the text be?

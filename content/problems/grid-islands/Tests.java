@@ -47,12 +47,18 @@ public final class Tests implements TestSuite {
                 "thin winding islands",
                 20,
                 r -> input((Object) any(r, r.between(12, 16), r.between(12, 16), 0.62)));
-        suite.scale("a winding corridor", sides(), (r, n) -> input((Object) corridor(n)));
+        suite.scale(
+                "a winding corridor",
+                including(90_000, sides()),
+                (r, n) -> input((Object) corridor(n)));
         suite.scale(
                 "one island fills the grid",
-                sides(),
+                including(90_000, sides()),
                 (r, n) -> input((Object) any(r, side(n), side(n), 1)));
-        suite.scale("half full", sides(), (r, n) -> input((Object) any(r, side(n), side(n), 0.5)));
+        suite.scale(
+                "half full",
+                including(90_000, sides()),
+                (r, n) -> input((Object) any(r, side(n), side(n), 0.5)));
         suite.extreme("rings inside each other", (Object) rings(61));
         suite.extreme("the largest chessboard", (Object) chessboard(SIDE_MAX, 250));
         suite.extreme("long teeth that meet only at the bottom", (Object) comb(60, SIDE_MAX));
@@ -139,5 +145,11 @@ public final class Tests implements TestSuite {
             require(row.length() == columns, "all rows have equal length");
             require(row.chars().allMatch(c -> c == '#' || c == '.'), "every cell is # or .");
         }
+    }
+
+    static void known(String[] grid) {
+        require(
+                grid.length <= 300 && grid[0].length() <= 300,
+                "What if the grid has up to 1,000 rows or columns, and 250,000 cells?");
     }
 }

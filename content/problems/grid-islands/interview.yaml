@@ -10,7 +10,7 @@ clarifications:
       - May I mark visited cells in place?
       - Do I need a copy of the input?
   - question: How large can a single incident be?
-    answer: It can fill the whole grid, or wind through it for more than 100,000 cells.
+    answer: It can fill the whole grid, or wind through it for tens of thousands of cells.
     phrasings:
       - Can one group fill the whole grid?
       - Is recursion safe here?
@@ -20,7 +20,7 @@ clarifications:
       - Should I return the cells of each group?
       - Is the count enough?
   - question: How large is the grid?
-    answer: There are 1 to 250,000 cells, so the grid is never empty.
+    answer: The grid is never empty. It has up to 90,000 cells, or 250,000 in the follow-up.
     phrasings:
       - Can it be empty?
       - How many cells are there?

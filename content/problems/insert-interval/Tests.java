@@ -47,11 +47,17 @@ public final class Tests implements TestSuite {
         suite.random("short lists", 60, r -> list(r, r.between(0, 5), 3, 12));
         suite.random("longer lists", 20, r -> list(r, r.between(10, 40), 5, 60));
         suite.random("many windows without length", 40, Tests::crowded);
-        suite.scale("half of the list is covered", sizesUpTo(25_000), Tests::halfCovered);
-        suite.scale("all of the list is covered", sizesUpTo(25_000), Tests::allCovered);
+        suite.scale(
+                "half of the list is covered",
+                including(10_000, sizesUpTo(25_000)),
+                Tests::halfCovered);
+        suite.scale(
+                "all of the list is covered",
+                including(10_000, sizesUpTo(25_000)),
+                Tests::allCovered);
         suite.scale(
                 "before all others",
-                sizesUpTo(25_000),
+                including(10_000, sizesUpTo(25_000)),
                 (r, n) -> input(everyThreeMinutes(n), ints(0, 1)));
         suite.extreme(
                 "40,000 windows without length, most of them covered",
@@ -137,6 +143,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[][] windows, int[] added) {
+        require(windows.length <= 10_000, "What if there are 100,000 windows?");
         require(
                 added[1] <= 100_000
                         && Arrays.stream(windows).allMatch(window -> window[1] <= 100_000),

@@ -1,6 +1,6 @@
 clarifications:
   - question: How many windows are there?
-    answer: There are up to 100,000. There may be none yet, and then the result contains only the new window.
+    answer: There are up to 10,000, or 100,000 in the follow-up. There may be none yet, and then the result contains only the new window.
     phrasings:
       - Can it be empty?
       - How long can the list get?

@@ -49,8 +49,11 @@ public final class Tests implements TestSuite {
                 "half or all of the points",
                 20,
                 r -> points(r, r.between(20, 80), 9, r.between(1, 2)));
-        suite.scale("many points", sizesUpTo(POINTS_MAX), Tests::twoCircles);
-        suite.scale("the closest points come first", doubling(POINTS_MAX / 8, 4), Tests::sorted);
+        suite.scale("many points", including(10_000, sizesUpTo(POINTS_MAX)), Tests::twoCircles);
+        suite.scale(
+                "the closest points come first",
+                including(10_000, doubling(POINTS_MAX / 8, 4)),
+                Tests::sorted);
         suite.extreme(
                 "the same point 300 times, after a farther one",
                 IntStream.range(0, 301)
@@ -129,5 +132,9 @@ public final class Tests implements TestSuite {
         require(
                 k == points.length || distances[k - 1] < distances[k],
                 "the result is unique, but points " + k + " and " + (k + 1) + " are equally close");
+    }
+
+    static void known(int[][] points, int k) {
+        require(points.length <= 10_000, "What if there are 100,000 points?");
     }
 }

@@ -44,14 +44,20 @@ public final class Tests implements TestSuite {
         suite.random("many equal numbers", 60, r -> measured(r, r.between(1, 12), 3));
         suite.random("few equal numbers", 20, r -> measured(r, r.between(10, 60), 100));
         suite.random("large numbers", 20, r -> measured(r, r.between(2, 30), GREATEST));
-        suite.scale("random", sizesUpTo(200_000), (r, n) -> median(r.ints(n, -10_000, 10_000)));
         suite.scale(
-                "sorted", sizesUpTo(200_000), (r, n) -> median(r.sortedInts(n, -10_000, 10_000)));
-        suite.scale("all equal", sizesUpTo(200_000), (r, n) -> median(new int[n]));
-        suite.scale("up and down", sizesUpTo(200_000), (r, n) -> median(organPipe(n)));
+                "random", doubling(100_000 / 32, 6), (r, n) -> median(r.ints(n, -10_000, 10_000)));
+        suite.scale(
+                "sorted",
+                doubling(100_000 / 32, 6),
+                (r, n) -> median(r.sortedInts(n, -10_000, 10_000)));
+        suite.scale("all equal", doubling(100_000 / 32, 6), (r, n) -> median(new int[n]));
+        suite.scale(
+                "up and down",
+                including(1_000, sizesUpTo(200_000)),
+                (r, n) -> median(organPipe(n)));
         suite.scale(
                 "against the median of three",
-                sizesUpTo(200_000),
+                including(1_000, sizesUpTo(200_000)),
                 (r, n) -> median(medianOfThreeKiller(n)));
         suite.extreme("the last of 70,000 equal numbers", framed(70_002, 3, 2, 1), 70_001);
     }
@@ -95,6 +101,7 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(nums).allMatch(value -> value >= -10_000 && value <= 10_000),
                 "What if the values can be any 32-bit integer?");
+        require(nums.length <= 100_000, "What if there are 200,000 numbers?");
     }
 
     /// Values that rise and then fall, or the reverse, defeat the middle element as the pivot.

@@ -20,7 +20,7 @@ clarifications:
       - Is this a one-off query?
       - Do you need other percentiles too?
   - question: Does all the data fit into memory?
-    answer: You have the whole array in memory, with 1 to 200,000 values. We can talk about a stream afterward.
+    answer: You have the whole array in memory, with 1 to 100,000 values, or up to 200,000 in the follow-up. We can talk about a stream afterward.
     phrasings:
       - How big can it get?
       - Is it a stream?

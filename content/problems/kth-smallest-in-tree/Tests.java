@@ -60,17 +60,20 @@ public final class Tests implements TestSuite {
                 r -> input(zigzag(99, Tests::closingIn), r.between(1, 99)));
         suite.scale(
                 "a chain to the left, its first",
-                sizesUpTo(50_000),
+                including(3_300, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> 3 * (n - depth)), r.between(1, 3)));
         suite.scale(
                 "a chain to the left, its last",
-                sizesUpTo(50_000),
+                including(3_300, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> 3 * (n - depth)), n - r.between(0, 2)));
         suite.scale(
                 "a chain to the right, its last",
-                sizesUpTo(50_000),
+                including(3_300, sizesUpTo(50_000)),
                 (r, n) -> input(rightChain(n, depth -> 3 * depth), n - r.between(0, 2)));
-        suite.scale("a balanced tree", sizesUpTo(50_000), (r, n) -> input(balanced(n), n / 2 + 1));
+        suite.scale(
+                "a balanced tree",
+                including(10_000, sizesUpTo(50_000)),
+                (r, n) -> input(balanced(n), n / 2 + 1));
         suite.extreme("a rank above 65,535", balanced(70_000), 69_999);
     }
 
@@ -110,11 +113,12 @@ public final class Tests implements TestSuite {
     }
 
     static void known(TreeValue root, int k) {
+        require(root.size() <= 10_000, "What if the tree has 100,000 nodes?");
         require(
                 root.levels().stream().allMatch(value -> value == null || value >= 0),
                 "What if values can be negative?");
         require(
-                root.levels().stream().allMatch(value -> value == null || value <= 1_000_000_000),
+                root.levels().stream().allMatch(value -> value == null || value <= 10_000),
                 "What if the values can be any 32-bit integer?");
     }
 

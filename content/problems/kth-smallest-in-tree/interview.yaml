@@ -1,6 +1,6 @@
 clarifications:
   - question: Is the tree balanced?
-    answer: "There are 1 to 100,000 nodes. Don't assume that the tree is balanced: all of them may form a single chain."
+    answer: There are 1 to 10,000 nodes, or up to 100,000 in the follow-up. Don't assume that the tree is balanced. All nodes may form a single chain.
     phrasings:
       - How deep can the tree get?
       - How many nodes are there?

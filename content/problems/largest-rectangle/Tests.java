@@ -115,4 +115,8 @@ public final class Tests implements TestSuite {
                 "free has 1 to 200,000 numbers, not " + free.length);
         requireAll(free, 0, CORES_MAX, "free");
     }
+
+    static void known(int[] free) {
+        require(free.length <= 100_000, "What if there are 200,000 slots?");
+    }
 }

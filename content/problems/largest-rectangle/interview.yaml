@@ -15,7 +15,7 @@ clarifications:
       - Do I need a long?
       - How large can the area get?
   - question: Do I get the whole forecast up front, or does it arrive as a stream?
-    answer: You get the whole array up front. It has 1 to 200,000 slots and fits in memory.
+    answer: You get the whole array up front, and it fits in memory. It has 1 to 100,000 slots, or up to 200,000 in the follow-up.
     phrasings:
       - How many slots are there?
       - Can it be empty?

@@ -36,11 +36,11 @@ public final class Tests implements TestSuite {
         suite.random("longer chains of equal values", 20, r -> chain(r, r.between(10, 70), 0));
         suite.scale(
                 "without a cycle",
-                doubling(NODES_MAX / 16, 5),
+                including(10_000, doubling(NODES_MAX / 16, 5)),
                 (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX))));
         suite.scale(
                 "back to the middle",
-                doubling(NODES_MAX / 16, 5),
+                including(10_000, doubling(NODES_MAX / 16, 5)),
                 (r, n) -> input(cyclic(n / 2, r.ints(n, -VALUE_MAX, VALUE_MAX))));
         suite.extreme("100,002 equal values without a cycle", list(new int[100_002]));
         suite.extreme("values that look like markers, without a cycle", list(markers()));
@@ -71,5 +71,9 @@ public final class Tests implements TestSuite {
     static void valid(ListValue head) {
         require(head.values().length <= NODES_MAX, "the list has 0 to 400,000 nodes");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length <= 10_000, "What if the list has 400,000 nodes?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: Can the list be empty?
-    answer: The list has up to 400,000 nodes, and it may be empty. An empty list has no cycle.
+    answer: The list has up to 10,000 nodes, or 400,000 in the follow-up. It may be empty, and then it has no cycle.
     phrasings:
       - Can head be null?
       - How long can it be?

@@ -86,6 +86,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
+        require(nums.length <= 100_000, "What if there are 200,000 numbers?");
         require(
                 Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= 1_000_000_000),
                 "What if the values can be any 32-bit integer?");

@@ -1,6 +1,6 @@
 clarifications:
   - question: How many numbers are there?
-    answer: There are up to 200,000 numbers. If there are none, return 0.
+    answer: There are up to 100,000 numbers, or 200,000 in the follow-up. If there are none, return 0.
     phrasings:
       - Can it be empty?
       - Are there negative numbers?

@@ -50,9 +50,11 @@ public final class Tests implements TestSuite {
         suite.random("three letters", 40, r -> input(r.word(r.between(5, 30), "abc")));
         suite.random("many letters", 20, r -> input(r.word(r.between(5, 60), "abcdefgXYZ ~")));
         suite.random("repeated words", 30, Tests::repeatedWord);
-        suite.scale("one letter", sizesUpTo(50_000), (r, n) -> input("m".repeat(n)));
-        suite.scale("random letters", sizesUpTo(50_000), Tests::randomLetters);
-        suite.scale("a long stretch twice", sizesUpTo(50_000), Tests::longStretch);
+        suite.scale(
+                "one letter", including(30_000, sizesUpTo(50_000)), (r, n) -> input("m".repeat(n)));
+        suite.scale("random letters", including(30_000, sizesUpTo(50_000)), Tests::randomLetters);
+        suite.scale(
+                "a long stretch twice", including(30_000, sizesUpTo(50_000)), Tests::longStretch);
         suite.extreme(
                 "one stretch, followed by two with equal checksums modulo 2^64", sameChecksums());
         suite.extreme("a repeat of almost 70,000 letters", "z".repeat(69_999) + "y");
@@ -122,6 +124,8 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String text) {
+        require(text.length() <= 30_000, "What if the string has 100,000 letters?");
+        require(text.length() >= 2, "What if the text has only one letter?");
         require(
                 text.chars().allMatch(c -> c >= 'a' && c <= 'z'),
                 "What if the text can contain any printable ASCII character?");

@@ -1,6 +1,6 @@
 clarifications:
   - question: How long can the text be?
-    answer: It has 1 to 100,000 lowercase letters. As a follow-up, it can contain any printable ASCII character.
+    answer: It has 2 to 30,000 lowercase letters. As a follow-up, it can have 1 to 100,000 printable ASCII characters.
     phrasings:
       - Can it be empty?
       - Which characters can it contain?

@@ -36,9 +36,16 @@ public final class Tests implements TestSuite {
         suite.random("six characters", 30, r -> text(r, r.between(5, 25), 6));
         suite.random("any character", 20, r -> text(r, r.between(20, 200), 95));
         suite.random("long runs with a few repeats", 30, Tests::longRuns);
-        suite.scale("the alphabet over and over", sizesUpTo(250_000), (r, n) -> cycles(n));
-        suite.scale("any characters", sizesUpTo(250_000), (r, n) -> text(r, n, 95));
-        suite.scale("equal characters", sizesUpTo(250_000), (r, n) -> input("a".repeat(n)));
+        suite.scale(
+                "the alphabet over and over",
+                including(50_000, sizesUpTo(250_000)),
+                (r, n) -> cycles(n));
+        suite.scale(
+                "any characters", including(50_000, sizesUpTo(250_000)), (r, n) -> text(r, n, 95));
+        suite.scale(
+                "equal characters",
+                including(50_000, sizesUpTo(250_000)),
+                (r, n) -> input("a".repeat(n)));
     }
 
     private static String allCharacters() {
@@ -75,5 +82,9 @@ public final class Tests implements TestSuite {
         require(
                 text.chars().allMatch(c -> c >= ' ' && c <= '~'),
                 "text has only printable ASCII characters, from blank to tilde");
+    }
+
+    static void known(String text) {
+        require(text.length() <= 50_000, "What if the string has 500,000 characters?");
     }
 }

@@ -6,7 +6,7 @@ clarifications:
       - Which characters can it contain?
       - Are there spaces?
   - question: What should I return for an empty string?
-    answer: The text has 0 to 500,000 characters. For an empty one, return 0.
+    answer: The text has 0 to 50,000 characters, or up to 500,000 in the follow-up. For an empty one, return 0.
     phrasings:
       - Can it be empty?
       - How long can the text be?

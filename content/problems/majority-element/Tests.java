@@ -36,8 +36,14 @@ public final class Tests implements TestSuite {
                     r.shuffle(checksums);
                     return checksums(checksums);
                 });
-        suite.scale("the minority comes first", sizesUpTo(200_000), Tests::minorityFirst);
-        suite.scale("in random order", sizesUpTo(200_000), (r, n) -> votes(r, n, VALUE_MAX));
+        suite.scale(
+                "the minority comes first",
+                including(50_000, sizesUpTo(200_000)),
+                Tests::minorityFirst);
+        suite.scale(
+                "in random order",
+                including(50_000, sizesUpTo(200_000)),
+                (r, n) -> votes(r, n, VALUE_MAX));
         suite.extreme("65,537 votes, then 65,536 for another value", blocks(1, 65_537, 2, 65_536));
         suite.extreme("65,535 votes, then 65,536 for another value", blocks(1, 65_535, 2, 65_536));
     }
@@ -76,5 +82,9 @@ public final class Tests implements TestSuite {
         int middle = sorted[n / 2]; // the only value that can make up more than half
         long votes = Arrays.stream(sorted).filter(checksum -> checksum == middle).count();
         require(votes > n / 2, "one value makes up more than half of checksums");
+    }
+
+    static void known(int[] checksums) {
+        require(checksums.length <= 50_000, "What if there are 200,000 values?");
     }
 }

@@ -75,4 +75,8 @@ public final class Tests implements TestSuite {
                 "nums has 1 to 200,000 numbers, not " + nums.length);
         requireAll(nums, -CHANGE_MAX, CHANGE_MAX, "nums");
     }
+
+    static void known(int[] nums) {
+        require(nums.length <= 100_000, "What if there are 200,000 numbers?");
+    }
 }

@@ -15,7 +15,7 @@ clarifications:
       - How should I break ties?
       - Is the best subarray unique?
   - question: Does all the data fit into memory?
-    answer: You have the whole array, with 1 to 200,000 values. A solution that reads it only once would work for a stream too.
+    answer: You have the whole array, with 1 to 100,000 values, or up to 200,000 in the follow-up. A solution that reads it only once would work for a stream too.
     phrasings:
       - How big can it get?
       - Can it be empty?

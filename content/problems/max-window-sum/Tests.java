@@ -35,7 +35,7 @@ public final class Tests implements TestSuite {
                 r -> input(r.ints(r.between(20, 60), 7, 9), r.between(2, 19)));
         suite.scale(
                 "half of a series of small values",
-                sizesUpTo(200_000),
+                doubling(100_000 / 32, 6),
                 (r, n) -> input(r.ints(n, -10_000, 10_000), n / 2));
         suite.extreme(
                 "a long window of the lowest small values",
@@ -77,8 +77,8 @@ public final class Tests implements TestSuite {
 
     static void known(int[] values, int k) {
         require(
-                values.length <= 200_000
-                        && Arrays.stream(values).allMatch(value -> Math.abs(value) <= 10_000),
+                Arrays.stream(values).allMatch(value -> Math.abs(value) <= 10_000),
                 "What if the sums don't fit in 32 bits?");
+        require(values.length <= 100_000, "What if there are 400,000 values?");
     }
 }

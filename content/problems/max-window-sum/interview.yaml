@@ -15,7 +15,7 @@ clarifications:
       - Is the result always positive?
       - Can the result be below zero?
   - question: Do I get all values up front, or do they arrive as a stream?
-    answer: You get the whole array up front. It has 1 to 200,000 values and fits in memory.
+    answer: You get the whole array up front, and it fits in memory. It has 1 to 100,000 values, or up to 400,000 in the follow-up.
     phrasings:
       - How big can it get?
       - Can it be empty?

@@ -36,7 +36,7 @@ public final class Tests implements TestSuite {
         suite.random("no zeros", 30, Tests::withoutZeros);
         suite.random("all numbers", 30, r -> input(r.ints(r.between(2, 9), -10, 10)));
         suite.random("long runs of ones between other numbers", 40, Tests::sparse);
-        suite.scale("mostly ones", sizesUpTo(LENGTH_MAX), Tests::mostlyOnes);
+        suite.scale("mostly ones", including(20_000, sizesUpTo(LENGTH_MAX)), Tests::mostlyOnes);
         suite.extreme("two negative numbers at the ends of 100,000", farApart(1));
         suite.extreme("only zeros between two negative numbers", farApart(0));
     }
@@ -88,5 +88,9 @@ public final class Tests implements TestSuite {
                     product <= Integer.MAX_VALUE,
                     "every product is between -2,147,483,647 and 2,147,483,647");
         }
+    }
+
+    static void known(int[] nums) {
+        require(nums.length <= 20_000, "What if there are 100,000 numbers?");
     }
 }

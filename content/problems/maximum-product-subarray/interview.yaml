@@ -10,7 +10,7 @@ clarifications:
       - Do I need a long?
       - How large can the product get?
   - question: Is O(n²) time fast enough?
-    answer: There can be 100,000 numbers, so O(n²) is too slow.
+    answer: There can be 20,000 numbers, or 100,000 in the follow-up, so O(n²) is too slow.
     phrasings:
       - Can I try every subarray?
       - How fast does it have to be?

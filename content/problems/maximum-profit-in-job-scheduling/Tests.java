@@ -28,9 +28,12 @@ public final class Tests implements TestSuite {
         suite.random("many overlapping jobs", 30, r -> jobs(r, r.between(20, 40), 12, 30, 10_000));
         suite.scale(
                 "long jobs",
-                sizesUpTo(100_000),
+                ints(1_562, 3_124, 6_250, 12_500, 25_000, 50_000),
                 (r, n) -> jobs(r, n, 400_000_000, 500_000_000, 10_000));
-        suite.scale("long jobs over many short ones", sizesUpTo(100_000), Tests::overChain);
+        suite.scale(
+                "long jobs over many short ones",
+                ints(1_562, 3_124, 6_250, 12_500, 25_000, 50_000),
+                Tests::overChain);
         suite.extreme("many jobs fit", jobs(Rand.seeded(1), 20_000, 1_000_000, 60, 10_000));
         suite.extreme("one long job just loses to 100 short ones", underOne(9_999, 100));
         suite.extreme("one long job just beats 100 short ones", underOne(10_000, 99));
@@ -86,5 +89,9 @@ public final class Tests implements TestSuite {
         require(
                 IntStream.range(0, n).allMatch(i -> startTime[i] < endTime[i]),
                 "a job ends after it starts");
+    }
+
+    static void known(int[] startTime, int[] endTime, int[] profit) {
+        require(profit.length <= 50_000, "What if there are 100,000 jobs?");
     }
 }

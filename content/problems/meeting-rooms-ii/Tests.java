@@ -65,9 +65,12 @@ public final class Tests implements TestSuite {
         suite.random("crowded hours", 30, r -> meetings(r, r.between(30, 60), 12, 4));
         suite.scale(
                 "meetings at any time",
-                sizesUpTo(MEETINGS_MAX),
+                including(10_000, sizesUpTo(MEETINGS_MAX)),
                 (r, n) -> meetings(r, n, 1_000_000, 1_000_000));
-        suite.scale("all meetings overlap", sizesUpTo(MEETINGS_MAX), Tests::overlapping);
+        suite.scale(
+                "all meetings overlap",
+                including(10_000, sizesUpTo(MEETINGS_MAX)),
+                Tests::overlapping);
     }
 
     /// The whole input is one argument.
@@ -107,6 +110,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[][] intervals) {
+        require(intervals.length <= 10_000, "What if there are 100,000 meetings?");
         require(intervals.length > 0, "What if there are no meetings?");
         require(
                 Arrays.stream(intervals).allMatch(meeting -> meeting[1] <= 1_000_000),

@@ -54,7 +54,8 @@ public final class Tests implements TestSuite {
         suite.random("meetings without conflict", 30, r -> apart(r, r.between(2, 12)));
         suite.random("meetings with one conflict", 30, r -> oneConflict(r, r.between(2, 12)));
         suite.random("many meetings with one conflict", 30, r -> oneConflict(r, r.between(30, 60)));
-        suite.scale("a full calendar", sizesUpTo(MEETINGS_MAX), Tests::partlySorted);
+        suite.scale(
+                "a full calendar", including(10_000, sizesUpTo(MEETINGS_MAX)), Tests::partlySorted);
         suite.extreme("a full calendar in which only the latest two overlap", lateConflict(34_000));
         suite.extreme(
                 "the same meeting 65,536 times",
@@ -117,6 +118,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[][] intervals) {
+        require(intervals.length <= 10_000, "What if there are 100,000 meetings?");
         require(
                 Arrays.stream(intervals).allMatch(meeting -> meeting[1] <= 1_000_000),
                 "What if the times go up to a billion?");

@@ -53,8 +53,8 @@ public final class Tests implements TestSuite {
         suite.random("many letters", 20, r -> search(r, r.between(10, 60), 8, "abcdeXYZ"));
         suite.random("letters of both alphabets", 30, r -> search(r, 120, 5, LETTERS));
         suite.random("many letters are required", 30, r -> search(r, 70, 30, "abAB"));
-        suite.scale("half of the trace is needed", sizesUpTo(200_000), Tests::half);
-        suite.scale("a letter only at the end", sizesUpTo(200_000), Tests::lateLetter);
+        suite.scale("half of the trace is needed", doubling(100_000 / 32, 6), Tests::half);
+        suite.scale("a letter only at the end", doubling(100_000 / 32, 6), Tests::lateLetter);
     }
 
     private static Input search(Rand r, int n, int requiredMax, String alphabet) {
@@ -73,6 +73,12 @@ public final class Tests implements TestSuite {
     static void valid(String trace, String required) {
         requireLetters(trace, "trace");
         requireLetters(required, "required");
+    }
+
+    static void known(String trace, String required) {
+        require(
+                trace.length() <= 100_000 && required.length() <= 100_000,
+                "What if a string has 200,000 letters?");
     }
 
     private static void requireLetters(String value, String name) {

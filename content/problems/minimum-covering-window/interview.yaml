@@ -15,7 +15,7 @@ clarifications:
       - Does the order matter?
       - Is this about subsequences?
   - question: Can required be longer than trace?
-    answer: Each string has 1 to 200,000 letters, and `required` can be the longer one. Then there's no such substring, so return an empty string.
+    answer: Each string has 1 to 100,000 letters, or up to 200,000 in the follow-up. If `required` is the longer one, there's no such substring, so return an empty string.
     phrasings:
       - How long are the strings?
       - Can it be empty?

@@ -27,8 +27,8 @@ public final class Tests implements TestSuite {
         suite.random("bushy trees", 40, r -> tree(r, r.between(2, 14), 14));
         suite.random("thin trees", 30, r -> tree(r, r.between(5, 25), 3));
         suite.random("long legs and a tuft of leaves", 40, Tests::legs);
-        suite.scale("a path", sizesUpTo(100_000), (r, n) -> tree(r, n, 1));
-        suite.scale("a bushy tree", sizesUpTo(50_000), (r, n) -> tree(r, n, n));
+        suite.scale("a path", including(20_000, sizesUpTo(100_000)), (r, n) -> tree(r, n, 1));
+        suite.scale("a bushy tree", including(20_000, sizesUpTo(50_000)), (r, n) -> tree(r, n, n));
         suite.extreme("257 leaves at one end of a path", broom(257, 6));
         suite.extreme("34,000 leaves at one end of a path", broom(34_000, 5));
     }
@@ -80,6 +80,10 @@ public final class Tests implements TestSuite {
             require(a != b, "the edges form no cycle");
             parent[a] = b;
         }
+    }
+
+    static void known(int n, int[][] edges) {
+        require(n <= 20_000, "What if the tree has 100,000 nodes?");
     }
 
     private static int root(int[] parent, int node) {

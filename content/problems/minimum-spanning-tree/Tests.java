@@ -104,10 +104,16 @@ public final class Tests implements TestSuite {
         suite.random("negative prices", 15, r -> network(r, r.between(1, 6), 5));
         suite.scale(
                 "random networks",
-                sizesUpTo(150_000),
+                including(15_000, sizesUpTo(150_000)),
                 (r, n) -> plain(connected(r, n / 3, n / 3, 20_000)));
-        suite.scale("a star whose lines come in order of price", sizesUpTo(150_000), Tests::star);
-        suite.scale("a line of nodes, each joined twice", sizesUpTo(150_000), Tests::line);
+        suite.scale(
+                "a star whose lines come in order of price",
+                including(20_000, sizesUpTo(150_000)),
+                Tests::star);
+        suite.scale(
+                "a line of nodes, each joined twice",
+                including(15_000, sizesUpTo(150_000)),
+                Tests::line);
         suite.extreme("100,000 nodes and one line", NODES_MAX, rows(ints(0, NODES_MAX - 1, 1)));
         suite.extreme("two dense clusters joined by a dear line", clusters(Rand.seeded(1), true));
         suite.extreme("two dense clusters that aren't joined", clusters(Rand.seeded(2), false));
@@ -238,6 +244,8 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int nodes, int[][] edges) {
+        require(nodes <= 10_000, "What if there are 100,000 nodes?");
+        require(edges.length <= 10_000, "What if there are 200,000 edges?");
         require(
                 edges.length > 0 && Arrays.stream(edges).allMatch(edge -> edge[0] != edge[1]),
                 "What if there are no edges, or an edge leads from a node to itself?");

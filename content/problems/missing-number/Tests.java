@@ -31,8 +31,11 @@ public final class Tests implements TestSuite {
         }
         suite.random("few messages", 60, r -> log(r, r.between(1, 8)));
         suite.random("more messages", 20, r -> log(r, r.between(20, 60)));
-        suite.scale("any order", sizesUpTo(190_000), Tests::log);
-        suite.scale("all but the last, in order", sizesUpTo(190_000), (r, n) -> inOrder(n));
+        suite.scale("any order", including(10_000, sizesUpTo(190_000)), Tests::log);
+        suite.scale(
+                "all but the last, in order",
+                including(10_000, sizesUpTo(190_000)),
+                (r, n) -> inOrder(n));
         suite.extreme("46,340 numbers in order, and 0 is missing", without(46_340, 0));
     }
 
@@ -65,11 +68,6 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
-        // At some large sizes, such as 190,000, the overflow cancels out. Those reject slow code
-        // without rejecting the sum formula in 32 bits.
-        int n = nums.length;
-        require(
-                n * (n + 1) / 2 == (int) (n * (n + 1L) / 2),
-                "What if n * (n + 1) doesn't fit into 32 bits?");
+        require(nums.length <= 10_000, "What if there are 200,000 numbers?");
     }
 }

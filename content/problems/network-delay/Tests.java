@@ -218,6 +218,7 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(links).allMatch(link -> link[2] <= 100),
                 "What if a delay can be as long as a billion microseconds?");
+        require(links.length <= 6_000, "What if nearly every node has a link to every other one?");
     }
 
     private static void requireNode(int node, int nodes, String what) {

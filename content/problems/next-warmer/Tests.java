@@ -105,6 +105,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] readings) {
+        require(readings.length <= 100_000, "What if there are 200,000 readings?");
         require(
                 Arrays.stream(readings).allMatch(value -> value >= 30 && value <= 100),
                 "What if a reading can be any number up to a billion?");

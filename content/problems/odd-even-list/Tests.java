@@ -29,10 +29,13 @@ public final class Tests implements TestSuite {
         suite.edge("1,001 nodes", list(IntStream.range(0, 1_001).map(i -> i % 101).toArray()));
         suite.random("short lists", 40, r -> blocks(r, r.between(0, 9), 5));
         suite.random("longer lists", 20, r -> blocks(r, r.between(10, 60), VALUE_MAX));
-        suite.scale("long lists", sizesUpTo(100_000), (r, n) -> blocks(r, n, VALUE_MAX));
+        suite.scale(
+                "long lists",
+                including(10_000, sizesUpTo(100_000)),
+                (r, n) -> blocks(r, n, VALUE_MAX));
         suite.scale(
                 "long lists, odd lengths",
-                sizesUpTo(100_000),
+                including(10_000, sizesUpTo(100_000)),
                 (r, n) -> blocks(r, n - 1, VALUE_MAX));
         suite.extreme("100,003 nodes", input(list(Rand.seeded(1).ints(100_003, 0, 9))));
     }
@@ -45,5 +48,9 @@ public final class Tests implements TestSuite {
         require(head.values().length <= NODES_MAX, "the list has 0 to 200,000 nodes");
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length <= 10_000, "What if the list has 200,000 nodes?");
     }
 }

@@ -121,6 +121,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue head) {
+        require(head.values().length <= 100_000, "What if the list has 200,000 nodes?");
         require(head.values().length > 0, "What if the list is empty?");
         require(
                 Arrays.stream(head.values()).allMatch(value -> value >= 0 && value <= 9),

@@ -97,6 +97,8 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(nums).filter(value -> Math.abs(value) > 1).count() <= 32,
                 "What if an intermediate product exceeds the range of a double?");
+        require(nums.length <= 100_000, "What if there are 200,000 numbers?");
+        require(allBetween(nums, -30, 30), "What if the values go up to two billion?");
     }
 
     /// The absolute value of the largest one: without the number closest to 0. Stops early when it

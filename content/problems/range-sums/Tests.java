@@ -34,7 +34,7 @@ public final class Tests implements TestSuite {
         suite.edge("every range of 40 days", everyRange(Rand.seeded(1), 40));
         suite.random("few days", 60, r -> questions(r, r.between(1, 6), r.between(1, 10), 9));
         suite.random("more days", 20, r -> questions(r, r.between(20, 60), 30, VALUE_MAX));
-        suite.scale("long ranges", sizesUpTo(100_000), Tests::longRanges);
+        suite.scale("long ranges", including(10_000, sizesUpTo(100_000)), Tests::longRanges);
         suite.extreme(
                 "ranges whose ends differ by powers of two",
                 sums(
@@ -110,5 +110,12 @@ public final class Tests implements TestSuite {
                     0 <= from && from <= to && to < n,
                     "with " + n + " values no range goes from " + from + " to " + to);
         }
+    }
+
+    static void known(Calls sums) {
+        require(
+                ((int[]) sums.constructor().getFirst()).length <= 10_000
+                        && sums.calls().size() <= 10_000,
+                "What if there are 200,000 values, and just as many calls?");
     }
 }

@@ -34,8 +34,11 @@ public final class Tests implements TestSuite {
         suite.random("few copies", 15, r -> batch(r, r.between(10, 60), 100));
         suite.random("large ids", 10, r -> largeIds(r, r.between(1, 15)));
         suite.random("single values between long runs", 30, Tests::unevenRuns);
-        suite.scale("small ids", sizesUpTo(500_000), (r, n) -> batch(r, n, 100));
-        suite.scale("eight copies on average", sizesUpTo(250_000), (r, n) -> batch(r, n, n / 16));
+        suite.scale("small ids", including(30_000, sizesUpTo(500_000)), (r, n) -> batch(r, n, 100));
+        suite.scale(
+                "eight copies on average",
+                including(1_600, sizesUpTo(250_000)),
+                (r, n) -> batch(r, n, n / 16));
         suite.extreme(
                 "262,144 copies between two single values",
                 IntStream.range(-1, 262_145).map(i -> Math.floorDiv(i, 262_144)).toArray());
@@ -71,6 +74,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
+        require(nums.length <= 30_000, "What if there are 500,000 numbers?");
         require(nums.length > 0, "What if the array is empty?");
         require(
                 Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= 100),

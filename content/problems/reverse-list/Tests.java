@@ -31,7 +31,8 @@ public final class Tests implements TestSuite {
                 list(IntStream.range(0, 100_010).map(i -> i == 100_008 ? 1 : 0).toArray()));
         suite.random("short lists", 30, r -> log(r, r.between(0, 8), 5));
         suite.random("longer lists", 20, r -> log(r, r.between(15, 60), VALUE_MAX));
-        suite.scale("long logs", sizesUpTo(100_000), (r, n) -> log(r, n, VALUE_MAX));
+        suite.scale(
+                "long logs", including(5_000, sizesUpTo(100_000)), (r, n) -> log(r, n, VALUE_MAX));
     }
 
     private static Input log(Rand r, int n, int bound) {
@@ -42,5 +43,9 @@ public final class Tests implements TestSuite {
         require(head.values().length <= NODES_MAX, "the list has 0 to 200,000 nodes");
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length <= 5_000, "What if the list has 200,000 nodes?");
     }
 }

@@ -83,6 +83,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] sizes, int nights) {
+        require(sizes.length <= 50_000, "What if there are 100,000 archives?");
         require(nights <= sizes.length, "What if there are more nights than archives?");
         require(
                 Arrays.stream(sizes).allMatch(size -> size <= 500),

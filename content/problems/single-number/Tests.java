@@ -39,7 +39,7 @@ public final class Tests implements TestSuite {
         suite.random("more ids", 15, r -> log(r, r.between(10, 30), 1_000));
         suite.random("large ids", 10, r -> log(r, r.between(1, 20), GREATEST));
         suite.random("consecutive ids", 30, Tests::consecutive);
-        suite.scale("log", sizesUpTo(120_000), (r, n) -> longLog(r, n));
+        suite.scale("log", including(30_000, sizesUpTo(120_000)), (r, n) -> longLog(r, n));
     }
 
     private static Input log(Rand r, int pairs, int bound) {
@@ -93,6 +93,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
+        require(nums.length <= 30_000, "What if there are more than 100,000 numbers?");
         require(
                 Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
                 "What if the values can be any 32-bit integer?");

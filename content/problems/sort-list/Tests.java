@@ -37,8 +37,13 @@ public final class Tests implements TestSuite {
         suite.random("any values", 15, r -> nodes(r, r.between(5, 40), LEAST, GREATEST));
         suite.random("sorted but for one node", 30, Tests::nearlySorted);
         suite.scale(
-                "random order", sizesUpTo(NODES_MAX), (r, n) -> nodes(r, n, -KNOWN_MAX, KNOWN_MAX));
-        suite.scale("descending order", sizesUpTo(NODES_MAX), (r, n) -> input(list(falling(n))));
+                "random order",
+                including(50_000, sizesUpTo(NODES_MAX)),
+                (r, n) -> nodes(r, n, -KNOWN_MAX, KNOWN_MAX));
+        suite.scale(
+                "descending order",
+                including(50_000, sizesUpTo(NODES_MAX)),
+                (r, n) -> input(list(falling(n))));
         suite.extreme(
                 "70,000 equal values, then a smaller one",
                 list(IntStream.rangeClosed(0, 70_000).map(i -> i < 70_000 ? 1 : 0).toArray()));
@@ -64,6 +69,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(ListValue head) {
+        require(head.values().length <= 50_000, "What if the list has 200,000 nodes?");
         require(
                 Arrays.stream(head.values()).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
                 "What if the values can be any 32-bit integer?");

@@ -38,8 +38,14 @@ public final class Tests implements TestSuite {
         suite.random("larger", 20, r -> input(r.sortedInts(r.between(10, 50), -200, 200)));
         suite.random("mostly negative", 10, r -> input(r.sortedInts(r.between(3, 20), -50, 5)));
         suite.random("very large", 10, r -> input(r.sortedInts(r.between(2, 20), -BOUND, BOUND)));
-        suite.scale("both signs", sizesUpTo(128_000), (r, n) -> input(r.sortedInts(n, -999, 999)));
-        suite.scale("all negative", sizesUpTo(128_000), (r, n) -> input(r.sortedInts(n, -999, -1)));
+        suite.scale(
+                "both signs",
+                including(10_000, sizesUpTo(128_000)),
+                (r, n) -> input(r.sortedInts(n, -999, 999)));
+        suite.scale(
+                "all negative",
+                including(10_000, sizesUpTo(128_000)),
+                (r, n) -> input(r.sortedInts(n, -999, -1)));
     }
 
     static void valid(int[] nums) {
@@ -53,6 +59,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] nums) {
+        require(nums.length <= 10_000, "What if there are 150,000 numbers?");
         require(nums.length > 0, "What if the array is empty?");
     }
 }

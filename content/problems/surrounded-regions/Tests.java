@@ -17,9 +17,14 @@ public final class Tests implements TestSuite {
         suite.edge("a winding way out", strings("XXXXX", "XOOOX", "XOXOX", "XXXOX"));
         suite.random("small boards", 70, r -> board(r, r.between(3, 8), r.between(3, 8), "XO"));
         suite.random("larger boards with a single way out", 40, Tests::oneDoor);
-        suite.scale("one huge surrounded region", sizesUpTo(90_000), (r, n) -> walled(side(n)));
         suite.scale(
-                "many regions", sizesUpTo(90_000), (r, n) -> board(r, side(n), side(n), "XXOOO"));
+                "one huge surrounded region",
+                including(40_000, sizesUpTo(90_000)),
+                (r, n) -> walled(side(n)));
+        suite.scale(
+                "many regions",
+                including(40_000, sizesUpTo(90_000)),
+                (r, n) -> board(r, side(n), side(n), "XXOOO"));
         suite.extreme("a long winding corridor, open at the top", corridor(61, 0));
         suite.extreme("a long winding corridor, open at the bottom", corridor(61, 60));
         suite.extreme("a very wide board", board(Rand.seeded(1), 5, 300, "XO"));
@@ -83,5 +88,11 @@ public final class Tests implements TestSuite {
             require(row.matches("[XO]{1,300}"), "a row has 1 to 300 letters, each X or O");
             require(row.length() == board[0].length(), "all rows have the same length");
         }
+    }
+
+    static void known(String[] board) {
+        require(
+                board.length <= 200 && board[0].length() <= 200,
+                "What if the board has 300 rows and 300 columns?");
     }
 }

@@ -235,6 +235,10 @@ public final class Tests implements TestSuite {
     }
 
     static void known(Calls map) {
+        require(
+                map.calls().stream()
+                        .allMatch(call -> call.intAt(call.arguments().size() - 1) <= 10_000_000),
+                "What if the timestamps go up to a billion?");
         Map<String, Integer> last = new HashMap<>();
         for (Calls.Call call : map.calls()) {
             if (call.method().equals("set")) {

@@ -44,9 +44,12 @@ public final class Tests implements TestSuite {
         suite.random("higher", 30, r -> input(r.ints(r.between(5, 40), 0, 30)));
         suite.random("very high", 10, r -> input(r.ints(r.between(3, 30), 0, HEIGHT_MAX)));
         suite.random("a few peaks above low ground", 30, Tests::peaks);
-        suite.scale("random", sizesUpTo(100_000), (r, n) -> input(r.ints(n, 0, HEIGHT_MAX)));
-        suite.scale("a slope", sizesUpTo(100_000), (r, n) -> input(slope(n)));
-        suite.scale("one valley", sizesUpTo(100_000), Tests::valley);
+        suite.scale(
+                "random",
+                including(20_000, sizesUpTo(100_000)),
+                (r, n) -> input(r.ints(n, 0, HEIGHT_MAX)));
+        suite.scale("a slope", including(20_000, sizesUpTo(100_000)), (r, n) -> input(slope(n)));
+        suite.scale("one valley", including(20_000, sizesUpTo(100_000)), Tests::valley);
         suite.extreme("almost two billion units of water", basin());
         suite.extreme(
                 "three heights repeat", IntStream.range(0, 150_000).map(i -> i % 3).toArray());
@@ -87,5 +90,9 @@ public final class Tests implements TestSuite {
                 heights.length >= 1 && heights.length <= COLUMNS_MAX,
                 "heights has 1 to 200,000 numbers, not " + heights.length);
         requireAll(heights, 0, HEIGHT_MAX, "heights");
+    }
+
+    static void known(int[] heights) {
+        require(heights.length <= 20_000, "What if there are 200,000 columns?");
     }
 }

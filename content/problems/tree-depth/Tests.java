@@ -44,15 +44,15 @@ public final class Tests implements TestSuite {
         suite.random("one leaf of a full tree goes on", 20, Tests::withTail);
         suite.scale(
                 "a chain to the left",
-                sizesUpTo(50_000),
+                including(10_000, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> r.between(0, 99))));
         suite.scale(
                 "a chain to the right",
-                sizesUpTo(50_000),
+                including(10_000, sizesUpTo(50_000)),
                 (r, n) -> input(rightChain(n, depth -> r.between(0, 99))));
         suite.scale(
                 "full levels",
-                sizesUpTo(50_000),
+                including(10_000, sizesUpTo(50_000)),
                 (r, n) -> input(filledTree(n, i -> r.between(0, 99))));
         suite.extreme("the most nodes, all equal", filledTree(NODES_MAX, i -> 0));
     }
@@ -88,5 +88,10 @@ public final class Tests implements TestSuite {
                     value == null || (value >= 0 && value <= VALUE_MAX),
                     "each val lies between 0 and 1,000, not " + value);
         }
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() <= 10_000, "What if the tree has 100,000 nodes?");
+        require(allBetween(root, 0, 100), "What if the values go up to 1,000?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How unbalanced can the tree be?
-    answer: There are up to 100,000 nodes. In the worst case, they form a single chain.
+    answer: There are up to 10,000 nodes, or 100,000 in the follow-up. In the worst case, they form a single chain.
     phrasings:
       - Is the tree balanced?
       - Can I use recursion?

@@ -44,8 +44,14 @@ public final class Tests implements TestSuite {
         suite.random(
                 "chains with leaves", 15, r -> renamed(r, Shapes.caterpillar(r.between(3, 20))));
         suite.random("long arms and bushy parts", 50, r -> renamed(r, arms(r, r.between(12, 60))));
-        suite.scale("chain", doubling(BROKERS_MAX / 16, 5), (r, n) -> renamed(r, Shapes.chain(n)));
-        suite.scale("random tree", doubling(BROKERS_MAX / 16, 5), (r, n) -> tree(r.treeEdges(n)));
+        suite.scale(
+                "chain",
+                including(10_000, doubling(BROKERS_MAX / 16, 5)),
+                (r, n) -> renamed(r, Shapes.chain(n)));
+        suite.scale(
+                "random tree",
+                including(10_000, doubling(BROKERS_MAX / 16, 5)),
+                (r, n) -> tree(r.treeEdges(n)));
         int[][] broom = Shapes.star(50_000);
         for (int i = broom.length - 5; i < broom.length; i++) {
             broom[i][0] = i;
@@ -99,6 +105,10 @@ public final class Tests implements TestSuite {
                     "the links form a tree, but " + Arrays.toString(edge) + " closes a loop");
             parent[a] = b;
         }
+    }
+
+    static void known(int[][] edges) {
+        require(edges.length < 10_000, "What if there are 100,000 brokers?");
     }
 
     private static int root(int[] parent, int node) {

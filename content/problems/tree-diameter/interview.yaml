@@ -10,7 +10,7 @@ clarifications:
       - Is broker 0 the root?
       - Is the tree rooted?
   - question: Can the tree be very deep?
-    answer: It can be a single chain of 100,000 brokers, so be careful with recursion.
+    answer: It can be a single chain of 10,000 brokers, or 100,000 in the follow-up, so be careful with recursion.
     phrasings:
       - Is the tree balanced?
       - Could recursion overflow the stack?

@@ -39,7 +39,10 @@ public final class Tests implements TestSuite {
         suite.edge("the smallest and the largest number", ints(-KNOWN_MAX, 3, 998, KNOWN_MAX), 0);
         suite.random("short arrays", 50, r -> numbers(r, r.between(2, 8), 20));
         suite.random("longer arrays", 20, r -> numbers(r, r.between(20, 60), 500));
-        suite.scale("the pair is in the middle", sizesUpTo(LENGTH_MAX), Tests::middlePair);
+        suite.scale(
+                "the pair is in the middle",
+                including(30_000, sizesUpTo(LENGTH_MAX)),
+                Tests::middlePair);
         suite.extreme("the pair follows 140,000 zeros", pairAfterZeros(140_000), 2);
         suite.extreme("70,000 equal numbers lie between the pair", framed(70_002, 1, 2, 4), 5);
     }
@@ -111,6 +114,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] numbers, int target) {
+        require(numbers.length <= 30_000, "What if there are 200,000 numbers?");
         require(
                 Math.abs(target) <= KNOWN_MAX
                         && Arrays.stream(numbers).allMatch(value -> Math.abs(value) <= KNOWN_MAX),

@@ -69,9 +69,9 @@ public final class Tests implements TestSuite {
         suite.random("more characters", 10, r -> pair(r, r.between(20, 60), "abcdeABC12"));
         suite.scale(
                 "one character",
-                sizesUpTo(250_000),
+                including(50_000, sizesUpTo(250_000)),
                 (r, n) -> input("a".repeat(n), "a".repeat(n - 1) + r.pick("a", "b")));
-        suite.scale("all letters", sizesUpTo(250_000), Tests::large);
+        suite.scale("all letters", including(50_000, sizesUpTo(250_000)), Tests::large);
         suite.extreme(
                 "two long runs in opposite orders",
                 "a".repeat(90_000) + "b".repeat(90_000),
@@ -133,6 +133,9 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String first, String second) {
+        require(
+                first.length() <= 50_000 && second.length() <= 50_000,
+                "What if a string has 500,000 letters?");
         require(!first.isEmpty() && !second.isEmpty(), "What if a string is empty?");
         require(
                 (first + second).chars().allMatch(c -> c >= 'a' && c <= 'z'),

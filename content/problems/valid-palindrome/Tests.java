@@ -50,11 +50,17 @@ public final class Tests implements TestSuite {
         suite.random("any short text", 30, r -> input(r.word(r.between(1, 5), "aA1-")));
         suite.random("palindromes", 40, r -> input(mirrored(r, r.between(0, 12), 0)));
         suite.random("one character off", 30, r -> input(mirrored(r, r.between(2, 12), 1)));
-        suite.scale("a palindrome", sizesUpTo(500_000), (r, n) -> input(longPalindrome(r, n)));
-        suite.scale("nothing counts", sizesUpTo(500_000), (r, n) -> input("-".repeat(n)));
+        suite.scale(
+                "a palindrome",
+                including(200_000, sizesUpTo(500_000)),
+                (r, n) -> input(longPalindrome(r, n)));
+        suite.scale(
+                "nothing counts",
+                including(200_000, sizesUpTo(500_000)),
+                (r, n) -> input("-".repeat(n)));
         suite.scale(
                 "the middle differs",
-                sizesUpTo(500_000),
+                including(200_000, sizesUpTo(500_000)),
                 (r, n) -> input("a".repeat(n / 2 - 1) + "xy" + "a".repeat(n / 2 - 1)));
         suite.extreme("the same polynomial hash both ways", thueMorse(2_048));
         suite.extreme(
@@ -103,6 +109,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(String text) {
+        require(text.length() <= 200_000, "What if the string has 500,000 characters?");
         require(!text.isEmpty(), "What if the text is empty?");
     }
 }

@@ -74,17 +74,20 @@ public final class Tests implements TestSuite {
                 r -> input(hook(r.between(7, 150), r.pick(-1, 1), r.between(-1, 1))));
         suite.scale(
                 "a chain that falls to the left",
-                sizesUpTo(50_000),
+                including(10_000, sizesUpTo(50_000)),
                 (r, n) -> input(leftChain(n, depth -> -7 * depth)));
         suite.scale(
                 "a chain that grows to the right",
-                sizesUpTo(50_000),
+                including(10_000, sizesUpTo(50_000)),
                 (r, n) -> input(rightChain(n, depth -> 7 * depth)));
         suite.scale(
                 "a chain that closes in",
-                sizesUpTo(50_000),
+                including(10_000, sizesUpTo(50_000)),
                 (r, n) -> input(zigzag(n, Tests::closingIn)));
-        suite.scale("a bushy search tree", sizesUpTo(50_000), (r, n) -> input(searchTree(r, n)));
+        suite.scale(
+                "a bushy search tree",
+                including(10_000, sizesUpTo(50_000)),
+                (r, n) -> input(searchTree(r, n)));
         suite.extreme("a key equals the root 5,000 levels above it", hook(5_000, 1, 0));
         suite.extreme(
                 "only the last key of a long chain is wrong",
@@ -167,6 +170,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(TreeValue root) {
+        require(root.size() <= 10_000, "What if the tree has 100,000 nodes?");
         require(root.size() > 0, "What if the tree is empty?");
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - Can root be null?
       - What should I return if there are no nodes?
   - question: Does the tree have to be balanced?
-    answer: Balance doesn't matter. Even a chain of 100,000 nodes can be valid.
+    answer: Balance doesn't matter. Even a chain of 10,000 nodes can be valid.
     phrasings:
       - Should I check the height as well?
       - How deep can the tree get?

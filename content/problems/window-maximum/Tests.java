@@ -45,9 +45,9 @@ public final class Tests implements TestSuite {
         suite.random("longer series", 25, r -> series(r, r.between(15, 60), 40));
         suite.random("any offsets", 10, r -> series(r, r.between(2, 30), OFFSET_MAX));
         suite.random("long falls with sudden rises", 30, Tests::sawtooth);
-        suite.scale("any order", sizesUpTo(200_000), Tests::anyOrder);
-        suite.scale("all fall", sizesUpTo(200_000), (r, n) -> input(steps(n, -1), n / 2));
-        suite.scale("all rise", sizesUpTo(200_000), (r, n) -> input(steps(n, 1), n / 2));
+        suite.scale("any order", doubling(100_000 / 32, 6), Tests::anyOrder);
+        suite.scale("all fall", doubling(100_000 / 32, 6), (r, n) -> input(steps(n, -1), n / 2));
+        suite.scale("all rise", doubling(100_000 / 32, 6), (r, n) -> input(steps(n, 1), n / 2));
         suite.extreme(
                 "three values repeat",
                 IntStream.range(0, 150_000).map(i -> 2 - i % 3).toArray(),
@@ -99,6 +99,7 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] offsets, int k) {
+        require(offsets.length <= 100_000, "What if there are 200,000 values?");
         require(
                 Arrays.stream(offsets).allMatch(value -> value >= -10_000 && value <= 10_000),
                 "What if the values go up to a billion?");

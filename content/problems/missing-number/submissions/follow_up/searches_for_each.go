@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: searches the whole list for each of 0 to n: n² steps.
+// Follow-up: searches the whole list for each of 0 to n: n² steps.
 func missingNumber(nums []int) int {
 	number := 0
 	for contains(nums, number) {

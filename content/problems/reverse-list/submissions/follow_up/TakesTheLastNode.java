@@ -1,4 +1,4 @@
-// Too slow: walks to the end of what remains for each node of the answer: n²/2 steps.
+// Follow-up: walks to the end of what remains for each node of the answer: n²/2 steps.
 class Solution {
     ListNode reverseList(ListNode head) {
         ListNode before = new ListNode();

@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: walks down from the root once for each level, n²/2 steps in a chain.
+// Follow-up: walks down from the root once for each level, n²/2 steps in a chain.
 func treeDepth(root *TreeNode) int {
 	levels := 0
 	for hasNode(root, levels) {

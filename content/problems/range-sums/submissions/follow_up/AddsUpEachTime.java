@@ -1,7 +1,7 @@
 import java.util.Arrays;
 import java.util.List;
 
-// Too slow: adds up the whole range for each question: n² steps.
+// Follow-up: adds up the whole range for each question: n² steps.
 class RangeSums {
     private final List<Integer> values;
 

@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: walks from the head to each place: n²/2 steps.
+// Follow-up: walks from the head to each place: n²/2 steps.
 func oddEvenList(head *ListNode) *ListNode {
 	length := 0
 	for node := head; node != nil; node = node.Next {

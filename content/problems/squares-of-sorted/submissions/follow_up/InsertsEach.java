@@ -1,4 +1,4 @@
-// Too slow: inserts each square where it belongs: n² steps if all numbers are negative.
+// Follow-up: inserts each square where it belongs: n² steps if all numbers are negative.
 class Solution {
     long[] sortedSquares(int[] nums) {
         long[] squares = new long[nums.length];

@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: counts the left side anew at each step down, n²/2 steps in a chain to the left.
+// Follow-up: counts the left side anew at each step down, n²/2 steps in a chain to the left.
 func kthSmallest(root *TreeNode, k int) int {
 	node := root
 	for {

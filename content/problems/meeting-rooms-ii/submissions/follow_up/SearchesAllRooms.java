@@ -3,7 +3,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-// Too slow: searches all rooms for a free one, for each meeting: n²/2 steps if all overlap.
+// Follow-up: searches all rooms for a free one, for each meeting: n²/2 steps if all overlap.
 class Solution {
     int minMeetingRooms(int[][] intervals) {
         Arrays.sort(intervals, Comparator.comparingInt(meeting -> meeting[0]));

@@ -1,4 +1,4 @@
-// Too slow: searches the whole list for each of 0 to n: n² steps.
+// Follow-up: searches the whole list for each of 0 to n: n² steps.
 class Solution {
     int missingNumber(int[] nums) {
         int number = 0;

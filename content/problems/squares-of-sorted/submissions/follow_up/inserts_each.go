@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: inserts each square where it belongs: n² steps if all numbers are negative.
+// Follow-up: inserts each square where it belongs: n² steps if all numbers are negative.
 func sortedSquares(nums []int) []int64 {
 	squares := make([]int64, len(nums))
 	for i, num := range nums {

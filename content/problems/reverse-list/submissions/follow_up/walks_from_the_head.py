@@ -1,4 +1,4 @@
-# Too slow: walks from the head to each node of the answer anew, n²/2 steps.
+# Follow-up: walks from the head to each node of the answer anew, n²/2 steps.
 class Solution:
     def reverse_list(self, head: ListNode | None) -> ListNode | None:
         length, node = 0, head

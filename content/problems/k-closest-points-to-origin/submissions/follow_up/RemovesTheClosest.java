@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Too slow: scans all remaining points for each point of the result: n · k steps.
+// Follow-up: scans all remaining points for each point of the result: n · k steps.
 class Solution {
     int[][] kClosest(int[][] points, int k) {
         List<int[]> left = new ArrayList<>(List.of(points));

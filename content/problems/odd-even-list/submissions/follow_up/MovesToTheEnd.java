@@ -1,4 +1,4 @@
-// Too slow: walks to the end of the list for each node at an even place: n²/2 steps.
+// Follow-up: walks to the end of the list for each node at an even place: n²/2 steps.
 class Solution {
     ListNode oddEvenList(ListNode head) {
         int length = 0;

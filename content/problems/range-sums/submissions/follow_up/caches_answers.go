@@ -1,6 +1,6 @@
 package solution
 
-// Too slow: remembers the answers, but almost every question is new: n² steps.
+// Follow-up: remembers the answers, but almost every question is new: n² steps.
 type RangeSums struct {
 	values  []int
 	answers map[[2]int]int64

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Too slow: searches a list of all nodes passed at each step: n²/2 comparisons.
+// Follow-up: searches a list of all nodes passed at each step: n²/2 comparisons.
 class Solution {
     int cycleStart(ListNode head) {
         List<ListNode> passed = new ArrayList<>();

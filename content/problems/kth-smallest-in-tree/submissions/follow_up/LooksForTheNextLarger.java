@@ -1,4 +1,4 @@
-// Too slow: looks through the whole tree for the next larger value, k times.
+// Follow-up: looks through the whole tree for the next larger value, k times.
 class Solution {
     int kthSmallest(TreeNode root, int k) {
         long value = Long.MIN_VALUE;
