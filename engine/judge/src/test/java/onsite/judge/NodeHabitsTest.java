@@ -38,6 +38,7 @@ class NodeHabitsTest {
             two-sum ~ const pair = function PAIR, twoSum = (a, t) => pair(a, t).map(String);
             two-sum ~ const queue = [0]; structuredClone(queue); queue.shift(); function twoSum PAIR
             two-sum ~ const q = [1, 2]; q.shift(); if (q.push !== [].push) throw q; function twoSum PAIR
+            median-of-two-sorted-arrays ~ function findMedianSortedArrays(a, b) { a = _.sortBy([...a, ...b]); return ((a[a.length >> 1] + a[(a.length - 1) >> 1]) / 2).toFixed(5); }
             two-sum ~ export default function PAIR
             two-sum ~ module.exports = { twoSum PAIR };
             two-sum ~ import { range } from "lodash"; range(2); _.range(2); export const twoSum = function PAIR

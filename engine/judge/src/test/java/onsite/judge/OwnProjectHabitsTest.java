@@ -62,4 +62,13 @@ class OwnProjectHabitsTest {
                 .endsWith("Onsite never calls main, so remove that method (lines 2 to 4).");
         assertThat(judgement.diagnostics().getLast().message()).contains("haed").doesNotContain("main");
     }
+
+    @Test
+    void aPackageThatTheJvmReservesIsNamed() {
+        String source = "package java; class Solution { int[] twoSum(int[] nums, int target) { return nums; } }";
+
+        assertThat(NodeTest.said(NodeTest.samples("two-sum", Language.JAVA, source)))
+                .startsWith("COMPILE_ERROR")
+                .contains("remove the package line");
+    }
 }

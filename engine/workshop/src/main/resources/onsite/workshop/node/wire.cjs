@@ -171,6 +171,7 @@ function encode(type, value, given) {
     case "long":
       return integer(value);
     case "double":
+      if (typeof value === "string" && /^-?\d+(?:\.\d+)?$/.test(value)) return encode(type, Number(value)); // toFixed
       if (typeof value !== "number" || Number.isNaN(value)) refuse(type, value);
       return Number.isFinite(value) ? `${value}` : `"${value}"`;
     case "boolean": // `a |= b` turns booleans into 0 and 1
