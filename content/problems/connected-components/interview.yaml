@@ -1,6 +1,6 @@
 clarifications:
   - question: How many accounts and links are there?
-    answer: There are up to 2,000 accounts and 1 to 5,000 distinct links. In the follow-up, there are up to 200,000 of each, and links may repeat or be missing altogether.
+    answer: There are up to 2,000 accounts and 1 to 5,000 distinct links. In the follow-up, there are up to 200,000 of each, and there may be duplicate links, or none at all.
     phrasings:
       - How many nodes are there?
       - Are there duplicate edges?

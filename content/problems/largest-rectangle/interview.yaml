@@ -10,7 +10,7 @@ clarifications:
       - What if every value is zero?
       - What if the job can't run anywhere?
   - question: Could the result overflow a 32-bit integer?
-    answer: The result is at most 200,000 × 10,000, which fits into 32 bits.
+    answer: Even in the follow-up, the result is at most 200,000 × 10,000, which fits into 32 bits.
     phrasings:
       - Do I need a long?
       - How large can the area get?

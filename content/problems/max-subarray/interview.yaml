@@ -5,7 +5,7 @@ clarifications:
       - Should I return the start and end?
       - Is the sum enough?
   - question: Can the sum overflow a 32-bit integer?
-    answer: With 200,000 elements of up to 10,000, the sum is at most 2,000,000,000, which fits into 32 bits.
+    answer: Even with the follow-up's 200,000 elements of up to 10,000, the sum is at most 2,000,000,000, which fits into 32 bits.
     phrasings:
       - Do I need a long?
       - How large can the result get?

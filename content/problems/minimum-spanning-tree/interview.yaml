@@ -10,7 +10,7 @@ clarifications:
       - Should I return the tree?
       - What if several trees have the same price?
   - question: How many nodes and edges are there?
-    answer: There are up to 10,000 nodes and 10,000 edges, or 100,000 and 200,000 in the follow-up. For a single node, the total is 0, because its spanning tree has no edges.
+    answer: There are up to 10,000 nodes and 10,000 edges, or 100,000 and 200,000 in the follow-up. The follow-up also allows a single node. Then the total is 0, because its spanning tree has no edges.
     phrasings:
       - How large is the graph?
       - Can there be a single node?

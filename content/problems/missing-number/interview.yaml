@@ -11,7 +11,7 @@ clarifications:
       - Is it possible that nothing is missing?
       - Are there duplicates?
   - question: Could the sum overflow a 32-bit integer?
-    answer: The sum of 10,000 numbers fits. For the 200,000 of the follow-up, it's about 20 billion, so use 64 bits.
+    answer: The sum of 10,000 numbers fits. With 200,000 in the follow-up, it's about 20 billion, so use 64 bits.
     phrasings:
       - Do I need a long?
       - How large can the total get?

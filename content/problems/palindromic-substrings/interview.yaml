@@ -5,7 +5,7 @@ clarifications:
       - Do nested palindromes count?
       - Can two substrings share letters?
   - question: Could the result overflow a 32-bit integer?
-    answer: A 32-bit integer is enough. For 5,000 equal letters, the result is about 12.5 million.
+    answer: A 32-bit integer is enough. Even for 5,000 equal letters in the follow-up, the result is about 12.5 million.
     phrasings:
       - Do I need a long?
       - How large can the count get?

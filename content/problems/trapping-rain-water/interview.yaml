@@ -1,6 +1,6 @@
 clarifications:
   - question: Could the result overflow a 32-bit integer?
-    answer: The result is below 200,000 × 10,000, which fits into 32 bits.
+    answer: Even in the follow-up, the result is below 200,000 × 10,000, which fits into 32 bits.
     phrasings:
       - Do I need a long?
       - How much water can there be?

@@ -15,7 +15,7 @@ clarifications:
       - Are stars rare?
       - Is it feasible to try every replacement?
   - question: How deep can the parentheses be nested?
-    answer: At most 50 levels, since the string has up to 100 characters. The follow-up has ten times as many.
+    answer: A valid string has at most 50 levels, since it has up to 100 characters. In the follow-up, it can be ten times as long.
     phrasings:
       - Is there a maximum depth?
       - Could recursion overflow the stack?
