@@ -80,6 +80,6 @@ public final class Tests implements TestSuite {
     }
 
     static void known(int[] heights) {
-        require(heights.length <= 100_000, "What if there are 200,000 heights?");
+        require(heights.length <= 100_000, "What if there are 200,000 walls?");
     }
 }

@@ -56,7 +56,7 @@ public record DoctorCommand(CommandContext context) implements Runnable {
                     toolchain.version().orElseThrow()
                             + toolchain.home().map(path -> ", " + path).orElse(""));
         } else {
-            line(id, paint.bad("missing"));
+            line(id, paint.bad(toolchain.isBroken() ? "broken" : "missing"));
             paragraph(INDENT, toolchain.advice());
         }
         if (!result.passed().isEmpty()) {

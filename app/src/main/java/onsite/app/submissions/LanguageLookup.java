@@ -71,7 +71,8 @@ public final class LanguageLookup {
 
     public static void require(Toolchain toolchain, Language language, Function<String, RuntimeException> refusal) {
         if (!toolchain.isPresent()) {
-            throw refusal.apply(language.label() + " isn't installed. " + HumanFormat.capitalize(toolchain.advice()));
+            String state = toolchain.isBroken() ? " is broken on this computer. " : " isn't installed. ";
+            throw refusal.apply(language.label() + state + HumanFormat.capitalize(toolchain.advice()));
         }
     }
 }

@@ -31,6 +31,7 @@ import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
+import onsite.workshop.sandbox.BrokenToolchainException;
 
 /// The judging pipeline for one submission: compile, run, check, and decide the verdict.
 final class JudgingPipeline {
@@ -123,8 +124,12 @@ final class JudgingPipeline {
         long began = System.nanoTime();
         Submission submission = task.submission();
         LanguageSupport support = languages.get(submission.language());
-        if (support == null || !support.toolchain().isPresent()) {
-            throw new IOException(submission.language().label() + " is not installed on this machine");
+        if (support == null) {
+            throw new IOException(submission.language().label() + " is not a language for coding problems");
+        }
+        if (!support.toolchain().isPresent()) {
+            throw new BrokenToolchainException("Onsite can't run "
+                    + submission.language().label() + ": " + support.toolchain().advice());
         }
         List<TestCase> cases = cases(task.problem(), submission.language(), task.scope());
         task.progress().compiling();

@@ -26,6 +26,7 @@ import onsite.workshop.language.StdioLanguages;
 import onsite.workshop.language.Toolchain;
 import onsite.workshop.postgres.PostgresPool;
 import onsite.workshop.run.StdioRunner;
+import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.HostFailure;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxSelector;
@@ -242,16 +243,17 @@ public final class ProgramRunner implements AutoCloseable {
 
     /// Detects every language, which can take a moment the first time.
     public JudgeEnvironment environment() {
-        return new JudgeEnvironment(
-                sandbox.description(),
-                sandbox.isolates(),
-                Stream.of(Language.values()).map(this::toolchain).toList(),
-                Stream.concat(
-                                List.copyOf(warnings).stream(),
-                                Stream.of(cache, tools.toolchains())
-                                        .distinct()
-                                        .flatMap(folder -> HostFailure.foreseenIn(folder).stream()))
-                        .toList());
+        var all = new ArrayList<>(warnings);
+        var _ = ExecutableFinder.outputOf(
+                List.of("/bin/sh", "-c", ":"),
+                cause -> all.addFirst(
+                        "the JDK in " + jdk.home() + " can't start other programs, so reinstall it: " + cause));
+        Stream.of(cache, tools.toolchains())
+                .distinct()
+                .forEach(folder -> HostFailure.foreseenIn(folder).ifPresent(all::add));
+        List<Toolchain> toolchains =
+                Stream.of(Language.values()).map(this::toolchain).toList();
+        return new JudgeEnvironment(sandbox.description(), sandbox.isolates(), toolchains, all);
     }
 
     @Override

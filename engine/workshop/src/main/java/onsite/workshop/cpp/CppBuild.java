@@ -55,6 +55,7 @@ final class CppBuild {
     private final String linkerFlags;
     private final Path folder;
     private final Path empty;
+    private final Path linkerInputs;
 
     /// @param linker see [CppCompiler#linkers]
     CppBuild(CppCompiler compiler, String linker, Mode mode, Path toolchains) {
@@ -65,6 +66,7 @@ final class CppBuild {
         int key = Objects.hash(compile, compiler.library().toString(), toolchains.toString(), PRELUDE, HARNESS);
         this.folder = toolchains.resolve("cpp-" + compiler.version() + "-" + Integer.toHexString(key));
         this.empty = folder.resolve("empty-" + linker);
+        this.linkerInputs = folder.resolve("linker-inputs-" + linker);
     }
 
     private static String resource(String name) {
@@ -117,10 +119,26 @@ final class CppBuild {
                 .map(folder::resolve)
                 .toArray(Path[]::new);
         CacheFile.makeOnce(stamp, () -> precompile(setup, stamp), parts);
-        CacheFile.makeOnce(
-                empty,
-                () -> run(setup, command("empty.cpp", ShellQuoting.quote(empty.toString()))),
-                folder.resolve("harness.o"));
+        CacheFile.makeOnce(empty, () -> linkEmpty(setup), folder.resolve("harness.o"), linkerInputs);
+    }
+
+    /// Links twice, because the listing would bury an error.
+    private void linkEmpty(SetupProcess setup) throws IOException, InterruptedException {
+        String link = command("empty.cpp", ShellQuoting.quote(empty.toString()));
+        run(setup, link);
+        String listing = run(setup, link + " -v -Wl,-t 2>&1");
+        List<String> files = Stream.of(listing.split("[\\s()\"]+"))
+                .filter(word -> word.startsWith("/") && Files.isRegularFile(Path.of(word)))
+                .distinct()
+                .toList();
+        Files.write(linkerInputs, files);
+    }
+
+    /// The programs, startup files and libraries that the last link used.
+    List<Path> linkerInputs() throws IOException {
+        return Files.isReadable(linkerInputs)
+                ? Files.readAllLines(linkerInputs).stream().map(Path::of).toList()
+                : List.of();
     }
 
     private void precompile(SetupProcess setup, Path stamp) throws IOException, InterruptedException {
@@ -133,11 +151,11 @@ final class CppBuild {
         CacheFile.write(stamp, FileFingerprint.of(inputs()).getBytes(StandardCharsets.UTF_8));
     }
 
-    private void run(SetupProcess setup, String script) throws IOException, InterruptedException {
+    private String run(SetupProcess setup, String script) throws IOException, InterruptedException {
         var process = new ProcessBuilder("/bin/sh", "-c", script).directory(folder.toFile());
         process.environment().clear();
         process.environment().putAll(compiler.environment());
         process.environment().put("TMPDIR", folder.toString());
-        setup.run(process);
+        return setup.run(process);
     }
 }

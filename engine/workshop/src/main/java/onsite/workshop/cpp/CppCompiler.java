@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.workshop.language.CompilerFolders;
 import onsite.workshop.language.InstallAdvice;
+import onsite.workshop.language.VersionQueries;
 import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
@@ -46,7 +47,7 @@ record CppCompiler(
 
     /// The compiler in the setting, or else `g++`, `clang++`, and those with a version in their name. The stream is
     /// lazy.
-    static Stream<CppCompiler> search() {
+    static Stream<CppCompiler> search(VersionQueries queries) {
         var seen = new HashSet<Path>();
         return named()
                 .map(Stream::of)
@@ -55,7 +56,7 @@ record CppCompiler(
                 .filter(program -> seen.add(realPath(program)))
                 .toList()
                 .stream()
-                .flatMap(program -> ask(program).stream());
+                .flatMap(program -> ask(program, queries).stream());
     }
 
     static String advice() {
@@ -84,18 +85,19 @@ record CppCompiler(
         }
     }
 
-    private static Optional<CppCompiler> ask(Path program) {
+    private static Optional<CppCompiler> ask(Path program, VersionQueries queries) {
         if (IS_LINUX || !program.startsWith("/usr/bin")) {
-            return ask(program, Optional.empty());
+            return ask(program, Optional.empty(), queries);
         }
-        return behindShim(Path.of("/usr/bin/xcrun"));
+        return behindShim(Path.of("/usr/bin/xcrun"), queries);
     }
 
     /// On macOS, the compilers in `/usr/bin` are shims for `xcrun`, which needs caches and preferences that the sandbox
     /// hides. So this asks it beforehand.
-    static Optional<CppCompiler> behindShim(Path xcrun) {
+    static Optional<CppCompiler> behindShim(Path xcrun, VersionQueries queries) {
         Optional<Path> sdk = printedPath(List.of(xcrun.toString(), "--sdk", "macosx", "--show-sdk-path"));
-        return printedPath(List.of(xcrun.toString(), "--find", "clang++")).flatMap(program -> ask(program, sdk));
+        return printedPath(List.of(xcrun.toString(), "--find", "clang++"))
+                .flatMap(program -> ask(program, sdk, queries));
     }
 
     private static Optional<Path> printedPath(List<String> command) {
@@ -107,11 +109,10 @@ record CppCompiler(
     }
 
     /// @return empty unless it knows the standard
-    private static Optional<CppCompiler> ask(Path program, Optional<Path> sdk) {
+    private static Optional<CppCompiler> ask(Path program, Optional<Path> sdk, VersionQueries queries) {
         String script = "printf '#if __has_include(<version>)\\n#include <version>\\n#endif\\n' | "
-                + invocation(program, sdk) + " " + STANDARD + " -v -xc++ -dM -E -; exit 0";
-        String output =
-                ExecutableFinder.outputOf(List.of("/bin/sh", "-c", script)).orElse("");
+                + invocation(program, sdk) + " " + STANDARD + " -v -xc++ -dM -E -";
+        String output = queries.ask(program, List.of("/bin/sh", "-c", script)).orElse("");
         Matcher version = VERSION.matcher(output);
         if (!version.find()) {
             return Optional.empty();

@@ -9,6 +9,7 @@ import onsite.workshop.language.Installation;
 import onsite.workshop.language.LanguageDefinition;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.SourceSyntax;
+import onsite.workshop.language.VersionQueries;
 
 /// The definition of C++.
 public record CppLanguage() implements LanguageDefinition {
@@ -53,8 +54,8 @@ public record CppLanguage() implements LanguageDefinition {
     }
 
     @Override
-    public Stream<Installation> installations(LanguageHost host) {
-        return CppCompiler.search()
+    public Stream<Installation> installations(LanguageHost host, VersionQueries queries) {
+        return CppCompiler.search(queries)
                 .flatMap(compiler -> compiler.linkers().stream().map(linker -> new CppSupport(host, compiler, linker)));
     }
 

@@ -21,7 +21,6 @@ import onsite.workshop.language.Program;
 import onsite.workshop.language.SandboxedCompiler;
 import onsite.workshop.language.SetupProcess;
 import onsite.workshop.language.Toolchain;
-import onsite.workshop.sandbox.FileFingerprint;
 import onsite.workshop.sandbox.ProcessDeadline;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SandboxedProcess;
@@ -75,8 +74,7 @@ final class CppSupport implements Installation {
     @Override
     public List<Path> files() throws IOException {
         var files = new ArrayList<>(verdictBuild.inputs());
-        // GCC keeps its startup files and libraries beside its front end.
-        compiler.tools().forEach(tool -> files.addAll(FileFingerprint.entriesOf(tool.resolveSibling(""))));
+        files.addAll(verdictBuild.linkerInputs());
         compiler.tool("as").ifPresent(files::add);
         compiler.tool(linkerProgram()).ifPresent(files::add);
         files.add(verdictBuild.empty());

@@ -35,8 +35,8 @@ final class GoLanguage implements LanguageDefinition {
     }
 
     @Override
-    public Stream<Installation> installations(LanguageHost host) {
-        return GoReleases.find(host.settings().go()).choices().map(releases -> new GoSupport(host, releases));
+    public Stream<Installation> installations(LanguageHost host, VersionQueries queries) {
+        return GoReleases.find(host.settings().go(), queries).choices().map(releases -> new GoSupport(host, releases));
     }
 
     @Override

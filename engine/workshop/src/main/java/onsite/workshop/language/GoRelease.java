@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.workshop.sandbox.ExecutableFinder;
 
 /// One installed release of Go. Ordered by version: a release candidate comes before its release.
 ///
@@ -37,17 +36,19 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
     /// Queries a `go` binary for its version; empty if it doesn't respond like one.
     ///
     /// Ignores the inherited environment, because GOROOT would make every `go` look the same.
-    static Optional<GoRelease> ask(Path program) {
-        return ExecutableFinder.outputOf(List.of(
-                        "/usr/bin/env",
-                        "-u",
-                        "GOROOT",
-                        "GOTOOLCHAIN=local",
-                        "GOENV=off",
-                        program.toString(),
-                        "env",
-                        "GOROOT",
-                        "GOVERSION"))
+    static Optional<GoRelease> ask(Path program, VersionQueries queries) {
+        return queries.ask(
+                        program,
+                        List.of(
+                                "/usr/bin/env",
+                                "-u",
+                                "GOROOT",
+                                "GOTOOLCHAIN=local",
+                                "GOENV=off",
+                                program.toString(),
+                                "env",
+                                "GOROOT",
+                                "GOVERSION"))
                 .map(output -> output.lines().toList())
                 .filter(lines -> lines.size() >= 2)
                 .flatMap(lines -> read(Path.of(lines.get(0)), lines.get(1)));

@@ -32,7 +32,11 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
     }
 
     static GoReleases find(Optional<Path> named) {
-        List<GoRelease> found = ask(named.isPresent() ? List.of(program(named.get())) : programs());
+        return find(named, new VersionQueries());
+    }
+
+    static GoReleases find(Optional<Path> named, VersionQueries queries) {
+        List<GoRelease> found = ask(named.isPresent() ? List.of(program(named.get())) : programs(), queries);
         return new GoReleases(found, named, newest(found));
     }
 
@@ -64,7 +68,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
     }
 
     /// Deduplicates first: one binary often has several paths, and each query starts a process.
-    private static List<GoRelease> ask(List<Path> programs) {
+    private static List<GoRelease> ask(List<Path> programs, VersionQueries queries) {
         Set<Path> distinct = new LinkedHashSet<>();
         for (Path program : programs) {
             try {
@@ -76,7 +80,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
         Set<Path> roots = new LinkedHashSet<>();
         return distinct.stream()
                 .filter(program -> Files.isRegularFile(program) && Files.isExecutable(program))
-                .flatMap(program -> GoRelease.ask(program).stream())
+                .flatMap(program -> GoRelease.ask(program, queries).stream())
                 .filter(release -> roots.add(release.root()))
                 .toList();
     }

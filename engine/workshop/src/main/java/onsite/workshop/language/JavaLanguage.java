@@ -35,7 +35,7 @@ final class JavaLanguage implements LanguageDefinition {
     }
 
     @Override
-    public Stream<Installation> installations(LanguageHost host) {
+    public Stream<Installation> installations(LanguageHost host, VersionQueries queries) {
         return Stream.of(new JavaSupport(host));
     }
 

@@ -12,7 +12,7 @@ public interface LanguageDefinition {
 
     /// This machine's installations that are recent enough, best first. Finding one starts processes, so the stream
     /// is lazy.
-    Stream<Installation> installations(LanguageHost host);
+    Stream<Installation> installations(LanguageHost host, VersionQueries queries);
 
     /// What to install if there are no [#installations].
     String installAdvice(LanguageHost host);

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.workshop.sandbox.ExecutableFinder;
 
 /// A Python on this machine, as it describes itself.
 ///
@@ -31,14 +30,14 @@ record PythonInterpreter(String version, Path program, Path library, String magi
     }
 
     /// Asks the candidates in turn, and only as far as the stream is read.
-    static Stream<PythonInterpreter> search(Function<String, List<Path>> programsNamed) {
+    static Stream<PythonInterpreter> search(Function<String, List<Path>> programsNamed, VersionQueries queries) {
         return candidates(programsNamed).stream()
-                .flatMap(program -> ask(program).stream())
+                .flatMap(program -> ask(program, queries).stream())
                 .distinct();
     }
 
-    private static Optional<PythonInterpreter> ask(Path program) {
-        return ExecutableFinder.outputOf(List.of(program.toString(), "-I", "-S", "-c", QUESTION))
+    private static Optional<PythonInterpreter> ask(Path program, VersionQueries queries) {
+        return queries.ask(program, List.of(program.toString(), "-I", "-S", "-c", QUESTION))
                 .map(output ->
                         output.lines().dropWhile(line -> !line.startsWith("3.")).toList()) // after warnings
                 .filter(lines -> lines.size() >= 4 && lines.get(0).matches("3\\.\\d+\\.\\d+"))

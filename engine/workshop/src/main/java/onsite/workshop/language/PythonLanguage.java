@@ -39,15 +39,15 @@ final class PythonLanguage implements LanguageDefinition {
     }
 
     @Override
-    public Stream<Installation> installations(LanguageHost host) {
-        return PythonInterpreter.search(ExecutableFinder::all)
+    public Stream<Installation> installations(LanguageHost host, VersionQueries queries) {
+        return PythonInterpreter.search(ExecutableFinder::all, queries)
                 .filter(PythonInterpreter::isRecent)
                 .map(python -> new PythonSupport(host, python));
     }
 
     @Override
     public String installAdvice(LanguageHost host) {
-        return PythonInterpreter.advice(
-                PythonInterpreter.search(ExecutableFinder::all).toList());
+        return PythonInterpreter.advice(PythonInterpreter.search(ExecutableFinder::all, new VersionQueries())
+                .toList());
     }
 }

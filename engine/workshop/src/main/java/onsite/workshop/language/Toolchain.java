@@ -10,7 +10,7 @@ import onsite.exercise.Language;
 /// @param version empty if it's missing
 /// @param advice what to install if it's missing; empty otherwise
 /// @param remarks sentences about alternative installations and missing features
-/// @param isBroken whether it's installed, but can't run solutions; the remarks say why
+/// @param isBroken whether it's installed, but can't run solutions; the advice or the remarks say why
 public record Toolchain(
         Language language,
         Optional<String> version,

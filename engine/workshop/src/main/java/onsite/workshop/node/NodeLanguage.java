@@ -9,6 +9,7 @@ import onsite.workshop.language.Installation;
 import onsite.workshop.language.LanguageDefinition;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.SourceSyntax;
+import onsite.workshop.language.VersionQueries;
 
 /// The definition of JavaScript or TypeScript.
 public record NodeLanguage(Language language) implements LanguageDefinition {
@@ -31,8 +32,8 @@ public record NodeLanguage(Language language) implements LanguageDefinition {
     }
 
     @Override
-    public Stream<Installation> installations(LanguageHost host) {
-        return NodeSupport.search(host);
+    public Stream<Installation> installations(LanguageHost host, VersionQueries queries) {
+        return NodeSupport.search(host, queries);
     }
 
     @Override

@@ -27,6 +27,7 @@ import onsite.workshop.language.PrestartedProcessPool;
 import onsite.workshop.language.Program;
 import onsite.workshop.language.SignatureWireFormat;
 import onsite.workshop.language.Toolchain;
+import onsite.workshop.language.VersionQueries;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.SandboxSpec;
@@ -78,12 +79,13 @@ final class NodeSupport implements Installation {
     }
 
     /// In the order of the PATH.
-    static Stream<Installation> search(LanguageHost host) {
+    static Stream<Installation> search(LanguageHost host, VersionQueries queries) {
         return ExecutableFinder.all("node").stream()
-                .flatMap(
-                        program -> ExecutableFinder.outputOf(
+                .flatMap(program -> queries
+                        .ask(
+                                program,
                                 List.of(program.toString(), "-p", "process.versions.node + ' ' + process.execPath"))
-                                .stream())
+                        .stream())
                 .flatMap(String::lines)
                 .filter(line -> line.matches("\\d{1,3}\\.\\S+ /.+"))
                 .map(line -> line.split(" ", 2))

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Finds executables on the host.
 public final class ExecutableFinder {
@@ -49,14 +50,25 @@ public final class ExecutableFinder {
     /// Runs a host program outside the sandbox and returns its output; empty if it fails. For finding toolchains
     /// only.
     public static Optional<String> outputOf(List<String> command) {
+        return outputOf(command, _ -> {});
+    }
+
+    /// @param failure gets the reason if it fails
+    public static Optional<String> outputOf(List<String> command, Consumer<String> failure) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
             String output =
                     new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? Optional.of(output) : Optional.empty();
+            int status = process.waitFor();
+            if (status == 0) {
+                return Optional.of(output);
+            }
+            failure.accept(output.isBlank() ? "it exited with status " + status : output);
+            return Optional.empty();
         } catch (IOException e) {
+            failure.accept(String.valueOf(e.getMessage()));
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

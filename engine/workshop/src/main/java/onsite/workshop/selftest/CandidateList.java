@@ -8,6 +8,7 @@ import onsite.workshop.language.Installation;
 import onsite.workshop.language.LanguageDefinition;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.Lazy;
+import onsite.workshop.language.VersionQueries;
 import org.jspecify.annotations.Nullable;
 
 /// A language's installations in the best sandbox, and then in the fallback. It searches only as far as it's read.
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CandidateList implements AutoCloseable {
     private final LanguageDefinition definition;
     private final Lazy<Optional<LanguageHost>> fallback;
+    private final VersionQueries queries = new VersionQueries();
     private final List<Candidate> found = new CopyOnWriteArrayList<>();
 
     private LanguageHost host;
@@ -30,7 +32,7 @@ final class CandidateList implements AutoCloseable {
     /// @return empty past the end
     synchronized Optional<Candidate> get(int index) {
         if (unread == null) {
-            unread = definition.installations(host).iterator();
+            unread = definition.installations(host, queries).iterator();
         }
         while (index >= found.size()) {
             if (unread.hasNext()) {
@@ -42,10 +44,15 @@ final class CandidateList implements AutoCloseable {
             } else {
                 isInFallback = true;
                 host = fallback.getUnchecked().orElseThrow();
-                unread = definition.installations(host).iterator();
+                unread = definition.installations(host, queries).iterator();
             }
         }
         return Optional.of(found.get(index));
+    }
+
+    /// A sentence for each program so far that couldn't even describe itself.
+    List<String> unusable() {
+        return queries.failures();
     }
 
     boolean hasChanged() {

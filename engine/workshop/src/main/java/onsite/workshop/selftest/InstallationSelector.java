@@ -6,14 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import onsite.workshop.language.LanguageDefinition;
 import onsite.workshop.language.LanguageHost;
 import onsite.workshop.language.Lazy;
+import onsite.workshop.language.Toolchain;
 
 /// Selects the first installation of a runtime that passes a [SelfTest], and selects again when its files change.
 /// Thread-safe.
 public final class InstallationSelector implements AutoCloseable {
+    private static final int CLOSING_SECONDS_MAX = 5;
+
     private final LanguageDefinition definition;
     private final LanguageHost best;
     private final Lazy<Optional<LanguageHost>> fallback;
@@ -29,7 +33,7 @@ public final class InstallationSelector implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param working empty if every candidate failed
-    /// @param failures a sentence for each one that failed before it
+    /// @param failures a sentence for each compiler or interpreter that failed
     record Selection(Optional<Candidate> working, List<String> failures) {}
 
     /// @param fallback the next best sandbox, which is opened only if it's needed
@@ -47,8 +51,15 @@ public final class InstallationSelector implements AutoCloseable {
         return candidates.get(0);
     }
 
+    /// What to do if there's no [#first].
     String installAdvice() {
-        return advice.getUnchecked();
+        return unusable().isEmpty()
+                ? advice.getUnchecked()
+                : String.join(" ", unusable()) + " Repair it, or install a newer one.";
+    }
+
+    List<String> unusable() {
+        return candidates.unusable();
     }
 
     /// The last selection, if there was one. Tests nothing.
@@ -82,10 +93,10 @@ public final class InstallationSelector implements AutoCloseable {
             selections.put(test, selection);
             return selection;
         } finally {
-            testing.unlock();
             if (closed) {
-                close(); // what was started in the meantime
+                candidates.close(); // what was started in the meantime
             }
+            testing.unlock();
         }
     }
 
@@ -104,7 +115,7 @@ public final class InstallationSelector implements AutoCloseable {
     }
 
     private Selection firstWorking(SelfTest test, boolean recalls) throws IOException, InterruptedException {
-        var failures = new LinkedHashMap<String, String>(); // by cause: one fault often stops several candidates
+        var failures = new LinkedHashMap<Toolchain, String>();
         boolean recalledFailure = false;
         for (int i = 0; candidates.get(i).isPresent(); i++) {
             Candidate candidate = candidates.get(i).orElseThrow();
@@ -114,10 +125,13 @@ public final class InstallationSelector implements AutoCloseable {
                 return new Selection(Optional.of(candidate), List.copyOf(failures.values()));
             }
             recalledFailure |= recalled.isPresent();
-            failures.putIfAbsent(
-                    result.cause(),
-                    candidate.installation.name() + " fails Onsite's self-test: "
-                            + result.cause().replaceFirst("\\.?$", "."));
+            // Of one compiler's failures, the last linker's says the most: the first one may never have suited it.
+            if (!isInFallback(candidate)) {
+                String cause = result.cause().replaceFirst("\\.?$", ".");
+                failures.put(
+                        candidate.installation.toolchain(),
+                        candidate.installation.name() + " fails Onsite's self-test: " + cause);
+            }
         }
         // A stored failure is only a shortcut to a working installation, never a reason to give up.
         return recalledFailure
@@ -143,5 +157,17 @@ public final class InstallationSelector implements AutoCloseable {
         closed = true;
         candidates.close();
         retired.ifPresent(CandidateList::close);
+        awaitRunningTest();
+    }
+
+    /// Nothing may write to the cache after [#close].
+    private void awaitRunningTest() {
+        try {
+            if (testing.tryLock(CLOSING_SECONDS_MAX, TimeUnit.SECONDS)) {
+                testing.unlock();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

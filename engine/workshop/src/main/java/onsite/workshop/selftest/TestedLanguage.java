@@ -25,10 +25,12 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
     public Toolchain toolchain() {
         Optional<Candidate> shown = inUse().or(selector::first);
         if (shown.isEmpty()) {
-            return Toolchain.missing(language, selector.installAdvice());
+            boolean isBroken = !selector.unusable().isEmpty();
+            return new Toolchain(
+                    language, Optional.empty(), Optional.empty(), selector.installAdvice(), List.of(), isBroken);
         }
         Toolchain found = shown.get().installation.toolchain();
-        var remarks = new LinkedHashSet<String>();
+        var remarks = new LinkedHashSet<>(selector.unusable());
         for (Capability capability : Capability.of(language)) {
             latest(capability).ifPresent(selection -> remarks.addAll(remarks(selection)));
         }
@@ -78,7 +80,8 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
             return selection.working().get();
         }
         if (selection.failures().isEmpty()) {
-            throw new IOException(selector.installAdvice());
+            throw new BrokenToolchainException(
+                    "Onsite can't run " + language.label() + ": " + selector.installAdvice());
         }
         throw new BrokenToolchainException("Onsite didn't run your code, because "
                 + selection.failures().getFirst() + " Repair or replace it, and check with ./onsite doctor.");

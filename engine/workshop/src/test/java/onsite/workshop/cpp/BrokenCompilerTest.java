@@ -17,6 +17,7 @@ import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.Program;
+import onsite.workshop.language.VersionQueries;
 import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.sandbox.BrokenToolchainException;
@@ -112,6 +113,21 @@ class BrokenCompilerTest {
     }
 
     @Test
+    void aLibraryThatIsDamagedAfterAPassIsNamedInsteadOfTheFirstLinker() throws Exception {
+        Path library = Files.createDirectory(folder.resolve("lib")).resolve("libextra.so");
+        Files.writeString(library, "INPUT(-lm)");
+        script("ld.gold", "exit 1");
+        try (ProgramRunner runner =
+                runnerWith("case $* in *=gold*) exit 1;; *' -no-pie'*) set -- \"$@\" " + library + "; esac")) {
+            assertThat(answer(runner, "nums[0]")).isEqualTo("7");
+            Files.writeString(library, "half a file");
+            assertThatThrownBy(() -> compiled(runner, "0"))
+                    .isInstanceOf(BrokenToolchainException.class)
+                    .hasMessageContaining("libextra.so");
+        }
+    }
+
+    @Test
     void aCrashGetsItsLineWithoutTheSanitizersLibraries() throws Exception {
         try (ProgramRunner runner = runnerWith("case $* in *,address*) echo cannot find -lasan >&2; exit 1; esac");
                 Program program = compiled(runner, "nums[1]")) {
@@ -125,7 +141,10 @@ class BrokenCompilerTest {
     void xcrunNamesTheCompilerAndTheSdk() throws IOException {
         Path xcrun = script("xcrun", "echo a warning; case $1 in --find) echo /usr/bin/g++ ;; *) echo /; esac");
 
-        assertThat(CppCompiler.behindShim(xcrun).orElseThrow().command().replace("'", ""))
+        assertThat(CppCompiler.behindShim(xcrun, new VersionQueries())
+                        .orElseThrow()
+                        .command()
+                        .replace("'", ""))
                 .startsWith("/usr/bin/g++ -isysroot / ");
     }
 }

@@ -52,8 +52,8 @@ class BrokenPythonTest {
         }
 
         @Override
-        public Stream<Installation> installations(LanguageHost host) {
-            return PythonInterpreter.search(name -> name.equals("python3") ? programs : List.of())
+        public Stream<Installation> installations(LanguageHost host, VersionQueries queries) {
+            return PythonInterpreter.search(name -> name.equals("python3") ? programs : List.of(), queries)
                     .map(python -> new PythonSupport(host, python));
         }
 
@@ -65,7 +65,7 @@ class BrokenPythonTest {
 
     @BeforeEach
     void copyPython() throws Exception {
-        original = PythonInterpreter.search(ExecutableFinder::all)
+        original = PythonInterpreter.search(ExecutableFinder::all, new VersionQueries())
                 .filter(PythonInterpreter::isRecent)
                 .findFirst()
                 .orElseThrow();
@@ -140,6 +140,18 @@ class BrokenPythonTest {
             assertThatThrownBy(() -> python.stdio(Capability.NETWORKING).build(files, Optional.empty(), 1 << 28))
                     .isInstanceOf(BrokenToolchainException.class)
                     .hasMessageContaining("http.client");
+        }
+    }
+
+    @Test
+    void anInterpreterThatCannotStartIsNamedWithItsReason() throws Exception {
+        Files.move(library.resolve("encodings"), folder.resolve("aside"));
+        try (TestedLanguage alone = python(copy);
+                TestedLanguage withSpare = python(copy, original.program())) {
+            assertThat(alone.toolchain().isBroken()).isTrue();
+            assertThat(alone.toolchain().advice()).contains(copy + " doesn't work", "encoding");
+            assertThat(withSpare.toolchain().works()).isTrue();
+            assertThat(withSpare.toolchain().remarks().getFirst()).contains(copy + " doesn't work");
         }
     }
 }

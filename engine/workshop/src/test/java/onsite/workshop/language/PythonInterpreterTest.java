@@ -22,10 +22,12 @@ class PythonInterpreterTest {
     }
 
     private List<PythonInterpreter> search() {
-        return PythonInterpreter.search(name -> Stream.of("apple", "brew")
-                        .map(bin -> folder.resolve(bin).resolve(name))
-                        .filter(Files::exists)
-                        .toList())
+        return PythonInterpreter.search(
+                        name -> Stream.of("apple", "brew")
+                                .map(bin -> folder.resolve(bin).resolve(name))
+                                .filter(Files::exists)
+                                .toList(),
+                        new VersionQueries())
                 .toList();
     }
 
