@@ -25,6 +25,10 @@ public final class Tests implements TestSuite {
         suite.extreme("a long strip with one zero", zerosFrom(18, 5000, 89_999));
         suite.extreme("a tall strip with one zero", zerosFrom(5000, 2, 9_999));
         suite.extreme("one zero at the top right of a large matrix", oneZero(250, 0, 249));
+        suite.extreme(
+                "two rows of 5,000 cells, and only the last cell is zero",
+                zerosFrom(2, 5_000, 9_999));
+        suite.extreme("one zero at the top right of 100 rows", oneZero(100, 0, 99));
     }
 
     private static Input sparse(Rand r, int rows, int columns) {

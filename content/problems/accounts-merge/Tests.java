@@ -56,6 +56,13 @@ public final class Tests implements TestSuite {
                                 .mapToObj(i -> "Bo a@x b@x c@x d@x e@x f@x " + i + "@x")
                                 .toArray(String[]::new)));
         suite.extreme("nine different addresses in every account", nineAddresses(4_000));
+        suite.extreme("1,000 accounts with nine different addresses each", nineAddresses(1_000));
+        suite.extreme(
+                "1,000 accounts share six addresses",
+                accounts(
+                        IntStream.range(0, 1_000)
+                                .mapToObj(i -> "Bo a@x b@x c@x d@x e@x f@x " + i + "@x")
+                                .toArray(String[]::new)));
     }
 
     private static Input accounts(String... accounts) {

@@ -62,6 +62,8 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "only the last of 50,000 words contradicts",
                 words("a " + "b ".repeat(49_998) + "a"));
+        suite.extreme(
+                "only the last of 100 words contradicts", words("a " + "b ".repeat(98) + "a"));
     }
 
     /// Words with a space between them, as the only argument.

@@ -48,6 +48,10 @@ public final class Tests implements TestSuite {
                 "many equal asteroids, and almost all survive", runs(-1, 66_000, 1, 66_000, -1));
         suite.extreme(
                 "two fronts of equal asteroids, and one is left", runs(1, 70_000, -1, 69_998, -1));
+        suite.extreme(
+                "10,000 asteroids of one size, and only two collide",
+                runs(-1, 5_000, 1, 4_999, -1));
+        suite.extreme("5,000 asteroids meet 4,999 of the same size", runs(1, 5_000, -1, 4_998, -1));
     }
 
     private static Input belt(Rand r, int n, int sizeMax) {

@@ -49,6 +49,11 @@ public final class Tests implements TestSuite {
                 "more backspaces than 100,000",
                 "a".repeat(99_998) + "#".repeat(100_001) + "b",
                 "b");
+        suite.extreme(
+                "200 letters that differ only in the middle",
+                "a".repeat(200),
+                "a".repeat(100) + "b" + "a".repeat(99));
+        suite.extreme("130 backspaces for 69 letters", "a".repeat(69) + "#".repeat(130) + "b", "b");
     }
 
     private static Input twice(Rand r, int length, String alphabet) {

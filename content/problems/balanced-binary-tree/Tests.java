@@ -67,6 +67,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(filledTree(n, i -> i % 9)));
         suite.extreme("21 levels with the fewest nodes", sparse(Rand.seeded(3), 21, 1, -1));
         suite.extreme("the most nodes, all equal", filledTree(NODES_MAX, i -> 0));
+        suite.extreme("17 levels with the fewest nodes", sparse(Rand.seeded(3), 17, 1, -1));
     }
 
     /// The leaves are on levels 3, 4 and 5.

@@ -36,6 +36,8 @@ public final class Tests implements TestSuite {
         suite.extreme("up and down for 101 days", days(101, i -> i % 2 * (500 + i * i % 17)));
         suite.extreme("a large profit every three days", days(DAYS_MAX, i -> i % 3 == 1 ? 999 : 0));
         suite.extreme("the price rises very slowly", days(70_000, i -> (i + 1) / 7_000));
+        suite.extreme("a total profit above a million", days(5_000, i -> i % 3 == 1 ? 999 : 0));
+        suite.extreme("the price rises every 500 days", days(5_000, i -> (i + 1) / 500));
     }
 
     private static int[] days(int n, IntUnaryOperator price) {

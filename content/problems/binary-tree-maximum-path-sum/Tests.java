@@ -60,6 +60,10 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "only the last of the most nodes is positive",
                 filledTree(NODES_MAX, i -> i == NODES_MAX - 1 ? 1 : -1));
+        suite.extreme("a sum of almost thirty million", leftChain(29_999, depth -> 999));
+        suite.extreme(
+                "only the last of 30,000 nodes is positive",
+                filledTree(30_000, i -> i == 29_999 ? 1 : -1));
     }
 
     /// A tree with at most four nodes on each level.

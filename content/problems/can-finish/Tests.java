@@ -92,6 +92,12 @@ public final class Tests implements TestSuite {
                 "two jobs with large numbers wait for job 0",
                 JOBS_MAX,
                 rows(ints(42_950, 0), ints(32_704, 0)));
+        suite.extreme("a single cycle of 2,000 jobs", 2_000, Shapes.ring(2_000));
+        suite.extreme("one job waits for 1,999 others", 2_000, Shapes.star(2_000));
+        suite.extreme(
+                "only the last two of 2,000 jobs form a cycle",
+                2_000,
+                rows(ints(0, 1), ints(1_998, 1_999), ints(1_999, 1_998)));
     }
 
     private static Input anyPairs(Rand r, int jobs) {

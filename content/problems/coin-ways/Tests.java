@@ -48,6 +48,8 @@ public final class Tests implements TestSuite {
                 "one way, but countless ways for smaller amounts",
                 ints(2, 4, 6, 8, 10, 12, 14, 16, 18, 3_001),
                 3_003);
+        suite.extreme("the amount and the only size are 5,000", ints(5_000), 5_000);
+        suite.extreme("the largest amount that 71 and 72 can't make", ints(71, 72), 4_969);
     }
 
     private static Input shop(Rand r, int kinds, int low, int high, int amountMax) {

@@ -88,6 +88,10 @@ public final class Tests implements TestSuite {
                 3,
                 Collections.nCopies(65_536, ints(2, 1)).toArray(int[][]::new));
         suite.random("distinct pairs", 60, r -> input(12, simple(r.edges(12, r.between(1, 16)))));
+        suite.extreme(
+                "links that collide in a key for about 1,000 accounts",
+                2_000,
+                rows(ints(1, 2), ints(0, 1_002), ints(0, 1_026), ints(1_999, 3)));
     }
 
     private static Input shop(Rand r, int accounts, int linksMax) {

@@ -39,7 +39,8 @@ public final class Tests implements TestSuite {
         suite.scale("heights fall", sizesUpTo(100_000), (r, n) -> input(falling(n)));
         suite.scale("equal heights", sizesUpTo(100_000), (r, n) -> input(equal(n)));
         suite.extreme("heights rise to 9,999 and fall again", Shapes.organPipe(20_000));
-        suite.extreme("two high walls as far apart as possible", farApart());
+        suite.extreme("two high walls as far apart as possible", farApart(COUNT_MAX));
+        suite.extreme("two high walls at the ends of 100,000", farApart(100_000));
     }
 
     private static int[] falling(int n) {
@@ -65,10 +66,10 @@ public final class Tests implements TestSuite {
         return input(heights);
     }
 
-    private static int[] farApart() {
-        int[] heights = new int[COUNT_MAX];
+    private static int[] farApart(int n) {
+        int[] heights = new int[n];
         heights[0] = HEIGHT_MAX - 1;
-        heights[COUNT_MAX - 1] = HEIGHT_MAX;
+        heights[n - 1] = HEIGHT_MAX;
         return heights;
     }
 

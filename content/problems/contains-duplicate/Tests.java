@@ -40,6 +40,10 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "all numbers, then the first one again",
                 IntStream.rangeClosed(0, 100_000).map(i -> i % 100_000).toArray());
+        suite.extreme("the same number 65,536 times", invoices(new int[1 << 16]));
+        suite.extreme(
+                "only the first and the last of 100,000 numbers are equal",
+                IntStream.range(0, 100_000).map(i -> i % 99_999).toArray());
     }
 
     /// The only argument is an array.

@@ -39,6 +39,9 @@ public final class Tests implements TestSuite {
                 "many numbers",
                 including(10_000, sizesUpTo(100_000)),
                 (r, n) -> input(r.sortedDistinctInts(n, -n, n)));
+        suite.extreme(
+                "numbers that double up to 8,192",
+                IntStream.range(0, 14).map(i -> 1 << i).toArray());
     }
 
     static void valid(int[] nums) {

@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
                 including(1_000, sizesUpTo(NODES_MAX)),
                 (r, n) -> linked(r, n, VALUE_MAX));
         suite.extreme("40,000 equal values that point to their mirror images", mirrored(40_000));
+        suite.extreme("1,000 equal values that point to their mirror images", mirrored(1_000));
     }
 
     private static Input list(int[] values, int[] randoms) {

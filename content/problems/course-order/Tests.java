@@ -67,6 +67,7 @@ public final class Tests implements TestSuite {
         suite.random("one long circle or chain", 30, r -> circleOrChain(r, r.between(8, 40)));
         suite.scale("one long chain", including(6_000, sizesUpTo(75_000)), Tests::chain);
         suite.scale("broad catalogue", including(6_000, sizesUpTo(75_000)), Tests::broad);
+        suite.extreme("a short cycle among 2,000 courses", 2_000, ring(100, 1_999, 101, 999));
     }
 
     /// Often without an order.

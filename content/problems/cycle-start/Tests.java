@@ -52,6 +52,7 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "a cycle of 100,001 equal values after the head", cyclic(1, new int[100_002]));
         suite.extreme("values that look like markers, without a cycle", list(markers()));
+        suite.extreme("a cycle of 9,999 equal values after the head", cyclic(1, new int[10_000]));
     }
 
     private static int[] upTo(int n) {

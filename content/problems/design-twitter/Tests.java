@@ -79,6 +79,15 @@ public final class Tests implements TestSuite {
                 including(20_000, sizesUpTo(100_000)),
                 Tests::busyStrangers);
         suite.extreme("a user follows as many as allowed", mostFollowees());
+        suite.extreme(
+                "user 500 posts tweet 10,000",
+                constructed()
+                        .call("follow", 1, 500)
+                        .call("postTweet", 500, 10_000)
+                        .call("postTweet", 1, 1)
+                        .call("getNewsFeed", 1)
+                        .call("getNewsFeed", 500)
+                        .build());
     }
 
     /// Calls such as `1!` (user 1 posts), `1?` (reads), `1+2` (follows 2), and `1-2` (unfollows 2).

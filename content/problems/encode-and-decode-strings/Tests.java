@@ -60,6 +60,13 @@ public final class Tests implements TestSuite {
                 15,
                 r -> input((Object) r.words(3, 60, 200, String.join("", characters(0, 255)))));
         suite.scale("many short strings", including(600, sizesUpTo(CHARACTERS_MAX)), Tests::lines);
+        suite.extreme("200 empty strings", (Object) ",".repeat(199).split(",", -1));
+        suite.extreme("every length below 200", (Object) Arrays.copyOf(everyLength(), 200));
+        suite.extreme(
+                "the first half of all ASCII pairs", (Object) Arrays.copyOf(everyPair(), 128));
+        suite.extreme(
+                "the second half of all ASCII pairs",
+                (Object) Arrays.copyOfRange(everyPair(), 128, 256));
     }
 
     /// A string for each character.

@@ -66,6 +66,7 @@ public final class Tests implements TestSuite {
                 "a deep part many times",
                 "100000[" + "1[".repeat(10_000) + "a" + "]".repeat(10_001));
         suite.extreme("100,000 letters from small numbers", "250[100[3[a]b]]");
+        suite.extreme("nine deep, each twice", "2[".repeat(9) + "abc" + "]".repeat(9));
     }
 
     private static String recording(Rand r, int depth, int parts, int timesMax) {

@@ -51,6 +51,7 @@ public final class Tests implements TestSuite {
         suite.extreme("10,000 values, the minimum is last", consecutive(10_000, 9_999));
         suite.extreme("thousands of values, the minimum is second", consecutive(4_097, 1));
         suite.extreme("thousands of values, not rotated", consecutive(2_049, 0));
+        suite.extreme("5,000 values, the minimum is last", consecutive(5_000, 4_999));
     }
 
     private static Input rotated(Rand r, int n, int bound) {

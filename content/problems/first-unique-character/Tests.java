@@ -59,6 +59,7 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "the longest text, and only its last letter is unique",
                 LOWERCASE.substring(0, 25).repeat(LENGTH_MAX / 25).substring(1) + "z");
+        suite.extreme("a letter 65,537 times, then a unique one", "a".repeat(65_537) + "c");
     }
 
     static void valid(String text) {

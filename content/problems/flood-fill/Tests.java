@@ -70,6 +70,8 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(corridor(n), 0, 0, 2));
         suite.scale(
                 "a single color", including(2_500, sizes()), (r, n) -> input(plain(n), 0, 0, 2));
+        suite.extreme(
+                "an upright corridor of 49 rows, from its far end", upright(49 * 49), 48, 48, 2);
     }
 
     /// Numbers of pixels that make squares.

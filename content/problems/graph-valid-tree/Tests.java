@@ -57,6 +57,7 @@ public final class Tests implements TestSuite {
         suite.scale("a random tree", including(2_000, sizesUpTo(50_000)), Tests::tree);
         suite.extreme("100,000 nodes and a single edge", NODES_MAX, rows(ints(0, NODES_MAX - 1)));
         suite.extreme("a flat tree of 66,000 nodes", flat());
+        suite.extreme("2,000 nodes and a single edge", 2_000, rows(ints(0, 1_999)));
     }
 
     private static Input tree(Rand r, int n) {

@@ -62,6 +62,10 @@ public final class Tests implements TestSuite {
         suite.extreme("rings inside each other", (Object) rings(61));
         suite.extreme("the largest chessboard", (Object) chessboard(SIDE_MAX, 250));
         suite.extreme("long teeth that meet only at the bottom", (Object) comb(60, SIDE_MAX));
+        suite.extreme("a chessboard of 45,000 islands", (Object) chessboard(300, 300));
+        suite.extreme("150 teeth that meet only at the bottom", (Object) comb(60, 300));
+        suite.extreme("two rows of 300 cells", (Object) any(Rand.seeded(1), 2, 300, 0.5));
+        suite.extreme("two columns of 300 cells", (Object) any(Rand.seeded(2), 300, 2, 0.5));
     }
 
     private static String[] grid(String... rows) {

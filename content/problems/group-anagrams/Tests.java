@@ -85,6 +85,7 @@ public final class Tests implements TestSuite {
         suite.scale("few words belong together", including(10_000, sizesUpTo(25_000)), Tests::many);
         suite.extreme("every choice of three letters", (Object) triples());
         suite.extreme("the same word 70,000 times", (Object) "a ".repeat(70_000).split(" "));
+        suite.extreme("the same word 10,000 times", (Object) "a ".repeat(10_000).split(" "));
     }
 
     private static void words(Suite suite, String reason, String... words) {

@@ -41,6 +41,14 @@ public final class Tests implements TestSuite {
                 "two long runs",
                 including(10_000, sizesUpTo(100_000)),
                 (r, n) -> runs(r, 2, n / 2, n / 4, false));
+        suite.extreme(
+                "the same run 5,000 times",
+                IntStream.range(0, 10_000).map(i -> i % 2).toArray(),
+                2);
+        suite.extreme(
+                "8,192 equal cards and one run",
+                IntStream.range(0, 8_194).map(i -> Math.max(0, i - 8_191)).toArray(),
+                2);
     }
 
     private static Input runs(Rand r, int count, int size, int firstMax, boolean changed) {

@@ -41,6 +41,9 @@ public final class Tests implements TestSuite {
                 "1,001 houses with almost the most money",
                 Rand.seeded(2).ints(1_001, 998, VALUE_MAX));
         suite.extreme("the last of 202 houses decides about all others", decidedLate(202));
+        suite.extreme(
+                "99 houses with almost the most money", Rand.seeded(2).ints(99, 998, VALUE_MAX));
+        suite.extreme("the last of 100 houses decides about all others", decidedLate(100));
     }
 
     /// The houses at even indices are slightly better, until the last house outweighs that.

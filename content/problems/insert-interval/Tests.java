@@ -63,6 +63,10 @@ public final class Tests implements TestSuite {
                 "40,000 windows without length, most of them covered",
                 IntStream.range(0, 40_000).mapToObj(i -> ints(i, i)).toArray(int[][]::new),
                 ints(2, 39_997));
+        suite.extreme(
+                "10,000 windows without length, most of them covered",
+                IntStream.range(0, 10_000).mapToObj(i -> ints(i, i)).toArray(int[][]::new),
+                ints(2, 9_997));
     }
 
     /// Windows written `start-end`, with a space between them, and the one that is added.

@@ -51,6 +51,9 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "70,000 equal values, and k is almost as large",
                 stream(69_998, new int[70_000], -1, 1, 0, -5));
+        suite.extreme(
+                "10,000 equal values, and k is one more",
+                stream(10_001, new int[10_000], -10_000, -1, 10_000, 0, 1));
     }
 
     private static Calls stream(int k, int[] nums, int... added) {

@@ -61,6 +61,10 @@ public final class Tests implements TestSuite {
                 "a size above a billion", IntStream.range(0, 110_001).map(i -> 9_999).toArray());
         suite.extreme(
                 "every value, in ascending order", IntStream.rangeClosed(0, CORES_MAX).toArray());
+        suite.extreme("two values alternate across 100,000 slots, after a zero", inTurn(100_000));
+        suite.extreme(
+                "an odd size of almost a billion",
+                IntStream.range(0, 99_999).map(i -> 9_999).toArray());
     }
 
     /// Each number differs by at most 2 from the one before.

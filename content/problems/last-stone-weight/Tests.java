@@ -46,6 +46,7 @@ public final class Tests implements TestSuite {
                 including(30, sizesUpTo(STONES_MAX)),
                 (r, n) -> input(r.ints(n, 500, 1_000)));
         suite.extreme("65,536 equal stones and a heavy one", oneHeavy(65_536, 7));
+        suite.extreme("one heavy stone outlasts 29 light ones", oneHeavy(29, 3));
     }
 
     private static int[] oneHeavy(int others, int weight) {

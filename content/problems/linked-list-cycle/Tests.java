@@ -44,6 +44,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(cyclic(n / 2, r.ints(n, -VALUE_MAX, VALUE_MAX))));
         suite.extreme("100,002 equal values without a cycle", list(new int[100_002]));
         suite.extreme("values that look like markers, without a cycle", list(markers()));
+        suite.extreme("10,000 equal values without a cycle", list(new int[10_000]));
     }
 
     private static int[] upTo(int n) {

@@ -46,7 +46,8 @@ public final class Tests implements TestSuite {
                 "keys with a long shared prefix",
                 including(200, sizesUpTo(10_000)),
                 Tests::longPrefix);
-        suite.extreme("only the next to last of 10,000 keys differs", nextToLast());
+        suite.extreme("only the next to last of 10,000 keys differs", nextToLast(KEYS_MAX));
+        suite.extreme("only the next to last of 200 keys differs", nextToLast(200));
     }
 
     /// The only argument is an array, which Java would take for the list of arguments.
@@ -78,10 +79,10 @@ public final class Tests implements TestSuite {
         return keys(keys);
     }
 
-    private static Input nextToLast() {
-        String[] keys = new String[KEYS_MAX];
+    private static Input nextToLast(int n) {
+        String[] keys = new String[n];
         Arrays.fill(keys, "abc");
-        keys[KEYS_MAX - 2] = "axc";
+        keys[n - 2] = "axc";
         return keys(keys);
     }
 

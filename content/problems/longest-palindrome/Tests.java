@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
         suite.random("any letters", 30, r -> input(r.word(r.between(10, 60), letters())));
         suite.scale("many letters", including(2_000, sizesUpTo(200_000)), Tests::many);
         suite.extreme("one letter 199,999 times, then another", "z".repeat(LENGTH_MAX - 1) + "A");
+        suite.extreme("one letter 1,999 times, then another", "z".repeat(1_999) + "A");
     }
 
     private static String letters() {

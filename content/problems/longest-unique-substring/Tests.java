@@ -46,6 +46,9 @@ public final class Tests implements TestSuite {
                 "equal characters",
                 including(50_000, sizesUpTo(250_000)),
                 (r, n) -> input("a".repeat(n)));
+        suite.extreme(
+                "the longest run ends a text of 50,000 characters",
+                allCharacters().substring(1, 21).repeat(2_495) + "!!!!!" + allCharacters());
     }
 
     private static String allCharacters() {

@@ -46,6 +46,8 @@ public final class Tests implements TestSuite {
                 (r, n) -> votes(r, n, VALUE_MAX));
         suite.extreme("65,537 votes, then 65,536 for another value", blocks(1, 65_537, 2, 65_536));
         suite.extreme("65,535 votes, then 65,536 for another value", blocks(1, 65_535, 2, 65_536));
+        suite.extreme("25,000 votes, then 24,999 for another value", blocks(1, 25_000, 2, 24_999));
+        suite.extreme("24,999 votes, then 25,000 for another value", blocks(1, 24_999, 2, 25_000));
     }
 
     /// The only argument is an array.

@@ -28,6 +28,8 @@ public final class Tests implements TestSuite {
                 "many islands",
                 including(2_500, sizesUpTo(90_000)),
                 (r, n) -> grid(r, side(n), side(n), 0.4));
+        suite.extreme("the largest of more than 1,200 islands comes last", checkered(50));
+        suite.extreme("one island that winds through 49 columns", winding(49));
     }
 
     private static Input grid(Rand r, int rows, int columns, double land) {

@@ -49,6 +49,8 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "losses of more than a billion, then two gains", thenTwo(110_000, -9_999, 3, 4));
         suite.extreme("a long series of small losses is worth bridging", bridge(3_000));
+        suite.extreme("a sum of almost a billion", thenTwo(99_998, 9_999, -1, 2));
+        suite.extreme("losses of almost a billion, then two gains", thenTwo(99_998, -9_999, 3, 4));
     }
 
     private static Input hours(Rand r, int n, int bound) {

@@ -37,8 +37,10 @@ public final class Tests implements TestSuite {
         suite.random("all numbers", 30, r -> input(r.ints(r.between(2, 9), -10, 10)));
         suite.random("long runs of ones between other numbers", 40, Tests::sparse);
         suite.scale("mostly ones", including(20_000, sizesUpTo(LENGTH_MAX)), Tests::mostlyOnes);
-        suite.extreme("two negative numbers at the ends of 100,000", farApart(1));
-        suite.extreme("only zeros between two negative numbers", farApart(0));
+        suite.extreme("two negative numbers at the ends of 100,000", farApart(LENGTH_MAX, 1));
+        suite.extreme("only zeros between two negative numbers", farApart(LENGTH_MAX, 0));
+        suite.extreme("two negative numbers at the ends of 20,000", farApart(20_000, 1));
+        suite.extreme("19,998 zeros between two negative numbers", farApart(20_000, 0));
     }
 
     private static Input withoutZeros(Rand r) {
@@ -68,10 +70,10 @@ public final class Tests implements TestSuite {
         return input(nums);
     }
 
-    private static int[] farApart(int between) {
-        int[] nums = new int[LENGTH_MAX];
-        for (int i = 0; i < LENGTH_MAX; i++) {
-            nums[i] = i == 0 || i == LENGTH_MAX - 1 ? -9 : between;
+    private static int[] farApart(int n, int between) {
+        int[] nums = new int[n];
+        for (int i = 0; i < n; i++) {
+            nums[i] = i == 0 || i == n - 1 ? -9 : between;
         }
         return nums;
     }

@@ -42,6 +42,11 @@ public final class Tests implements TestSuite {
                 IntStream.range(0, 70_000).map(i -> 1).toArray(),
                 IntStream.range(0, 70_000).map(i -> 2).toArray(),
                 IntStream.range(0, 70_000).map(i -> i < 69_999 ? 1 : 2).toArray());
+        suite.extreme(
+                "the last of 50,000 simultaneous jobs pays most",
+                IntStream.range(0, 50_000).map(i -> 1).toArray(),
+                IntStream.range(0, 50_000).map(i -> 2).toArray(),
+                IntStream.range(0, 50_000).map(i -> i < 49_999 ? 1 : 2).toArray());
     }
 
     /// Each short job raises the best profit, so none of them can be dropped from the search.

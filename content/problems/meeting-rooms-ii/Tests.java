@@ -71,6 +71,8 @@ public final class Tests implements TestSuite {
                 "all meetings overlap",
                 including(10_000, sizesUpTo(MEETINGS_MAX)),
                 Tests::overlapping);
+        suite.extreme("the same meeting 10,000 times", repeated(10_000, 0));
+        suite.extreme("10,000 meetings back to back", repeated(10_000, 1));
     }
 
     /// The whole input is one argument.

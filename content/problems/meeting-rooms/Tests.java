@@ -60,6 +60,10 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "the same meeting 65,536 times",
                 given(Collections.nCopies(65_536, ints(0, 9)).toArray(int[][]::new)));
+        suite.extreme("only the latest two of 10,000 meetings overlap", lateConflict(10_000));
+        suite.extreme(
+                "the same meeting 8,192 times",
+                given(Collections.nCopies(8_192, ints(0, 9)).toArray(int[][]::new)));
     }
 
     private static Input partlySorted(Rand r, int n) {

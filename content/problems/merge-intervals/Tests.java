@@ -53,6 +53,8 @@ public final class Tests implements TestSuite {
         suite.scale("one chain", including(10_000, sizesUpTo(50_000)), Tests::chain);
         suite.extreme("the same window 65,536 times", copies(65_536));
         suite.extreme("40,000 very long windows", veryLong(40_000));
+        suite.extreme("the same window 8,192 times", copies(8_192));
+        suite.extreme("10,000 very long windows", veryLong(10_000));
     }
 
     /// Windows written `start-end`, with a space between them, as the only argument.

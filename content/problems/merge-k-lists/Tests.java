@@ -55,8 +55,9 @@ public final class Tests implements TestSuite {
                 "nine lists",
                 including(4_200, sizesUpTo(37_500)),
                 (r, n) -> logs(r, 9, n, KNOWN_MAX));
-        suite.extreme("very many equal lists", equalLists(0, 0));
-        suite.extreme("very many equal lists, then a smaller value", equalLists(7, 1));
+        suite.extreme("very many equal lists", equalLists(120_000, 0, 0));
+        suite.extreme("very many equal lists, then a smaller value", equalLists(120_000, 7, 1));
+        suite.extreme("9,999 equal lists, then a smaller value", equalLists(10_000, 7, 1));
     }
 
     private static Input lists(ListValue... lists) {
@@ -81,8 +82,8 @@ public final class Tests implements TestSuite {
         return lists(Arrays.stream(logs).map(Values::list).toArray(ListValue[]::new));
     }
 
-    private static Input equalLists(int value, int last) {
-        ListValue[] lists = new ListValue[120_000];
+    private static Input equalLists(int n, int value, int last) {
+        ListValue[] lists = new ListValue[n];
         Arrays.fill(lists, list(value));
         lists[lists.length - 1] = list(last);
         return lists(lists);

@@ -71,6 +71,12 @@ public final class Tests implements TestSuite {
                 Arrays.copyOf(ints(1), NUMBERS_MAX + 1),
                 1,
                 new int[NUMBERS_MAX]);
+        suite.extreme(
+                "one small number before 199 equal ones",
+                IntStream.range(0, 200).map(i -> i < 199 ? 7 : 0).toArray(),
+                199,
+                ints(-1));
+        suite.extreme("199 zeros before one number", Arrays.copyOf(ints(1), 200), 1, new int[199]);
     }
 
     private static Input runs(Rand r, int longest, int bound) {

@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(r.ints(n, 0, 999)));
         suite.extreme(
                 "the most stairs, all expensive", Rand.seeded(1).ints(STAIRS_MAX, 999, COST_MAX));
+        suite.extreme("1,000 stairs, all expensive", Rand.seeded(1).ints(1_000, 998, 999));
     }
 
     static void valid(int[] cost) {

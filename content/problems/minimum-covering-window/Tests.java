@@ -55,6 +55,10 @@ public final class Tests implements TestSuite {
         suite.random("many letters are required", 30, r -> search(r, 70, 30, "abAB"));
         suite.scale("half of the trace is needed", doubling(100_000 / 32, 6), Tests::half);
         suite.scale("a letter only at the end", doubling(100_000 / 32, 6), Tests::lateLetter);
+        suite.extreme(
+                "all 100,000 letters of the trace are needed",
+                "a" + "z".repeat(99_998) + "b",
+                "ba");
     }
 
     private static Input search(Rand r, int n, int requiredMax, String alphabet) {

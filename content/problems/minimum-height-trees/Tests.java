@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
         suite.scale("a bushy tree", including(20_000, sizesUpTo(50_000)), (r, n) -> tree(r, n, n));
         suite.extreme("257 leaves at one end of a path", broom(257, 6));
         suite.extreme("34,000 leaves at one end of a path", broom(34_000, 5));
+        suite.extreme("almost 20,000 leaves at one end of a path", broom(19_994, 5));
     }
 
     /// Each node is attached to one of the `reach` nodes before it.

@@ -3,6 +3,7 @@ import static onsite.tests.Values.*;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 /// A total of -1 would be taken for "not connected", so generators avoid it.
@@ -124,6 +125,13 @@ public final class Tests implements TestSuite {
         suite.extreme("parts that merge in pairs, round after round", inPairs(1_024));
         suite.extreme("two needed lines whose ends have the same digits", sameDigits());
         suite.extreme("the total is the largest 32-bit number", largestTotal());
+        suite.extreme("10,000 nodes and one line", 10_000, rows(ints(0, 9_999, 1)));
+        suite.extreme(
+                "a total of almost a billion",
+                10_000,
+                IntStream.range(0, 9_999)
+                        .mapToObj(i -> ints(i / 9, i + 1, 99_999))
+                        .toArray(int[][]::new));
     }
 
     /// Mostly connected, with loops, parallel lines and lines to themselves.

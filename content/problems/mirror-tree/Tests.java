@@ -54,6 +54,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
         suite.extreme("a long chain to the right", rightChain(40_000, depth -> depth % 10));
         suite.extreme("the most nodes", filledTree(NODES_MAX, i -> i % 7));
+        suite.extreme("a chain of 100 nodes to the right", rightChain(100, depth -> depth % 10));
     }
 
     /// A tree with at most four nodes on each level.

@@ -37,6 +37,7 @@ public final class Tests implements TestSuite {
                 including(10_000, sizesUpTo(190_000)),
                 (r, n) -> inOrder(n));
         suite.extreme("46,340 numbers in order, and 0 is missing", without(46_340, 0));
+        suite.extreme("10,000 numbers in order, and 0 is missing", without(10_000, 0));
     }
 
     private static Input log(Rand r, int n) {

@@ -30,6 +30,11 @@ public final class Tests implements TestSuite {
                 r -> input(number(r, r.between(1, 30)), number(r, r.between(1, 30))));
         suite.random("runs of zeros and nines", 30, r -> input(runs(r), runs(r)));
         suite.scale("equal lengths", doubling(25, 5), (r, n) -> input(number(r, n), number(r, n)));
+        suite.extreme("200 nines times 200 nines", "9".repeat(200), "9".repeat(200));
+        suite.extreme("200 digits times zero", "9".repeat(200), "0");
+        suite.extreme("one digit times 200 digits", "7", "142857".repeat(33) + "15");
+        suite.extreme(
+                "powers of ten with 200 digits", "1" + "0".repeat(199), "1" + "0".repeat(199));
     }
 
     private static String number(Rand r, int digits) {

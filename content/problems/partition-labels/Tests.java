@@ -39,6 +39,8 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "runs of 256 and 65,536 letters",
                 "z".repeat(257) + "y".repeat(65_537) + "x".repeat(256) + "w".repeat(65_536));
+        suite.extreme("a letter comes back after 497 others", "a" + "b".repeat(497) + "ac");
+        suite.extreme("runs of 256 and 244 letters", "z".repeat(256) + "y".repeat(244));
     }
 
     private static Input drifting(Rand r) {

@@ -65,6 +65,10 @@ public final class Tests implements TestSuite {
         suite.extreme("counts that look alike as digits in base 65,536", carried(65_536));
         suite.extreme(
                 "another letter 65,536 times", "b" + "a".repeat(65_536), "b" + "c".repeat(65_536));
+        suite.extreme(
+                "every window of 5,000 letters has the sum of the pattern",
+                "b".repeat(5_000),
+                "ac".repeat(5_000));
     }
 
     private static Input search(Rand r, int patternLength, int textLength, String alphabet) {

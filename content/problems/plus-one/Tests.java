@@ -40,6 +40,8 @@ public final class Tests implements TestSuite {
         suite.random("runs of zeros and nines", 40, Tests::runs);
         suite.scale("any digits", including(100, sizesUpTo(DIGITS_MAX)), (r, n) -> number(r, n, 0));
         suite.scale("only nines", including(100, sizesUpTo(DIGITS_MAX)), (r, n) -> number(r, n, n));
+        suite.extreme("the carry stops at the first of 100 digits", digits("8" + "9".repeat(99)));
+        suite.extreme("one zero amid 99 nines", digits("9".repeat(49) + "0" + "9".repeat(50)));
     }
 
     /// @param nines how many digits at the end are 9, at least

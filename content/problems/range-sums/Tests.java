@@ -43,6 +43,12 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "a loss of more than a billion",
                 sums(filled(110_001, -9_999), "0-110000 1-109999 110000-110000"));
+        suite.extreme(
+                "a loss of almost a hundred million",
+                sums(filled(10_000, -9_999), "0-9999 1-9999 9999-9999"));
+        suite.extreme(
+                "ranges that collide in simple keys",
+                sums(filled(10_000, 1), "0-62 1-31 0-1001 0-1025 0-8193 1-1"));
     }
 
     /// Their total is odd and above 2^24.

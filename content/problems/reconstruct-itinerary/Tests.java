@@ -44,6 +44,8 @@ public final class Tests implements TestSuite {
                 including(300, sizesUpTo(20_000)),
                 (r, n) ->
                         walk(r, "JFK ZRH JFK AMS", n - 3, r.words(n / 20 + 5, 3, 3, "ABCDEFGHI")));
+        suite.extreme("149 equal round trips", trip("JFK ZRH ".repeat(149) + "JFK AMS"));
+        suite.extreme("round trips to 149 airports", roundTrips(149));
     }
 
     private static Input walk(Rand r, String start, int flights, String[] airports) {

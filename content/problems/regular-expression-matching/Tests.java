@@ -32,6 +32,11 @@ public final class Tests implements TestSuite {
                 "a".repeat(60) + "cb" + "a".repeat(60),
                 "a*.".repeat(20) + "bc" + "a*.".repeat(20));
         suite.extreme("a long match", "ab".repeat(250), "a*b*".repeat(100) + ".*ab");
+        suite.extreme("nine stars match nothing", "z", "a*".repeat(9) + "z");
+        suite.extreme(
+                "20 letters, only the last one differs", "a".repeat(20), "a".repeat(19) + "b");
+        suite.extreme("20 dots", "xy".repeat(10), ".".repeat(20));
+        suite.extreme("a star gives back 18 letters", "a".repeat(20), "a*" + "a".repeat(18));
     }
 
     private static String pattern(Rand r) {

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -37,6 +38,10 @@ public final class Tests implements TestSuite {
                 including(300, sizesUpTo(NODES_MAX)),
                 (r, n) -> sorted(r, n, 100));
         suite.extreme("each value 65,536 times", runs(0, 2, 65_536));
+        suite.extreme("one value 256 times", runs(0, 1, 256));
+        suite.extreme(
+                "every value from -100 to 100, many of them twice",
+                list(IntStream.range(0, 300).map(i -> (2 * i + 2) / 3 - 100).toArray()));
     }
 
     private static Input sorted(Rand r, int n, int bound) {

@@ -42,6 +42,9 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "262,144 copies between two single values",
                 IntStream.range(-1, 262_145).map(i -> Math.floorDiv(i, 262_144)).toArray());
+        suite.extreme(
+                "29,998 copies between two single values",
+                IntStream.range(-1, 29_999).map(i -> Math.floorDiv(i, 29_998)).toArray());
     }
 
     private static Input batch(Rand r, int n, int bound) {

@@ -36,6 +36,11 @@ public final class Tests implements TestSuite {
                 list(IntStream.range(0, 131_100).map(i -> i % 10).toArray()),
                 131_080,
                 131_097);
+        suite.extreme(
+                "a short part near the end of 500 nodes",
+                list(IntStream.range(0, 500).toArray()),
+                480,
+                497);
     }
 
     private static Input part(Rand r, int n, int bound) {

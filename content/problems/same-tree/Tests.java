@@ -90,6 +90,10 @@ public final class Tests implements TestSuite {
                 "the same depth and column, but another parent",
                 tree(1, 1, 1, null, 1),
                 tree(1, 1, 1, null, null, 1));
+        suite.extreme(
+                "only the last of 100 nodes differs",
+                filledTree(100, i -> 0),
+                filledTree(100, i -> i == 99 ? 1 : 0));
     }
 
     private static Input twice(TreeValue tree) {

@@ -58,6 +58,8 @@ public final class Tests implements TestSuite {
                 "small values",
                 ints(1_200, 2_500, 5_000, 10_000),
                 (r, n) -> matrix(r, n / 100, 100, 10_000));
+        suite.extreme("near the end of one row of 100", counting(1, 100), 98);
+        suite.extreme("near the end of one column of 100", counting(100, 1), 98);
     }
 
     /// Contains the target about half of the time.

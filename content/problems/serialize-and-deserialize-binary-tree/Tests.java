@@ -38,6 +38,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> nodes(r, n, VALUE_MAX));
         suite.extreme("every value once", filledTree(2 * VALUE_MAX + 1, i -> i - VALUE_MAX));
         suite.extreme("100,000 zeros on full levels", filledTree(NODES_MAX, i -> 0));
+        suite.extreme("10,000 zeros in a complete tree", filledTree(10_000, i -> 0));
     }
 
     private static Input nodes(Rand r, int n, int bound) {

@@ -71,6 +71,8 @@ public final class Tests implements TestSuite {
         suite.extreme("two long rows, one with many zeros", wide(70_000));
         suite.extreme("small numbers and memorable ones stay", memorable());
         suite.extreme("200 rows and 200 columns", matrix(Rand.seeded(1), 200, 200, 0.001));
+        suite.extreme("two columns of 200, one with many zeros", tall(200));
+        suite.extreme("two rows of 200, one with many zeros", wide(200));
     }
 
     /// The whole input is one argument.

@@ -56,6 +56,14 @@ public final class Tests implements TestSuite {
                 "one night fewer than very many archives",
                 IntStream.range(0, 70_000).map(i -> 9).toArray(),
                 69_999);
+        suite.extreme(
+                "a total of 25 million in one night",
+                IntStream.range(0, 50_000).map(i -> 500).toArray(),
+                1);
+        suite.extreme(
+                "50,000 archives in 49,999 nights",
+                IntStream.range(0, 50_000).map(i -> 9).toArray(),
+                49_999);
     }
 
     private static Input queue(Rand r, int n, int sizeMax) {

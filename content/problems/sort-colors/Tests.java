@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
                 including(300, sizesUpTo(100_000)),
                 (r, n) -> input(IntStream.range(0, n).map(i -> 2 - 3 * i / n).toArray()));
         suite.extreme("140,000 1s between a 2 and a 0", framed(140_002, 2, 1, 0));
+        suite.extreme("298 ones between a 2 and a 0", framed(300, 2, 1, 0));
     }
 
     /// All values are equal, except for the first and the last one.

@@ -47,6 +47,9 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "70,000 equal values, then a smaller one",
                 list(IntStream.rangeClosed(0, 70_000).map(i -> i < 70_000 ? 1 : 0).toArray()));
+        suite.extreme(
+                "49,999 equal values, then a smaller one",
+                list(IntStream.range(0, 50_000).map(i -> i < 49_999 ? 1 : 0).toArray()));
     }
 
     private static Input nodes(Rand r, int n, int low, int high) {

@@ -56,6 +56,8 @@ public final class Tests implements TestSuite {
         suite.scale("a full hall", including(100, squares()), Tests::full);
         suite.scale("hosts down all over the hall", including(100, squares()), Tests::scattered);
         suite.extreme("a diagonal corridor of more than 131,072 hosts", stairs(450));
+        suite.extreme("a diagonal corridor through ten rows", stairs(10));
+        suite.extreme("no wraparound between rows of ten", grid(".........X", "H........."));
     }
 
     private static String[] grid(String... rows) {

@@ -46,6 +46,9 @@ public final class Tests implements TestSuite {
                 "all negative",
                 including(10_000, sizesUpTo(128_000)),
                 (r, n) -> input(r.sortedInts(n, -999, -1)));
+        suite.extreme(
+                "5,000 copies each of -1 and 1",
+                IntStream.range(0, 10_000).map(i -> i < 5_000 ? -1 : 1).toArray());
     }
 
     static void valid(int[] nums) {

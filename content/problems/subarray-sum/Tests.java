@@ -52,6 +52,8 @@ public final class Tests implements TestSuite {
         suite.extreme("every total has a partner", filled(100_000, 1, 1), 1);
         suite.extreme("the largest k is reached", filled(100_002, NUMBER_MAX, -1), K_MAX);
         suite.extreme("a sum of ten million", filled(20_000, 1_000, -1), 10_000_000);
+        suite.extreme("only zeros before the last of 20,000 numbers", filled(20_000, 0, 1), 1);
+        suite.extreme("20,000 ones, and each is a match", filled(20_000, 1, 1), 1);
     }
 
     /// k is the sum of a run, two times out of three.

@@ -30,6 +30,9 @@ public final class Tests implements TestSuite {
         suite.extreme("a very wide board", board(Rand.seeded(1), 5, 300, "XO"));
         suite.extreme("a very tall board", board(Rand.seeded(2), 300, 5, "XO"));
         suite.extreme("the largest chessboard", chessboard(300));
+        suite.extreme("five rows of 200 cells", board(Rand.seeded(1), 5, 200, "XO"));
+        suite.extreme("200 rows of five cells", board(Rand.seeded(2), 200, 5, "XO"));
+        suite.extreme("a chessboard of 200 rows", chessboard(200));
     }
 
     private static int side(int cells) {

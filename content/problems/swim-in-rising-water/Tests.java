@@ -29,6 +29,9 @@ public final class Tests implements TestSuite {
                 including(2_500, sizesUpTo(40_000)),
                 (r, n) -> detours(r, side(n)));
         suite.extreme("a large valley that winds up and down", winding(Rand.seeded(3), 200, true));
+        suite.extreme(
+                "a valley that winds up and down through 50 columns",
+                winding(Rand.seeded(3), 50, true));
     }
 
     private static int side(int cells) {

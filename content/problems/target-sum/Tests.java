@@ -35,17 +35,25 @@ public final class Tests implements TestSuite {
         suite.random("large numbers", 30, r -> signed(r, r.ints(r.between(4, 8), 100, 125)));
         suite.scale("thirty numbers", doubling(NUMBERS_MAX * 60, 5), Tests::thirty);
         suite.extreme("the most ways", new int[NUMBERS_MAX], 0);
-        suite.extreme("thirty ones", filled(1, 1), 0);
-        suite.extreme("29 zeros and the largest number", filled(0, SUM_MAX), -SUM_MAX);
-        suite.extreme("thirty numbers with the largest sum, all plus", filled(33, 43), SUM_MAX);
-        suite.extreme("thirty numbers with the largest sum, all minus", filled(33, 43), -SUM_MAX);
-        suite.extreme("an odd number of ways above 2^24", filled(1, 3), 2);
+        suite.extreme("thirty ones", filled(NUMBERS_MAX, 1, 1), 0);
+        suite.extreme("29 zeros and the largest number", filled(NUMBERS_MAX, 0, SUM_MAX), -SUM_MAX);
+        suite.extreme(
+                "thirty numbers with the largest sum, all plus",
+                filled(NUMBERS_MAX, 33, 43),
+                SUM_MAX);
+        suite.extreme(
+                "thirty numbers with the largest sum, all minus",
+                filled(NUMBERS_MAX, 33, 43),
+                -SUM_MAX);
+        suite.extreme("an odd number of ways above 2^24", filled(NUMBERS_MAX, 1, 3), 2);
         suite.edge("the smallest target, and a zero at the end", ints(SUM_MAX, 0), -SUM_MAX);
         suite.scale(
                 "twenty numbers",
                 doubling(2_500, 4),
                 (r, n) -> signed(r, r.ints(20, n / 500, n / 400)));
         suite.extreme("twenty zeros", new int[20], 0);
+        suite.extreme("19 zeros and the largest number", filled(20, 0, SUM_MAX), -SUM_MAX);
+        suite.extreme("twenty numbers with the largest sum, all plus", filled(20, 50, 50), SUM_MAX);
     }
 
     /// The target is the result for some signs, so there's at least one way.
@@ -70,11 +78,11 @@ public final class Tests implements TestSuite {
         return signed(r, nums);
     }
 
-    /// Thirty numbers, of which only the last can differ.
-    private static int[] filled(int value, int last) {
-        int[] nums = new int[NUMBERS_MAX];
+    /// Only the last of the numbers can differ.
+    private static int[] filled(int n, int value, int last) {
+        int[] nums = new int[n];
         Arrays.fill(nums, value);
-        nums[NUMBERS_MAX - 1] = last;
+        nums[n - 1] = last;
         return nums;
     }
 

@@ -122,6 +122,14 @@ public final class Tests implements TestSuite {
         suite.scale("one key, early times", sizesUpTo(100_000), (r, n) -> history(r, n, true));
         suite.scale("some keys, any time", sizesUpTo(100_000), (r, n) -> history(r, n, false));
         suite.extreme("a question after every new value", inTurn(15_000));
+        suite.extreme(
+                "the timestamps 1 and ten million",
+                calls(
+                        "set a x 1",
+                        "set a y 10000000",
+                        "get a 1",
+                        "get a 9999999",
+                        "get a 10000000"));
     }
 
     /// Calls written `set key value 5` and `get key 5`.

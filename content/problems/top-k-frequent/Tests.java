@@ -61,6 +61,11 @@ public final class Tests implements TestSuite {
                 including(500, sizesUpTo(80_000)),
                 (r, n) -> large(r, n, 100));
         suite.scale("k is large", including(500, sizesUpTo(25_000)), (r, n) -> large(r, n, n / 2));
+        suite.extreme("a tie at 130 copies each", "z,b,ab,".repeat(130).split(","), 2);
+        suite.extreme(
+                "one message 300 times, another one 150 times",
+                ("z,z,b,".repeat(150) + "a,a,c").split(","),
+                3);
     }
 
     private static Input log(Rand r, int n, int lengthMax, String letters) {

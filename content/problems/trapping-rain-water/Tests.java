@@ -50,9 +50,13 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(r.ints(n, 0, HEIGHT_MAX)));
         suite.scale("a slope", including(20_000, sizesUpTo(100_000)), (r, n) -> input(slope(n)));
         suite.scale("one valley", including(20_000, sizesUpTo(100_000)), Tests::valley);
-        suite.extreme("almost two billion units of water", basin());
+        suite.extreme("almost two billion units of water", basin(COLUMNS_MAX));
         suite.extreme(
                 "three heights repeat", IntStream.range(0, 150_000).map(i -> i % 3).toArray());
+        suite.extreme("almost 200 million units of water", basin(20_000));
+        suite.extreme(
+                "three heights repeat across 20,000 columns",
+                IntStream.range(0, 20_000).map(i -> i % 3).toArray());
     }
 
     private static int[] slope(int n) {
@@ -69,11 +73,11 @@ public final class Tests implements TestSuite {
         return input(heights);
     }
 
-    private static int[] basin() {
-        int[] heights = new int[COLUMNS_MAX];
+    private static int[] basin(int n) {
+        int[] heights = new int[n];
         heights[0] = HEIGHT_MAX;
         heights[1] = 1;
-        heights[COLUMNS_MAX - 1] = HEIGHT_MAX - 1;
+        heights[n - 1] = HEIGHT_MAX - 1;
         return heights;
     }
 

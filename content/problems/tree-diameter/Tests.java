@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -57,6 +58,12 @@ public final class Tests implements TestSuite {
             broom[i][0] = i;
         }
         suite.extreme("a large star with one longer arm", tree(broom));
+        suite.extreme(
+                "a star of 10,000 brokers with one longer arm",
+                tree(
+                        IntStream.range(0, 9_999)
+                                .mapToObj(i -> ints(i < 9_994 ? 0 : i, i + 1))
+                                .toArray(int[][]::new)));
     }
 
     private static Input tree(int[][] edges) {

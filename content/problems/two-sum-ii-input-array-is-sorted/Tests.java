@@ -45,6 +45,8 @@ public final class Tests implements TestSuite {
                 Tests::middlePair);
         suite.extreme("the pair follows 140,000 zeros", pairAfterZeros(140_000), 2);
         suite.extreme("70,000 equal numbers lie between the pair", framed(70_002, 1, 2, 4), 5);
+        suite.extreme("the pair follows 29,998 zeros", pairAfterZeros(29_998), 2);
+        suite.extreme("29,998 equal numbers lie between the pair", framed(30_000, 1, 2, 4), 5);
     }
 
     private static Input numbers(Rand r, int n, int bound) {

@@ -76,6 +76,10 @@ public final class Tests implements TestSuite {
                 "two long runs in opposite orders",
                 "a".repeat(90_000) + "b".repeat(90_000),
                 "b".repeat(90_000) + "a".repeat(90_000));
+        suite.extreme(
+                "two runs of 25,000 in opposite orders",
+                "a".repeat(25_000) + "b".repeat(25_000),
+                "b".repeat(25_000) + "a".repeat(25_000));
     }
 
     private static Input pair(Rand r, int n, String alphabet) {

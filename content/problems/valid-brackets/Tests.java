@@ -69,6 +69,9 @@ public final class Tests implements TestSuite {
                 "nested deep, the first is not closed",
                 including(10_000, sizesUpTo(200_000)),
                 Tests::notClosed);
+        suite.extreme(
+                "two kinds cross around 1,100 levels",
+                "[(" + "{".repeat(1_100) + "}".repeat(1_100) + "])");
     }
 
     /// Right brackets, `pairs` pairs of them, with other characters in between if asked for.

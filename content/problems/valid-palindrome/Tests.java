@@ -67,6 +67,9 @@ public final class Tests implements TestSuite {
                 "one letter differs, far from the middle and the ends",
                 "a".repeat(70_001) + "b" + "a".repeat(200_000));
         suite.extreme("all letters come after a long run of signs", ".".repeat(140_000) + "abA");
+        suite.extreme(
+                "one of 200,000 letters differs, far from the middle and the ends",
+                "a".repeat(70_001) + "b" + "a".repeat(129_998));
     }
 
     /// A palindrome of 2 · half letters and digits, with other characters here and there, but for

@@ -50,6 +50,7 @@ public final class Tests implements TestSuite {
                 "balanced, with many stars",
                 including(100, sizesUpTo(LENGTH_MAX)),
                 (r, n) -> starred(r, n / 2, 0.5));
+        suite.extreme("50 levels with a single star", "(".repeat(50) + "*" + ")".repeat(49));
     }
 
     /// Balanced parentheses, some of which are replaced with stars. Up to nine stars in short ones.

@@ -92,6 +92,9 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "only the last key of a long chain is wrong",
                 rightChain(20_000, depth -> Math.min(depth, 19_998)));
+        suite.extreme(
+                "only the last key in a chain of 10,000 is wrong",
+                rightChain(10_000, depth -> Math.min(depth, 9_998)));
     }
 
     /// Keys for a chain that turns left and right in turn: each lies between all those before.

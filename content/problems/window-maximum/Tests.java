@@ -56,6 +56,15 @@ public final class Tests implements TestSuite {
                 "every value in descending order, then a plateau",
                 IntStream.range(0, OFFSETS_MAX).map(i -> Math.max(10_000 - i, -10_000)).toArray(),
                 180_000);
+        suite.extreme("50,000 equal maximums leave one by one", plateau(100_000), 48_000);
+        suite.extreme(
+                "three values repeat in windows of 50,000",
+                IntStream.range(0, 100_000).map(i -> 2 - i % 3).toArray(),
+                50_000);
+        suite.extreme(
+                "a long descent, then 80,000 equal values",
+                IntStream.range(0, 100_000).map(i -> Math.max(10_000 - i, -10_000)).toArray(),
+                80_000);
     }
 
     private static Input series(Rand r, int n, int bound) {

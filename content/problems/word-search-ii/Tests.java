@@ -64,6 +64,8 @@ public final class Tests implements TestSuite {
                 "winding words in a tall grid", winding(Rand.seeded(2), SIDE_MAX, 3, "abcdefgh"));
         suite.extreme(
                 "the most words in a small grid", sameBeginning(Rand.seeded(3), 12, WORDS_MAX));
+        suite.extreme(
+                "winding words in a grid of 12 by 12", winding(Rand.seeded(4), 12, 12, "abcdefgh"));
     }
 
     private static String[] grid(String... rows) {
