@@ -48,6 +48,11 @@ public final class Tests implements TestSuite {
         suite.scale("all fall, then a peak", sizesUpTo(100_000), Tests::fallingThenPeak);
         suite.scale("all rise", sizesUpTo(100_000), Tests::rising);
         suite.scale("up and down", sizesUpTo(100_000), (r, n) -> input(walk(r, n, 1_000)));
+        suite.scale(
+                "two readings take turns",
+                sizesUpTo(100_000),
+                (r, n) -> input(IntStream.range(0, n).map(i -> 60 + i % 2).toArray()));
+        suite.extreme("a wait of almost 100,000 minutes", longWait(100_000));
         suite.extreme("a wait of more than 131,072 minutes", longWait(132_000));
         int[] level = new int[70_000];
         Arrays.fill(level, 30);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.exercise.Complexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.FollowUp;
@@ -42,6 +43,9 @@ record FollowUpQuestionFinder(
 
     /// How much caches and garbage collection usually add from one size to the next.
     private static final double SLOWDOWN_MAX = 1.4;
+
+    /// A test that takes this many times as long as any other isn't just slower by a constant factor.
+    private static final int CONSTANT_FACTOR_MAX = 20;
 
     /// A copy of a smaller input is too small to measure, so only the follow-up tests show whether code works in place.
     private static final int WEIGHABLE_SIZE_MIN = 2_000;
@@ -182,7 +186,8 @@ record FollowUpQuestionFinder(
             boolean slow = asked.slow().isPresent();
             TestCase test = failed(run);
             String question = slow && hasUsual && !growsAsItShould(run, test) ? faster(problem) : test.followUp();
-            boolean bruteForce = slow && isBruteForce(run, test, complexity);
+            boolean bruteForce =
+                    slow && (isBruteForce(run, test, complexity) || (!hasUsual && isWorstCase(test, asked)));
             return Optional.of(new FollowUp(question, slow, run.conclusion().failure(), bruteForce));
         }
         if (asked.ban().isPresent()) {
@@ -203,6 +208,18 @@ record FollowUpQuestionFinder(
             return measured.get().compareTo(expected.acceptedTime()) > 0;
         }
         return expected.usual().isEmpty() && !growsAsItShould(run, slow);
+    }
+
+    /// Whether the code timed out on one special input, and was far from that on all others. The growth on those says
+    /// nothing about it.
+    private static boolean isWorstCase(TestCase slow, Asked asked) {
+        JudgedRun run = asked.broken().orElseThrow();
+        long quickMicros = run.problem().limits().cpuMin().toNanos() / 1_000 / CONSTANT_FACTOR_MAX;
+        Stream<RunLog.Outcome> before =
+                run.log().outcomes().stream().limit(run.cases().indexOf(slow));
+        return !slow.isSized()
+                && Stream.concat(asked.passed().log().outcomes().stream(), before)
+                        .allMatch(outcome -> outcome.cpuMicros() < quickMicros);
     }
 
     /// The test that failed, or the first one if the code failed while loading.

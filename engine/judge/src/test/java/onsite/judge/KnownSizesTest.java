@@ -90,4 +90,22 @@ class KnownSizesTest {
         Submission submission = Submission.of(problem.slug(), Language.PYTHON, python);
         return Fixture.judge().judge(problem, submission, new TestScope.All(), JudgingListener.NONE);
     }
+
+    @Test
+    void aSlowWorstCaseBeyondTheKnownSizesIsBruteForceThoughOtherInputsGrowLinearly() {
+        Judgement judgement = Fixture.judged("majority-element", Language.CPP, """
+        int majorityElement(vector<int>& nums) {
+            // Stands for an algorithm that only the largest input of two blocks makes quadratic.
+            if (nums.size() == 131'073) for (volatile bool forever = true; forever;) {}
+            int leader = 0, lead = 0;
+            for (int each : nums) {
+                if (lead == 0) leader = each;
+                lead += each == leader ? 1 : -1;
+            }
+            return leader;
+        }
+        """);
+
+        assertThat(judgement.followUp().orElseThrow().bruteForce()).isTrue();
+    }
 }
