@@ -56,8 +56,17 @@ test_python() {
     expect_accepted lab:whos-alive --stage 1 content/labs/whos-alive/stage-1/solution/membership.py
     expect_accepted object:hotel-reservation --stage 1 content/objects/hotel-reservation/python/stage-1/solution/*.py
     expect_accepted integration:order-history --stage 1 content/integration/order-history/solution/*.py
-    expect squash:phone-book 'exit 0' judge_references squash:phone-book
+    repair_phone_book "$work/phone-book"
+    expect_accepted squash:phone-book "$work"/phone-book/*.py
     expect assisted:metrics 'exit 0' judge_references assisted:metrics
+}
+
+repair_phone_book() { # FOLDER
+    local program=content/squash/phone-book/program
+    mkdir -p "$1"
+    cp $program/*.py "$1"
+    sed 's/^import sys/import sys, unicodedata/; s/print(run(book, line))/print(run(book, unicodedata.normalize("NFC", line)))/' \
+        $program/main.py >"$1/main.py"
 }
 
 judge_references() {

@@ -184,9 +184,9 @@ def whole_loop():
 
 
 def unfinished_rounds():
-    for kind in WORK:
+    for kind, work in WORK.items():
         session, _ = start(f"open {kind} round", kind)
-        if WORK[kind] is answer:
+        if work is answer:
             answer(session)
 
 
