@@ -209,7 +209,9 @@ function record({ file, bare }, run, send) {
     post("Debugger.stepInto");
   });
   post("Debugger.enable");
-  post("Debugger.pause"); // before our own files are excluded from stepping, or it wouldn't stop
+  // Pauses before our own files are excluded from stepping, or it wouldn't stop. Node 18 crashes if it steps on from
+  // the command Debugger.pause.
+  debugger; // eslint-disable-line no-debugger
   try {
     run();
   } finally {
