@@ -31,7 +31,7 @@ import onsite.exercise.text.HumanFormat;
 /// The solves that a journal doesn't have yet, one for each problem. Nothing changes before [#add].
 public final class HistoryImport {
     public static final String REFUSED = "These solutions didn't pass here, where tests and limits differ from"
-            + " LeetCode's. Your plan brings back one a day:";
+            + " LeetCode's. Your plan brings back one a day, unless it counts as solved:";
 
     private static final int NAMES_MAX = 10;
 
@@ -151,7 +151,10 @@ public final class HistoryImport {
         var error = result.diagnostics().stream().filter(it -> it.error()).findFirst();
         String failure = result.failure().map(Judgement.Failure::message).orElse("");
         String why = HumanFormat.oneLine(error.isPresent() ? error.get().message() : failure);
-        String line = solve.task().name() + ": " + result.verdict().label() + (why.isEmpty() ? "" : " (" + why + ")");
+        String outcome = result.verdict() == Verdict.COMPILE_ERROR
+                ? "solved, not judged"
+                : result.verdict().label();
+        String line = solve.task().name() + ": " + outcome + (why.isEmpty() ? "" : " (" + why + ")");
         return Optional.of(TextLayout.cut(line, 240)).filter(_ -> result.verdict() != Verdict.ACCEPTED);
     }
 }

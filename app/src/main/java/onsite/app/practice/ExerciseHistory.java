@@ -43,7 +43,7 @@ record ExerciseHistory(
         var recall = new RecallCounter();
         Optional<PracticeEntry> imported = Optional.empty();
         for (ClockSkewCorrection.Dated dated : all) {
-            PracticeEntry done = dated.done();
+            PracticeEntry done = dated.done().unjudgedIfMisfit(); // older versions stored those as failures
             if (done.wasImported() && done.reason().equals(Verdict.JUDGE_ERROR.code())) {
                 continue;
             }

@@ -108,7 +108,8 @@ public final class SubmissionRater {
         String reason = rating.isEmpty()
                 ? attempt.verdict()
                 : "You solved this on another site, so Onsite doesn't know about hints or time.";
-        return new PracticeEntry(attempt.id().text(), attempt.exercise(), rating, reason, Duration.ZERO, attempt.at());
+        return new PracticeEntry(attempt.id().text(), attempt.exercise(), rating, reason, Duration.ZERO, attempt.at())
+                .unjudgedIfMisfit();
     }
 
     private static String reason(boolean staged, RatedAttempt rated) {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Verdict;
 
 /// One practice attempt at an exercise.
 ///
@@ -18,6 +19,7 @@ public record PracticeEntry(
         String cause, ExerciseId exercise, Optional<Rating> rating, String reason, Duration spent, Instant at) {
     private static final Duration SPENT_MAX = Duration.ofDays(1);
     private static final String CHANGED = " You changed this rating.";
+    private static final String NOT_JUDGED = "You solved this on another site, and Onsite hasn't judged it.";
 
     public PracticeEntry {
         if (spent.isNegative() || spent.compareTo(SPENT_MAX) > 0) {
@@ -39,14 +41,22 @@ public record PracticeEntry(
 
     /// The candidate's word that they solved an exercise on another site.
     public static PracticeEntry listed(ExerciseId exercise, Instant at) {
-        String reason = "You solved this on another site, and Onsite hasn't judged it.";
         return new PracticeEntry(
                 exercise.text() + "#" + SubmissionId.IMPORTED,
                 exercise,
                 Optional.of(Rating.HARD),
-                reason,
+                NOT_JUDGED,
                 Duration.ZERO,
                 at);
+    }
+
+    /// Turns an imported solution that doesn't compile here into the candidate's word. It may need their other files,
+    /// or another signature, so the error says nothing about whether they solved the problem.
+    public PracticeEntry unjudgedIfMisfit() {
+        if (!wasImported() || !reason.equals(Verdict.COMPILE_ERROR.code())) {
+            return this;
+        }
+        return new PracticeEntry(cause, exercise, Optional.of(Rating.HARD), NOT_JUDGED, spent, at);
     }
 
     /// Whether it happened on another site, where Onsite saw neither hints nor time.

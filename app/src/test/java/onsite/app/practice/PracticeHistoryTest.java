@@ -35,10 +35,12 @@ import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -324,5 +326,40 @@ class PracticeHistoryTest {
                         .due())
                 .isEmpty();
         assertThat(history.history(LocalDate.of(2026, 11, 1), NOON).past()).containsKey(ExerciseId.card(gone));
+    }
+
+    @Test
+    void anImportedSolutionThatDoesNotCompileCountsAsSolvedButNotAsJudged() {
+        var code = Submission.of(TWO_SUM, Language.JAVA, "class Solution { MyList list; }");
+        var errors = List.of(CompilerMessage.general("cannot find symbol"));
+        var id = store.submissions().acceptImported(PersonId.LOCAL, code, NOON);
+        store.submissions().judged(id, Judgement.compileError(code, errors, 1, Judgement.Timings.NONE, "none"), NOON);
+
+        assertThat(history.now().failed()).isEmpty();
+        assertThat(solved().rating()).isEqualTo(Rating.HARD);
+        assertThat(solved().last().reason()).contains("hasn't judged it");
+    }
+
+    @Test
+    void acceptedBruteForceIsNotRatedGood() {
+        var followUp = new Judgement.FollowUp("Can you do it in O(n)?", true, Optional.empty(), true);
+        submitted(
+                new Judgement(
+                        Verdict.ACCEPTED,
+                        ExerciseId.problem(TWO_SUM),
+                        Language.JAVA,
+                        1,
+                        1,
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Judgement.Timings.NONE,
+                        0,
+                        "none",
+                        Optional.of(followUp)),
+                NOON);
+
+        assertThat(solved().rating()).isEqualTo(Rating.HARD);
     }
 }
