@@ -1,6 +1,8 @@
 package onsite.coach.readiness;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import onsite.coach.loop.InterviewSkillArea;
 
 /// The topics that a round tests, with their weights.
@@ -14,7 +16,7 @@ public record TopicWeights(InterviewSkillArea discipline, Map<String, Double> we
 
     public TopicWeights {
         names = Map.copyOf(names);
-        weights = Map.copyOf(weights);
+        weights = Collections.unmodifiableMap(new TreeMap<>(weights)); // sums and ties mustn't depend on hash order
         if (weights.isEmpty() || weights.values().stream().anyMatch(weight -> !(weight > 0))) {
             throw new IllegalArgumentException("a round of " + discipline.id() + " that asks for " + weights);
         }
