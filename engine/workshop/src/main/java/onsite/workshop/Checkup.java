@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,9 +58,21 @@ public final class Checkup implements AutoCloseable {
                 break;
             }
         }
+        hiddenDamage(language).ifPresent(remarks::add);
         Toolchain toolchain = runner.toolchain(language);
         remarks.addAll(toolchain.remarks());
         return new Result(toolchain, passed, failed, List.copyOf(remarks));
+    }
+
+    private Optional<String> hiddenDamage(Language language) {
+        try {
+            return language == Language.SQL
+                    ? Optional.empty()
+                    : runner.support(language).hiddenDamage();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     private List<Capability> capabilitiesOf(Language language) {

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.sandbox.FileFingerprint;
 
 /// Go: compiled and linked in the sandbox against packages that were compiled beforehand, then run
@@ -43,6 +45,19 @@ final class GoSupport implements Installation {
             files.addAll(FileFingerprint.entriesOf(platform));
         }
         return files;
+    }
+
+    @Override
+    public Optional<String> hiddenDamage() throws InterruptedException {
+        try {
+            go.checkSources();
+            return Optional.empty();
+        } catch (IOException e) {
+            String cause = HumanFormat.truncate(HumanFormat.oneLine(String.valueOf(e.getMessage())), 400);
+            return Optional.of(name()
+                    + " can't compile its standard library, so only the packages that Onsite compiled earlier work."
+                    + " Reinstall it. " + cause);
+        }
     }
 
     @Override

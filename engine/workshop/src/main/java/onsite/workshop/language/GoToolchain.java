@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import onsite.exercise.Language;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
+import onsite.workshop.sandbox.FileFingerprint;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
@@ -83,6 +84,9 @@ final class GoToolchain implements AutoCloseable {
 
     /// Lists each package's archive, relative to the folder. Written last.
     private static final String PACKAGES = "packages";
+
+    /// Holds the fingerprint of the standard library's sources, as they were when they last compiled.
+    private static final String SOURCES = "sources";
 
     private final GoRelease release;
     private final Path folder;
@@ -224,6 +228,32 @@ final class GoToolchain implements AutoCloseable {
         BuildFolder.delete(folder.resolve(BUILD_CACHE)); // where older versions kept it
     }
 
+    /// Compiles the common packages again if their sources have changed, and discards the result.
+    ///
+    /// @throws IOException with the compiler's message
+    void checkSources() throws IOException, InterruptedException {
+        Path known = folder.resolve(SOURCES);
+        String fingerprint = sourcesFingerprint(Files.readAllLines(folder.resolve(PACKAGES)));
+        if (Files.exists(known) && Files.readString(known).equals(fingerprint)) {
+            return;
+        }
+        Path scratch = Files.createTempDirectory(folder, "check");
+        try {
+            var _ = listExports(COMMON, scratch);
+        } finally {
+            BuildFolder.delete(scratch);
+        }
+        CacheFile.write(known, fingerprint.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// @param packages the lines of [#PACKAGES]
+    private String sourcesFingerprint(List<String> packages) {
+        return FileFingerprint.of(packages.stream()
+                .map(line -> root().resolve("src").resolve(line.substring(0, line.indexOf('='))))
+                .flatMap(sources -> FileFingerprint.entriesOf(sources).stream())
+                .toList());
+    }
+
     /// @return a line `path=archive` for each of the packages and their dependencies
     private List<String> compileInto(Path home, List<String> paths, Set<String> except)
             throws IOException, InterruptedException {
@@ -249,6 +279,7 @@ final class GoToolchain implements AutoCloseable {
         Path source = Files.writeString(folder.resolve("harness.go"), Jars.resource("harness.go"));
         compilePackage("onsite/harness", importcfg, List.of(source), folder.resolve("harness.a"));
         lines.add("onsite/harness=harness.a");
+        CacheFile.write(folder.resolve(SOURCES), sourcesFingerprint(lines).getBytes(StandardCharsets.UTF_8));
         CacheFile.write(folder.resolve(PACKAGES), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 

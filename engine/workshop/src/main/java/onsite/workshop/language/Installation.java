@@ -3,6 +3,7 @@ package onsite.workshop.language;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// One compiler or interpreter on this machine, in one sandbox. Creating it starts nothing, and it may not work:
 /// [onsite.workshop.selftest] finds out.
@@ -12,6 +13,11 @@ public interface Installation extends LanguageSupport {
 
     /// The files that it depends on, with Onsite's harness. When one changes, it's tested again.
     List<Path> files() throws IOException;
+
+    /// Looks for damage that Onsite's caches hide from the self-tests. May take a minute, so only `doctor` asks.
+    default Optional<String> hiddenDamage() throws InterruptedException {
+        return Optional.empty();
+    }
 
     /// Only for the [core languages][Language#CORE].
     ///

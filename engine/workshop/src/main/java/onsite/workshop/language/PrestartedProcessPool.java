@@ -140,7 +140,7 @@ public final class PrestartedProcessPool implements AutoCloseable {
                 last = new IOException(e.getCause() == null ? e : e.getCause());
             }
         }
-        throw new IOException("no " + name + " process could be started", last);
+        throw new IOException("no " + name + " process could be started. To find out why, run ./onsite doctor.", last);
     }
 
     @Override

@@ -170,6 +170,8 @@ final class PythonSupport implements Installation {
         var files = new ArrayList<>(FileFingerprint.entriesOf(python.library()));
         files.removeIf(file -> UNRELATED.contains(String.valueOf(file.getFileName())));
         files.addAll(FileFingerprint.entriesOf(python.library().resolve("lib-dynload")));
+        files.addAll(FileFingerprint.entriesOf(python.library().resolve("__pycache__")));
+        files.removeIf(file -> file.toString().contains(".opt-")); // bytecode for python -O
         mounts().forEach(mount -> files.add(mount.source()));
         return files;
     }

@@ -74,6 +74,12 @@ public record TestedLanguage(Language language, InstallationSelector selector) i
         return selector.retest(new SelfTest(language, capability)).working().isPresent();
     }
 
+    /// A sentence about damage to the installation in use that its self-tests can't see.
+    public Optional<String> hiddenDamage() throws InterruptedException {
+        Optional<Candidate> working = inUse();
+        return working.isPresent() ? working.get().installation.hiddenDamage() : Optional.empty();
+    }
+
     private Candidate require(Capability capability) throws IOException, InterruptedException {
         InstallationSelector.Selection selection = selector.select(new SelfTest(language, capability));
         if (selection.working().isPresent()) {

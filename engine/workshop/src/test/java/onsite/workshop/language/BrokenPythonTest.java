@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,6 +153,21 @@ class BrokenPythonTest {
             assertThat(alone.toolchain().advice()).contains(copy + " doesn't work", "encoding");
             assertThat(withSpare.toolchain().works()).isTrue();
             assertThat(withSpare.toolchain().remarks().getFirst()).contains(copy + " doesn't work");
+        }
+    }
+
+    @Test
+    void halfWrittenBytecodeIsNoticed() throws Exception {
+        String script = "import py_compile, sys; print(py_compile.compile(sys.argv[1]))";
+        var compile = List.of(
+                copy.toString(), "-c", script, library.resolve("bisect.py").toString());
+        Path bytecode = Path.of(ExecutableFinder.outputOf(compile).orElseThrow().strip());
+        try (TestedLanguage python = python(copy, original.program())) {
+            assertThat(python.current().toolchain().home()).contains(copy);
+
+            Files.write(bytecode, Arrays.copyOf(Files.readAllBytes(bytecode), 1024));
+
+            assertThat(python.current().toolchain().home()).contains(original.program());
         }
     }
 }
