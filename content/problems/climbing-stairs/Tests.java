@@ -42,7 +42,7 @@ public final class Tests implements TestSuite {
     static void known(int stages) {
         require(
                 stages <= KNOWN_MAX,
-                "What if there are a million steps, and above 45 you return the result modulo 1,000,000,007?");
+                "What if there are a million steps, and you need the result modulo 1,000,000,007?");
     }
 
     /// Only for `countWays`, which may also return the remainder for 44 and 45 steps.

@@ -78,7 +78,7 @@ public final class Tests implements TestSuite {
         double[] ways = new double[amount + 1];
         ways[0] = 1;
         for (int coin : coins) {
-            require(coin <= AMOUNT_MAX, "What if a coin is worth as much as 2,147,483,647?");
+            require(coin <= 5_000, "What if a coin is worth as much as 2,147,483,647?");
             for (int sum = coin; sum <= amount; sum++) {
                 ways[sum] += ways[sum - coin];
             }
@@ -87,6 +87,5 @@ public final class Tests implements TestSuite {
                 ways[amount] <= 1e9,
                 "What if the count is so large that you need it modulo 1,000,000,007?");
         require(amount <= 5_000, "What if the amount is 150,000?");
-        require(allBetween(coins, 1, 5_000), "What if a coin is worth more than 5,000?");
     }
 }

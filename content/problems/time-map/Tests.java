@@ -72,7 +72,7 @@ public final class Tests implements TestSuite {
                 calls("set a x 1", "set a y 2", "set a x 3", "get a 2", "get a 3"));
         suite.edge(
                 "keys do not share a timeline",
-                calls("set a x 5", "set b y 3", "get a 4", "get b 4", "get a 9", "get b 9"));
+                calls("set b y 3", "set a x 5", "get a 4", "get b 4", "get a 9", "get b 9"));
         suite.edge(
                 "a key may be set at an earlier time than another",
                 calls("set a x 9", "set b y 1", "set a z 9", "get b 1", "get a 9", "get a 8"));
@@ -95,7 +95,7 @@ public final class Tests implements TestSuite {
                 calls("set a x 9", "set a y 10", "get a 9", "get a 10", "get a 100"));
         suite.edge(
                 "a key that begins like another",
-                calls("set a x 1", "set aa y 1", "get a 1", "get aa 1"));
+                calls("set a x 1", "set aa y 2", "get a 2", "get aa 2"));
         suite.edge(
                 "a key equal to a value",
                 calls("set a b 1", "set b a 2", "get a 2", "get b 2", "get b 1"));
@@ -104,7 +104,7 @@ public final class Tests implements TestSuite {
                 calls("set a x 10", "set a y 100", "get a 99", "get a 11"));
         suite.edge(
                 "a key and a time that read like another key and time",
-                calls("set k x 11", "set k1 y 1", "get k 11", "get k1 1", "get k 1", "get k1 11"));
+                calls("set k1 y 1", "set k x 11", "get k 11", "get k1 1", "get k 1", "get k1 11"));
         suite.edge(
                 "two keys with the same Java hash code",
                 calls("set an x 1", "get c0 1", "set c0 y 2", "get an 2"));
@@ -115,7 +115,7 @@ public final class Tests implements TestSuite {
                 "keys that are the same number",
                 calls("set 1 0 1", "set 01 00 2", "get 1 2", "get 01 2", "get 001 2"));
         suite.random("one key", 30, r -> mixed(r, r.between(5, 25), 1, 12));
-        suite.random("three keys", 30, r -> mixed(r, r.between(10, 40), 3, 15));
+        suite.random("three keys", 30, r -> mixed(r, r.between(10, 40), 3, 40));
         suite.random("longer histories", 20, r -> mixed(r, r.between(80, 150), 2, 120));
         suite.random("long keys that differ in one place", 20, Tests::similarKeys);
         suite.random("late times with uneven gaps", 30, Tests::unevenGaps);
@@ -147,14 +147,14 @@ public final class Tests implements TestSuite {
     }
 
     private static Input mixed(Rand r, int n, int keys, int timeMax) {
-        int[] now = new int[keys];
+        int now = 0;
         var map = constructed();
         for (int i = 0; i < n; i++) {
             int key = r.between(0, keys - 1);
             String name = "k" + key;
             if (r.chance(0.5)) {
-                now[key] += r.between(1, 3);
-                map.call("set", name, r.word(2, "xyz"), now[key]);
+                now += r.between(1, 3);
+                map.call("set", name, r.word(2, "xyz"), now);
             } else {
                 map.call("get", name, r.between(1, timeMax));
             }
@@ -254,6 +254,13 @@ public final class Tests implements TestSuite {
                 require(
                         before == null || before < call.intAt(2),
                         "What if a key is set twice with the same timestamp?");
+            }
+        }
+        int latest = 0;
+        for (Calls.Call call : map.calls()) {
+            if (call.method().equals("set")) {
+                require(latest < call.intAt(2), "What if each key has its own clock?");
+                latest = call.intAt(2);
             }
         }
     }
