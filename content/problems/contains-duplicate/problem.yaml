@@ -4,6 +4,7 @@ category: hash-tables
 topics: [arrays, hash-set, bits, sorting]
 aliases: [LeetCode 217, distinct elements, bitmap, bit set, pigeonhole principle]
 signature: "containsDuplicate(invoices: int[]) -> boolean"
+knownAs: hasDuplicate
 checker: exact
 complexity: {time: n, space: "1", n: invoices}
 limits: {python_skips: 0}

@@ -4,6 +4,7 @@ category: trees-and-graphs
 topics: [trie, trees, strings, design]
 aliases: [LeetCode 208, insert search startswith, dictionary tree]
 class: Trie
+knownAs: {Trie: PrefixTree}
 constructor: ""
 methods: ["insert(word: string)", "search(word: string) -> boolean", "startsWith(prefix: string) -> boolean"]
 checker: exact
