@@ -186,6 +186,27 @@ public final class AnkiImport {
         skipped.add("Skipped \"%s\": %s.".formatted(TextLayout.cut(question.replaceAll("\\s+", " "), 50), reason));
     }
 
+    /// @param questions of the first ten new cards, one plain line each
+    /// @param losses sentences
+    public record Preview(int added, int known, List<String> questions, List<String> losses) {}
+
+    /// Describes what [#addTo] would do, and changes nothing.
+    public Preview preview(Journal journal) {
+        JournalEntries<CustomCard> own = journal.entries(JournalEntryKind.OWN_CARD);
+        Set<CustomCard> there =
+                own.current().stream().map(JournalEntry::body).collect(Collectors.toCollection(HashSet::new));
+        List<String> questions = cards.entrySet().stream()
+                .filter(card ->
+                        there.add(card.getValue()) && own.find(card.getKey()).isEmpty())
+                .map(card -> TextLayout.cut(card.getValue().question().replaceAll("\\s+", " "), 100))
+                .toList();
+        return new Preview(
+                questions.size(),
+                total - skipped.size() - questions.size(),
+                questions.stream().limit(10).toList(),
+                skipped.stream().limit(NAMED_MAX).toList());
+    }
+
     /// Adds the cards that the person doesn't have yet.
     ///
     /// @return what happened, in sentences
