@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import javax.sql.DataSource;
 import onsite.app.store.SubmissionLog.Written;
 import onsite.exercise.ExerciseId;
@@ -19,7 +20,8 @@ import onsite.exercise.Submission;
 /// that has to happen in the transaction of the submission or its judgement.
 ///
 /// Scheduling is round-robin by person: a person's first job has priority 0, the second -1, and so on. When one is
-/// done, the others move up, each to the back of its new priority level.
+/// done, the others move up, each to the back of its new priority level. Imported solutions take turns far below
+/// those levels, and never move up.
 public final class JudgeJobQueue {
     public static final String TABLE = "jobs";
     public static final String TASK = "judge";
@@ -30,6 +32,19 @@ public final class JudgeJobQueue {
     /// The topic of the signal that a submission has its verdict or explanation. The text is its
     /// id.
     public static final String JUDGED = "judged";
+
+    private static final int IMPORT_PRIORITY = -1000;
+    private static final int IMPORTS_PER_WRITE = 250;
+
+    /// Narrows a [#condition] to the jobs that somebody is waiting for.
+    public static final String WITHOUT_IMPORTS = " and jobs.priority > " + IMPORT_PRIORITY;
+
+    private static final String LACKS_JOB =
+            "s.owed = 1 and not exists (select 1 from judgements where submission = s.id)"
+                    + " and not exists (select 1 from jobs where task_instance = s.id)";
+
+    private static final String INSERT = "insert into jobs (task_name, task_instance, execution_time, priority,"
+            + " picked, version, person, edition, language, timed, added)";
 
     /// A minute early, so that a job is due for a worker whose clock is a little behind.
     private static final String DUE = "clock_timestamp() - interval '1 minute'";
@@ -74,14 +89,13 @@ public final class JudgeJobQueue {
 
     /// Adds the job for a stored submission, unless it has one, and wakes the workers.
     ///
-    /// @return how many jobs its owner has now
+    /// @return how many jobs its owner has now, not counting imports
     public int add(SubmissionId id, Submission submission, String edition) {
         return store.write(handle -> {
-            handle.createUpdate("insert into jobs (task_name, task_instance, execution_time, priority,"
-                            + " picked, version, person, edition, language, timed, added)"
+            handle.createUpdate(INSERT
                             + " select :task, s.id, "
                             + DUE
-                            + ", -(select count(*) from jobs where person = s.person),"
+                            + ", -(select count(*) from jobs where person = s.person" + WITHOUT_IMPORTS + "),"
                             + " false, 1, s.person, :edition, s.language, :timed, now()"
                             + " from submissions s where s.id = :id on conflict do nothing")
                     .bind("task", TASK)
@@ -91,8 +105,38 @@ public final class JudgeJobQueue {
                     .execute();
             store.signals().send(ADDED, String.valueOf(isTimed(submission)));
             return (int) store.number(
-                    "select count(*) from jobs where person = (select person from submissions where id = ?)", id);
+                    "select count(*) from jobs where person = (select person from submissions where id = ?)"
+                            + WITHOUT_IMPORTS,
+                    id);
         });
+    }
+
+    /// Adds a job for each imported solution that awaits a verdict. Searches for them outside the write lock.
+    public void addImported(String edition) {
+        String query = "select s.id from submissions s where s.id like ? and " + LACKS_JOB + " order by s.n";
+        List<String> ids = store.read(handle -> handle.select(query, "%" + SubmissionId.IMPORTED)
+                .mapTo(String.class)
+                .list());
+        ids.stream().gather(Gatherers.windowFixed(IMPORTS_PER_WRITE)).forEach(batch -> addImported(batch, edition));
+    }
+
+    /// All of them count as timed, so that one pool of slots limits how many run at once.
+    private void addImported(List<String> ids, String edition) {
+        String statement = INSERT + " select :task, s.id, " + DUE
+                + ", :priority - row_number() over (partition by s.person order by s.n),"
+                + " false, 1, s.person, :edition, s.language, 1, now()"
+                + " from submissions s where s.id in (<ids>) and " + LACKS_JOB + " on conflict do nothing";
+        store.write(handle -> handle.createUpdate(statement)
+                .bind("task", TASK)
+                .bind("priority", IMPORT_PRIORITY)
+                .bind("edition", edition)
+                .bindList("ids", ids)
+                .execute());
+        store.signals().send(ADDED, "true");
+    }
+
+    void dropIfWaiting(SubmissionId id) {
+        store.update("delete from jobs where task_instance = ? and not picked", id);
     }
 
     /// Stores a verdict whose explanation follows, unless the submission has one.
@@ -121,7 +165,7 @@ public final class JudgeJobQueue {
         String statement = "with done as (delete from jobs where task_instance = ? returning person, priority)"
                 + " update jobs set priority = jobs.priority + 1, execution_time = greatest(execution_time, " + DUE
                 + ")"
-                + " from done where jobs.person = done.person and jobs.priority < done.priority";
+                + " from done where jobs.person = done.person and jobs.priority < done.priority" + WITHOUT_IMPORTS;
         store.update(statement, id);
     }
 

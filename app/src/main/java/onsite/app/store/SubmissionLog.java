@@ -126,9 +126,8 @@ public final class SubmissionLog {
                 .isPresent();
     }
 
-    /// Submissions that were submitted here and have no judgement, oldest first. Leaves out runs on
-    /// samples and custom input, because nobody is waiting for them anymore, and imported
-    /// submissions, because nobody has asked for a verdict.
+    /// Submissions that await a judgement, oldest first. Leaves out runs on samples and custom input, because nobody is
+    /// waiting for them anymore, and those from an export, because nobody has asked for a verdict.
     public List<SubmissionId> owed() {
         return ids("select id from submissions where scope = 'all' and owed = 1"
                 + " and id not in (select submission from judgements) order by n");
@@ -142,6 +141,16 @@ public final class SubmissionLog {
     /// Records that somebody asked for a verdict on this imported submission.
     public void owe(SubmissionId id) {
         store.update("update submissions set owed = 1 where id = ?", id);
+    }
+
+    /// Cancels the judging of an imported submission, unless it has begun.
+    public void withdraw(SubmissionId id) {
+        store.inTransaction(() -> {
+            store.update("update submissions set owed = 0 where id = ?", id);
+            if (store.isShared()) {
+                store.jobs().dropIfWaiting(id);
+            }
+        });
     }
 
     /// @return 0 if the submission has a judgement that this one doesn't complete

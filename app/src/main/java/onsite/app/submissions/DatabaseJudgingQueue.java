@@ -169,6 +169,7 @@ final class DatabaseJudgingQueue implements JudgingQueue {
     @Override
     public void recover() {
         attempt(() -> jobs.adopt(self.edition()));
+        attempt(() -> jobs.addImported(self.edition()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package onsite.app.submissions;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
@@ -112,12 +113,18 @@ final class InMemoryJudgingQueue implements JudgingQueue {
 
     /// Resumes one submission at a time, and only while nothing newer is being judged. With a backlog, it resumes
     /// several, so that the judge keeps its explanations short. If a user opens one of them, it's judged
-    /// immediately.
+    /// immediately. Imported solutions go last, and never several at once.
     @Override
     public void recover() {
         try {
-            Deque<SubmissionId> left = new ArrayDeque<>(owed.recover());
+            List<SubmissionId> all = owed.recover();
+            Deque<SubmissionId> left = new ArrayDeque<>(all);
+            left.removeIf(SubmissionId::wasImported);
             while (!left.isEmpty() && live.awaitFewerThan(left.size() > BACKLOG ? BACKLOG_AT_ONCE : 1)) {
+                resume(left.remove(), StoredSubmission::owed);
+            }
+            all.stream().filter(SubmissionId::wasImported).forEach(left::add);
+            while (!left.isEmpty() && live.awaitFewerThan(1)) {
                 resume(left.remove(), StoredSubmission::owed);
             }
         } catch (RuntimeException e) {

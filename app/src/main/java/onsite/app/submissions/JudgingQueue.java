@@ -38,7 +38,7 @@ sealed interface JudgingQueue extends AutoCloseable permits InMemoryJudgingQueue
     /// get the submission.
     default void prepare(PersonId person, Submission draft) {}
 
-    /// Resumes the submissions that a stopped server left unjudged.
+    /// Resumes the submissions that a stopped server left unjudged, and picks up imported ones.
     void recover();
 
     /// Whether this server is shutting down, and others can follow its submissions.

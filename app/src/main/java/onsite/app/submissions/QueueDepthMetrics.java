@@ -39,8 +39,13 @@ final class QueueDepthMetrics {
                 it -> it.jobs().stream().filter(Job::taken).count());
         gauge(
                 "jobs.oldest.seconds",
-                "the age of the oldest waiting job",
-                it -> it.waiting().mapToLong(job -> job.age().toMillis()).max().orElse(0) / 1e3);
+                "the age of the oldest waiting job, apart from imports",
+                it -> it.waiting()
+                                .filter(job -> !job.id().wasImported())
+                                .mapToLong(job -> job.age().toMillis())
+                                .max()
+                                .orElse(0)
+                        / 1e3);
         gauge(
                 "jobs.stranded",
                 "waiting jobs that no live worker can take",

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -256,6 +257,16 @@ public final class SubmissionService implements AutoCloseable {
     /// Resumes the submissions orphaned by a killed server: now, and then periodically.
     public void recoverEvery(Duration pause) {
         var _ = recovery.scheduleWithFixedDelay(this::recover, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /// Has the solutions from [SubmissionLog#acceptImported] judged, behind all other work. Call it after their
+    /// transaction has ended. Returns immediately.
+    public void judgeImported() {
+        try {
+            recovery.execute(this::recover);
+        } catch (RejectedExecutionException _) {
+            // Onsite is shutting down, and the next start finds them.
+        }
     }
 
     boolean isHandedOver() {

@@ -66,7 +66,8 @@ final class JobPoller {
                 .build();
     }
 
-    /// Narrows db-scheduler's query to what this lane may take now.
+    /// Narrows db-scheduler's query to what this lane may take now. An imported solution starts only if half of the
+    /// slots, rounded down, stay free.
     private final class Choice extends PostgreSqlJdbcCustomization {
         private final String condition;
 
@@ -77,8 +78,16 @@ final class JobPoller {
 
         @Override
         public String createGenericSelectForUpdateQuery(String table, int limit, String required, boolean byPriority) {
-            return super.createGenericSelectForUpdateQuery(
-                    table, Math.min(limit, free()), required + condition, byPriority);
+            int free = free();
+            int freeForImports = free - places / 2;
+            return freeForImports > 0
+                    ? super.createGenericSelectForUpdateQuery(
+                            table, Math.min(limit, freeForImports), required + condition, byPriority)
+                    : super.createGenericSelectForUpdateQuery(
+                            table,
+                            Math.min(limit, free),
+                            required + condition + JudgeJobQueue.WITHOUT_IMPORTS,
+                            byPriority);
         }
     }
 
@@ -98,6 +107,7 @@ final class JobPoller {
         public void execute(Runnable job) {
             count(1);
             super.execute(() -> {
+                wake(); // the fetch may have left out the slots that imports can't have
                 job.run();
                 wake();
             });
