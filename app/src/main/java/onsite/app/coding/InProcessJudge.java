@@ -32,7 +32,7 @@ record InProcessJudge(CommandContext context, SharedProgramRunner own) implement
                 .orElseGet(() -> grader(task.submission().exercise(), content.orElseThrow()));
         Language language = task.submission().language();
         LanguageLookup.require(own.runner().toolchain(language), language, BadInputException::new);
-        Grader wanted = task.explain() ? grader : new VerdictOnlyGrader(grader);
+        Grader wanted = task.explain() ? grader : VerdictOnlyGrader.onAllTests(grader);
         try (Store store = task.saving() == CliJudgeRequest.Saving.NEVER ? null : context.openStore()) {
             return task.run(
                     new PauseRetryingGrader(wanted, context.clock()),

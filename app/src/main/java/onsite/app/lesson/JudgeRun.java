@@ -48,8 +48,8 @@ record JudgeRun(
                 || claim.expected().containsKey("time")
                 || !List.of("accepted", "time-limit-exceeded")
                         .contains(claim.expected().getOrDefault("verdict", ""));
-        Judgement judgement =
-                (explains ? grader : new VerdictOnlyGrader(grader)).grade(code, claim.scope(), JudgingListener.NONE);
+        Judgement judgement = (explains ? grader : VerdictOnlyGrader.onAllTests(grader))
+                .grade(code, claim.scope(), JudgingListener.NONE);
         Optional<CaseResult> onInput = Optional.empty();
         if (claim.input().isPresent()) {
             var scope = new TestScope.Custom(List.of(claim.input().get()));

@@ -160,7 +160,7 @@ public final class SubmissionService implements AutoCloseable {
     /// Judges without storing, and stops at the verdict.
     public Subscription judgeWithoutExplaining(
             SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
-        return judge(id, submission, new VerdictOnlyGrader(grader(submission.exercise())), listener);
+        return judge(id, submission, VerdictOnlyGrader.onAllTests(grader(submission.exercise())), listener);
     }
 
     private Subscription judge(

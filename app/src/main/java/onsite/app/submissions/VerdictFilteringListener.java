@@ -6,7 +6,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
 
 /// Forwards every step, but only the verdicts that pass a filter.
-final class VerdictFilteringListener implements JudgingListener {
+class VerdictFilteringListener implements JudgingListener {
     private final JudgingListener progress;
     private final Predicate<Judgement> filter;
     private boolean announced;
@@ -34,6 +34,11 @@ final class VerdictFilteringListener implements JudgingListener {
     @Override
     public boolean isScored() {
         return progress.isScored();
+    }
+
+    @Override
+    public boolean stopsAtFirstFailure() {
+        return progress.stopsAtFirstFailure();
     }
 
     @Override

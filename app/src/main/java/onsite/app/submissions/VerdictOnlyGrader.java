@@ -1,5 +1,6 @@
 package onsite.app.submissions;
 
+import java.util.function.Predicate;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
@@ -8,7 +9,9 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 
 /// Stops a grader as soon as it announces its verdict, which skips the explanation.
-public record VerdictOnlyGrader(Grader grader) implements Grader {
+///
+/// @param runsAllTests whether it goes on after a failing test, to count those that pass
+public record VerdictOnlyGrader(Grader grader, boolean runsAllTests) implements Grader {
     /// Unwinds the grader, which closes what it holds. It isn't an exception, because graders turn
     /// those into Judge Error.
     private static final class Stop extends Error {
@@ -19,6 +22,15 @@ public record VerdictOnlyGrader(Grader grader) implements Grader {
         }
     }
 
+    /// Stops at the first failing test.
+    public VerdictOnlyGrader(Grader grader) {
+        this(grader, false);
+    }
+
+    public static Grader onAllTests(Grader grader) {
+        return new VerdictOnlyGrader(grader, true);
+    }
+
     /// The grader for a stored submission. Nobody waits for the explanation of an imported one.
     public static Grader ifImported(SubmissionId id, Grader grader) {
         return id.wasImported() ? new VerdictOnlyGrader(grader) : grader;
@@ -27,9 +39,15 @@ public record VerdictOnlyGrader(Grader grader) implements Grader {
     @Override
     public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
-        var stopping = new VerdictFilteringListener(progress, verdict -> {
+        Predicate<Judgement> stopAtVerdict = verdict -> {
             throw new Stop(verdict);
-        });
+        };
+        var stopping = new VerdictFilteringListener(progress, stopAtVerdict) {
+            @Override
+            public boolean stopsAtFirstFailure() {
+                return !runsAllTests;
+            }
+        };
         try {
             return grader.grade(submission, scope, stopping);
         } catch (Stop stop) {

@@ -25,10 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.app.SmallDisk;
 import onsite.app.coding.Judgements;
 import onsite.app.rounds.ImportedRoundValidator;
@@ -567,5 +569,36 @@ class SubmissionServiceTest {
                 .isEqualTo(2);
         assertThat(registry.get("onsite.judge.queue.length").gauge().value()).isZero();
         assertThat(registry.get("onsite.judge.queue.wait").timer().count()).isEqualTo(2);
+    }
+
+    @Test
+    void importsAreJudgedLastAndOneAtATimeUnlessWithdrawn() throws Exception {
+        List<SubmissionId> imported = Stream.generate(
+                        () -> store.submissions().acceptImported(PersonId.LOCAL, SUBMISSION, NOON))
+                .limit(20)
+                .toList();
+        store.submissions()
+                .accept(PersonId.LOCAL, SubmissionId.next(NOON, random), SUBMISSION, new TestScope.All(), NOON);
+        var isImport = new SynchronousQueue<Boolean>();
+        var running = new AtomicInteger();
+        var runningMax = new AtomicInteger();
+        try (var submissions = submissions((_, _, progress) -> {
+            runningMax.accumulateAndGet(running.incrementAndGet(), Math::max);
+            isImport.put(progress.stopsAtFirstFailure());
+            running.decrementAndGet();
+            return Judgements.accepted();
+        })) {
+            submissions.judgeImported();
+
+            assertThat(isImport.take()).isFalse();
+            store.submissions().withdraw(imported.get(5));
+            for (int i = 1; i < imported.size(); i++) {
+                assertThat(isImport.take()).isTrue();
+            }
+            assertThat(submissions.await(imported.getLast())).isPresent();
+            assertThat(submissions.await(imported.get(5))).isEmpty();
+            assertThat(store.submissions().owed()).isEmpty();
+            assertThat(runningMax).hasValue(1);
+        }
     }
 }

@@ -76,4 +76,18 @@ class VerdictOnlyGraderTest {
     void aVerdictWithoutAnExplanationIsReturnedAsItIs() throws Exception {
         assertThat(grade((_, _, _) -> ACCEPTED)).isEqualTo(ACCEPTED);
     }
+
+    @Test
+    void itStopsAtTheFirstFailureUnlessAllTestsAreWanted() throws Exception {
+        List<Boolean> stops = new ArrayList<>();
+        Grader grader = (_, _, told) -> {
+            stops.add(told.stopsAtFirstFailure());
+            return ACCEPTED;
+        };
+
+        grade(grader);
+        VerdictOnlyGrader.onAllTests(grader).grade(SUBMISSION, new TestScope.All(), progress);
+
+        assertThat(stops).containsExactly(true, false);
+    }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.coding.Judgements;
 import onsite.app.store.DatabaseDownException;
@@ -343,5 +344,66 @@ class JudgeWorkerTest {
 
         assertThat(accept()).isEqualTo("starved");
         assertThat(verdict(id)).isEqualTo(Verdict.ACCEPTED);
+    }
+
+    private SubmissionId imported(PersonId person, String source) {
+        return store.submissions()
+                .acceptImported(person, Submission.of(new Slug("two-sum"), Language.JAVA, source), Instant.EPOCH);
+    }
+
+    @Test
+    void importsTakeTurnsBehindLiveWorkAndFillNobodysQueue() throws Exception {
+        store.inTransaction(() -> IntStream.rangeClosed(1, 210).forEach(i -> imported(ada, "Ada's old " + i)));
+        imported(ben, "Ben's old 1");
+        store.jobs().addImported(BuildFingerprint.of(content).text());
+        submit(ada, "Ada 1");
+        submit(ben, "Ben 1");
+        submit(ben, "Ben 2");
+        assertThat(store.jobs().all())
+                .hasSize(214)
+                .filteredOn(job -> !job.id().wasImported())
+                .extracting(Job::ahead)
+                .containsExactly(0, 1, 2);
+
+        worker();
+
+        assertThat(List.of(accept(), accept(), accept())).containsExactly("Ada 1", "Ben 1", "Ben 2");
+        assertThat(List.of(accept(), accept())).containsExactlyInAnyOrder("Ada's old 1", "Ben's old 1");
+    }
+
+    @Test
+    void twoImportsLeaveACoreFree() throws Exception {
+        imported(ada, "old");
+        imported(ben, "old");
+        server.judgeImported();
+        keep(new JudgeWorker(
+                        store, _ -> Optional.of(waiting), BuildFingerprint.of(content), Set.of(Language.JAVA), 2, clock)
+                .start());
+        Run first = runs.take();
+        assertThat(first.progress().stopsAtFirstFailure()).isTrue();
+
+        SubmissionId live = submit(ben, "live");
+
+        assertThat(accept()).isEqualTo("live");
+        assertThat(verdict(live)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(store.jobs().all()).filteredOn(Job::taken).hasSize(1);
+        first.end(Judgements.accepted());
+        assertThat(accept()).isEqualTo("old");
+    }
+
+    @Test
+    void aRestartFindsImportsWithoutAJobButNotWithdrawnOnes() throws Exception {
+        SubmissionId undone = imported(ada, "undone");
+        store.jobs().addImported(BuildFingerprint.of(content).text());
+        store.submissions().withdraw(undone);
+        SubmissionId left = imported(ada, "left");
+
+        server.recoverEvery(Duration.ofHours(1));
+        worker();
+
+        assertThat(accept()).isEqualTo("left");
+        assertThat(verdict(left)).isEqualTo(Verdict.ACCEPTED);
+        assertThat(store.jobs().all()).isEmpty();
+        assertThat(store.submissions().owed()).isEmpty();
     }
 }

@@ -43,6 +43,11 @@ public interface JudgingListener {
         return false;
     }
 
+    /// Whether the remaining tests may be skipped once a failure has decided the verdict.
+    default boolean stopsAtFirstFailure() {
+        return false;
+    }
+
     /// Completes when nobody wants the measured complexity anymore. The judge stops measuring then.
     default CompletableFuture<?> abandoned() {
         return new CompletableFuture<>();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.exercise.ComplexityClass;
@@ -321,6 +322,10 @@ final class JudgingPipeline {
                         killedAt,
                         cases.stream().map(TestCase::input).toList(),
                         listener(task, cases));
+        if (log.ending() == RunLog.Ending.WALL && task.progress().stopsAtFirstFailure()) {
+            // Checking answers during the run may have used up its time.
+            return judged(task.again(task.cpuLimit()), program, cases);
+        }
         VerdictBuilder conclusion = conclusion(task);
         conclusion.take(cases, log);
         var repetition = new FlakinessCheck(runner, program, language, limits, killedAt);
@@ -329,9 +334,18 @@ final class JudgingPipeline {
 
     private FunctionSubmissionRunner.Listener listener(Task task, List<TestCase> cases) {
         VerdictBuilder conclusion = conclusion(task);
+        var mayStop = new AtomicBoolean(task.verdictOnly() || task.progress().stopsAtFirstFailure());
         return (test, outcome) -> {
             task.progress().tested(test + 1, cases.size());
-            return !task.verdictOnly() || !conclusion.isFailure(cases.get(test), outcome);
+            if (!mayStop.get()) {
+                return true;
+            }
+            Verdict verdict = conclusion.preview(cases.get(test), outcome);
+            if (verdict == Verdict.TIME_LIMIT_EXCEEDED && !task.verdictOnly()) {
+                mayStop.set(false); // the recheck of a timeout depends on the later tests
+                return true;
+            }
+            return verdict == Verdict.ACCEPTED;
         };
     }
 

@@ -78,15 +78,19 @@ final class VerdictBuilder {
         }
     }
 
-    /// Whether a test fails, as far as is known while the run is still going.
     boolean isFailure(TestCase test, RunLog.Outcome outcome) {
+        return preview(test, outcome) != Verdict.ACCEPTED;
+    }
+
+    /// A test's verdict, as far as is known while the run is still going.
+    Verdict preview(TestCase test, RunLog.Outcome outcome) {
         try {
-            return finding(test, outcome).verdict() != Verdict.ACCEPTED;
+            return finding(test, outcome).verdict();
         } catch (IOException | BrokenPackageException e) {
-            return false; // which `take` meets as well, and throws
+            return Verdict.ACCEPTED; // `take` gets the same exception, and throws it
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return true;
+            return Verdict.JUDGE_ERROR;
         }
     }
 
