@@ -71,6 +71,7 @@ class ArrowsTest {
             "context",
             "drawing",
             "editor",
+            "importing",
             "lifecycle",
             "models",
             "outbound",

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import onsite.app.anki.AnkiImport;
+import onsite.app.anki.CardImport;
 import onsite.app.command.CommandContext;
 import onsite.app.command.InputFile;
 import onsite.app.store.Store;
@@ -30,9 +31,8 @@ public final class CardsImportCommand implements Callable<Integer> {
     public Integer call() {
         try (var in = new BufferedInputStream(Files.newInputStream(file));
                 Store store = context.openStore()) {
-            AnkiImport.read(in, file.toString(), Decks.read(context.content()))
-                    .addTo(store.journal(), context.now())
-                    .forEach(context.out()::println);
+            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
+            new CardImport(cards, store.journal()).add(context.now()).forEach(context.out()::println);
             return ExitCode.DONE;
         } catch (AnkiImport.Refused e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import onsite.app.store.ApplicationStore.ImportedApplication;
 import onsite.app.store.Journal;
 import onsite.app.text.Csv.Row;
+import onsite.app.text.ImportDateParser;
 import onsite.app.text.SizeLimit;
 import onsite.app.text.TextLayout;
 import onsite.career.application.Application;

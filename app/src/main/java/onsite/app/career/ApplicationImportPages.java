@@ -15,6 +15,7 @@ import onsite.app.context.UserContext;
 import onsite.app.store.DiskFullException;
 import onsite.app.store.StoreBusyException;
 import onsite.app.store.StoreException;
+import onsite.app.text.ImportDateParser;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.PageLayout.Section;

@@ -25,6 +25,7 @@ import onsite.app.command.InputFile;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
+import onsite.app.text.ImportDateParser;
 import onsite.app.text.TextFileDecoder;
 import onsite.app.text.TextLayout;
 import onsite.catalog.text.ErrorText;

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.text.ImportDateParser;
 import onsite.exercise.text.HumanFormat;
 
 /// The user's overrides for the guessed columns, statuses, date order and header of an imported table.

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.store.ApplicationStore.ImportedApplication;
 import onsite.app.text.Csv.Row;
+import onsite.app.text.ImportDateParser;
 import onsite.career.application.Application;
 import onsite.career.application.Appointment;
 import onsite.career.typed.InputParser;

@@ -2,7 +2,6 @@ package onsite.app.career;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.text.Csv;
 import onsite.app.text.Csv.Row;
+import onsite.app.text.TableReader;
 
 /// The cells of a table of applications, with its header found and its columns named.
 ///
@@ -39,12 +38,9 @@ record ImportedSpreadsheet(
             Pattern.compile("(?is)[#*=-].*|.*:.*|[^\\p{L}]*|(week|q) ?[0-9].*|(january|february|march|april|may"
                     + "|june|july|august|september|october|november|december)( [0-9]{4})?");
 
-    private static final Pattern RULE = Pattern.compile("(?=.*\\|)(?=.*-)[-:|\\s]+");
-    private static final Pattern PIPE = Pattern.compile("(?<!\\\\)\\|");
-
     /// @param isFirstRowData whether the user said that an ambiguous first row isn't a header
     static ImportedSpreadsheet of(String text, boolean isFirstRowData) {
-        List<Row> all = split(text);
+        List<Row> all = TableReader.rows(text, ImportedSpreadsheet::knownHeader);
         int head = knownHeader(all);
         boolean unsure = false;
         if (head < 0 && all.size() > 1) {
@@ -55,7 +51,7 @@ record ImportedSpreadsheet(
             head = unsure && !isFirstRowData ? first : -1;
         }
         if (head < 0) {
-            int width = Math.max(fewestCells(all), Math.min(USUAL.size(), mostCells(all)));
+            int width = Math.max(TableReader.fewestCells(all), Math.min(USUAL.size(), TableReader.mostCells(all)));
             List<String> names = distinct(Collections.nCopies(width, ""));
             return new ImportedSpreadsheet(List.of(), Optional.empty(), unsure, names, all);
         }
@@ -75,54 +71,6 @@ record ImportedSpreadsheet(
             distinct.add(name.isEmpty() || !seen.add(name) ? "Column " + (distinct.size() + 1) : name);
         }
         return distinct;
-    }
-
-    /// Parses a Markdown table, or else CSV with the separator that gives the widest header, then the most cells.
-    private static List<Row> split(String text) {
-        List<String> lines =
-                text.replace("\ufeff", "").lines().map(String::strip).toList();
-        if (lines.stream().anyMatch(RULE.asMatchPredicate())
-                || lines.stream().allMatch(line -> line.isEmpty() || line.startsWith("|"))) {
-            return markdown(lines);
-        }
-        record Split(List<Row> rows, int columns, int fewest, int most) {}
-        return Stream.of('\t', ',', ';', '|')
-                .map(separator -> Csv.rows(text, separator))
-                .map(rows -> {
-                    int head = knownHeader(rows);
-                    int columns = head < 0 ? 0 : rows.get(head).cells().size();
-                    return new Split(rows, columns, fewestCells(rows), mostCells(rows));
-                })
-                .max(Comparator.comparingInt(Split::columns)
-                        .thenComparingInt(Split::fewest)
-                        .thenComparingInt(Split::most))
-                .orElseThrow()
-                .rows();
-    }
-
-    /// Text around the table becomes rows that begin with `#`, like headings.
-    private static List<Row> markdown(List<String> lines) {
-        List<Row> rows = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            List<String> cells = Stream.of(PIPE.split(line.replaceAll("^\\||(?<!\\\\)\\|$", ""), -1))
-                    .map(cell -> cell.replaceAll("\\*\\*|`", "").replace("\\|", "|"))
-                    .map(cell -> cell.replaceAll("<br ?/?>", "\n").strip())
-                    .toList();
-            if (!RULE.matcher(line).matches() && !cells.stream().allMatch(String::isEmpty)) {
-                boolean isText = !line.contains("|") && !line.startsWith("#");
-                rows.add(new Row(i + 1, isText ? List.of("# " + line) : cells, false));
-            }
-        }
-        return rows;
-    }
-
-    private static int fewestCells(List<Row> rows) {
-        return rows.stream().mapToInt(row -> row.cells().size()).min().orElse(0);
-    }
-
-    private static int mostCells(List<Row> rows) {
-        return rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
     }
 
     private static int indexOf(List<Row> rows, Predicate<Row> test) {

@@ -42,9 +42,12 @@ record ExerciseHistory(
         Map<LocalDate, DailyPracticeTotals> days = new HashMap<>();
         var recall = new RecallCounter();
         Optional<PracticeEntry> imported = Optional.empty();
+        boolean hasVerdict = all.stream().anyMatch(dated -> isImportedVerdict(dated.done()));
         for (ClockSkewCorrection.Dated dated : all) {
             PracticeEntry done = dated.done().unjudgedIfMisfit(); // older versions stored those as failures
-            if (done.wasImported() && done.reason().equals(Verdict.JUDGE_ERROR.code())) {
+            // A verdict replaces the candidate's word. A Judge Error is neither.
+            boolean isWord = done.isListed() && !hasVerdict;
+            if (done.wasImported() && !isImportedVerdict(done) && !isWord) {
                 continue;
             }
             imported = Optional.of(done).filter(PracticeEntry::wasImported);
@@ -79,5 +82,9 @@ record ExerciseHistory(
             days.merge(day, DailyPracticeTotals.of(done), DailyPracticeTotals::and);
         }
         return new ExerciseHistory(exercise, known, asked, tries, verdicts, days, recall, imported);
+    }
+
+    private static boolean isImportedVerdict(PracticeEntry done) {
+        return done.wasImported() && !done.isListed() && !done.reason().equals(Verdict.JUDGE_ERROR.code());
     }
 }

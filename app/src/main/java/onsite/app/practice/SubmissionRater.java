@@ -102,14 +102,20 @@ public final class SubmissionRater {
         return done;
     }
 
-    private static PracticeEntry imported(Attempt attempt) {
+    private PracticeEntry imported(Attempt attempt) {
         Optional<Rating> rating =
                 Optional.of(Rating.GOOD).filter(_ -> attempt.verdict().equals(Verdict.ACCEPTED.code()));
         String reason = rating.isEmpty()
                 ? attempt.verdict()
                 : "You solved this on another site, so Onsite doesn't know about hints or time.";
-        return new PracticeEntry(attempt.id().text(), attempt.exercise(), rating, reason, Duration.ZERO, attempt.at())
-                .unjudgedIfMisfit();
+        var entry =
+                new PracticeEntry(attempt.id().text(), attempt.exercise(), rating, reason, Duration.ZERO, attempt.at());
+        boolean isMisfit = rating.isEmpty()
+                && journal.history()
+                        .find(attempt.id())
+                        .filter(StoredSubmission::isMisfit)
+                        .isPresent();
+        return isMisfit ? entry.unjudged() : entry;
     }
 
     private static String reason(boolean staged, RatedAttempt rated) {

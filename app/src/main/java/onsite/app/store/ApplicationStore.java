@@ -23,6 +23,7 @@ import onsite.career.application.CalendarEventIds;
 import onsite.career.application.EmailType;
 import onsite.career.application.TrackedApplication;
 import onsite.career.application.TrackedApplication.Change;
+import onsite.exercise.text.HumanFormat;
 
 /// Stores a person's job applications. Each entry is one change: correcting its date replaces it, and undoing removes
 /// it.
@@ -168,7 +169,7 @@ public final class ApplicationStore {
         }
     }
 
-    /// Adds the applications that aren't there yet, in [BatchWriter].
+    /// Adds the applications that aren't there yet, in [BatchWriter], as an import that can be undone.
     ///
     /// @param key is equal for two applications for the same job
     /// @return those that it added
@@ -181,9 +182,17 @@ public final class ApplicationStore {
         Set<String> addedMeanwhile = new HashSet<>();
         var batch = new BatchWriter(store, person, row -> after(row).map(key).ifPresent(addedMeanwhile::add));
         List<ImportedApplication> added = new ArrayList<>();
-        for (ImportedApplication each : missing(all, key, zone)) {
+        List<ImportedApplication> missing = missing(all, key, zone);
+        if (missing.isEmpty()) {
+            return added;
+        }
+        Instant at = store.journal(person)
+                .imports()
+                .begin(HumanFormat.count(missing.size(), "application"), now)
+                .at();
+        for (ImportedApplication each : missing) {
             String name = key.apply(each.application());
-            List<Row> rows = rows(SubmissionId.next(now, random), each, now);
+            List<Row> rows = rows(SubmissionId.next(now, random), each, at);
             batch.add(
                     rows.stream()
                             .mapToInt(row -> String.valueOf(row.body()).length())

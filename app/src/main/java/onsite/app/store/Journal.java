@@ -56,6 +56,10 @@ public final class Journal {
         return new SessionEventLog(store, entries(kind));
     }
 
+    public ImportLog imports() {
+        return new ImportLog(store, this);
+    }
+
     public ReadingStore readings() {
         return new ReadingStore(store, this);
     }

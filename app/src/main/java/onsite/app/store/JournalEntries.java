@@ -171,14 +171,21 @@ public final class JournalEntries<T> {
         });
     }
 
-    /// Adds those whose ids were never used, in [BatchWriter].
+    /// Adds those whose ids were never used, or only by an import that was undone, in [BatchWriter].
     ///
     /// @param bodies by id
     /// @return those that it added
     public List<T> addMissing(Map<String, T> bodies, Instant at) {
         Set<String> used = new HashSet<>();
         var batch = new BatchWriter(store, person, row -> used.add(row.id()));
-        each(IN_ORDER, Map.of(), row -> used.add(row.id()));
+        Set<Instant> undos = store.journal(person).imports().undoTimes();
+        each(IN_ORDER, Map.of(), row -> {
+            if (row.body().isEmpty() && undos.contains(row.at())) {
+                used.remove(row.id());
+            } else {
+                used.add(row.id());
+            }
+        });
         List<T> added = new ArrayList<>();
         bodies.forEach((id, body) -> {
             String json = kind.write(body);

@@ -80,6 +80,12 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     /// The person's list of things that went well.
     public static final JournalEntryKind<Text> WIN = kind("win", Text.class);
 
+    /// An import that can be undone, keyed by its time.
+    static final JournalEntryKind<ImportReceipt> IMPORT = kind("import", ImportReceipt.class);
+
+    /// An imported submission that no longer counts, keyed by its id. The text is the id of its import.
+    static final JournalEntryKind<Text> RETRACTION = kind("retraction", Text.class);
+
     /// Form values by field name.
     public record Fields(Map<String, String> fields) {
         public Fields {

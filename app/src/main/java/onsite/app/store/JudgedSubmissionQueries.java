@@ -10,7 +10,7 @@ public final class JudgedSubmissionQueries {
             " from submissions s join judgements j on j.submission = s.id where s.person = :person";
 
     /// A rating waits for the explanation, which shows whether the stated complexity was right.
-    private static final String COUNTS = JUDGED
+    private static final String COUNTS = JUDGED + ImportLog.NOT_RETRACTED
             + " and s.scope = 'all'"
             + " and j.submission not in (select submission from judgements where explained = 0)";
 
@@ -60,8 +60,8 @@ public final class JudgedSubmissionQueries {
                                 + " where j.submission = s.id and j.submission not in"
                                 + " (select submission from judgements where explained = 0)) as judged"
                                 + " from submissions s where s.person = :person"
-                                + " and s.scope = 'all' and s.n + 0 > :rated and not "
-                                + RATED)
+                                + " and s.scope = 'all' and s.n + 0 > :rated and not " + RATED
+                                + ImportLog.NOT_RETRACTED)
                         .bind("person", person.n())
                         .bind("rated", rated),
                 row -> new Open(

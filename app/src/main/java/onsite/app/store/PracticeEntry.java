@@ -53,15 +53,22 @@ public record PracticeEntry(
     /// Turns an imported solution that doesn't compile here into the candidate's word. It may need their other files,
     /// or another signature, so the error says nothing about whether they solved the problem.
     public PracticeEntry unjudgedIfMisfit() {
-        if (!wasImported() || !reason.equals(Verdict.COMPILE_ERROR.code())) {
-            return this;
-        }
+        return wasImported() && reason.equals(Verdict.COMPILE_ERROR.code()) ? unjudged() : this;
+    }
+
+    /// The same attempt, solved by the candidate's word.
+    public PracticeEntry unjudged() {
         return new PracticeEntry(cause, exercise, Optional.of(Rating.HARD), NOT_JUDGED, spent, at);
     }
 
     /// Whether it happened on another site, where Onsite saw neither hints nor time.
     public boolean wasImported() {
         return cause.endsWith(SubmissionId.IMPORTED);
+    }
+
+    /// Whether it's from [#listed].
+    public boolean isListed() {
+        return cause.endsWith("#" + SubmissionId.IMPORTED);
     }
 
     /// The `cause` prefix of an exercise's self-rated attempts.

@@ -2,6 +2,7 @@ package onsite.app.store;
 
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,15 @@ public final class PracticeEntryLog {
 
     public void add(PracticeEntry one) {
         add(List.of(one));
+    }
+
+    /// Adds the attempts of an import in batches.
+    ///
+    /// @param at [ImportReceipt#at]
+    public void addImported(List<PracticeEntry> all, Instant at) {
+        Map<String, PracticeEntry> byCause = new LinkedHashMap<>();
+        all.forEach(each -> byCause.put(each.cause(), each));
+        var _ = done.addMissing(byCause, at);
     }
 
     private boolean has(PracticeEntry one) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
 
 /// A submission as stored in the log.
 ///
@@ -21,6 +22,20 @@ public record StoredSubmission(
     /// Whether it counts, unlike a run on samples or custom input.
     public boolean counts() {
         return scope instanceof TestScope.All;
+    }
+
+    /// Whether it was imported, and doesn't fit our harness: it doesn't compile, or crashes on the very first example.
+    /// That usually means other files, types or input, so it counts as solved, but not as judged.
+    public boolean isMisfit() {
+        return id.wasImported()
+                && judgement().filter(StoredSubmission::failsAtOnce).isPresent();
+    }
+
+    private static boolean failsAtOnce(Judgement judgement) {
+        Verdict first = judgement.cases().isEmpty()
+                ? judgement.verdict()
+                : judgement.cases().getFirst().verdict();
+        return first == Verdict.COMPILE_ERROR || first == Verdict.RUN_TIME_ERROR;
     }
 
     public Optional<Judgement> judgement() {

@@ -48,7 +48,7 @@ public final class SubmissionHistory {
         String whose = values.containsKey("exercise") || store.isShared() ? "s.person" : "s.person + 0";
         String order = " order by s.n desc" + (store.isShared() ? " limit " + limit : "");
         return store.read(handle -> LenientRowReader.list(
-                handle.createQuery(rows + "where " + whose + " = :person " + condition + order)
+                handle.createQuery(rows + "where " + whose + " = :person" + ImportLog.NOT_RETRACTED + condition + order)
                         .bind("person", person.n())
                         .bindMap(values),
                 reader,
@@ -62,7 +62,12 @@ public final class SubmissionHistory {
     public record Standing(ExerciseId exercise, Language language, int submissions, boolean solved, Instant lastAt) {}
 
     public List<Standing> standings() {
-        return store.cache().get(List.of(person, "standings"), this::progress, () -> List.copyOf(readStandings()));
+        var retractions = store.journal(person).entries(JournalEntryKind.RETRACTION);
+        return store.cache()
+                .get(
+                        List.of(person, "standings"),
+                        () -> List.of(progress(), retractions.newest()),
+                        () -> List.copyOf(readStandings()));
     }
 
     /// Changes with every submission of this person, and when one is accepted.
@@ -89,7 +94,7 @@ public final class SubmissionHistory {
                                         + " max(case when s.id in (select j.submission from judgements j"
                                         + " where j.verdict = :accepted) then 1 else 0 end) as solved"
                                         + " from submissions s where s.person = :person"
-                                        + " and s.scope = 'all' and s.at between 0 and :end"
+                                        + " and s.scope = 'all' and s.at between 0 and :end" + ImportLog.NOT_RETRACTED
                                         + " group by s.exercise, s.language")
                         .bind("person", person.n())
                         .bind("end", RecordJson.TIME_END.toEpochMilli() - 1)

@@ -1,4 +1,4 @@
-package onsite.app.career;
+package onsite.app.text;
 
 import java.time.LocalDate;
 import java.time.Month;
@@ -17,7 +17,7 @@ import onsite.exercise.KebabCaseEnum;
 /// Parses an imported table's dates, using unambiguous ones to infer the day/month order.
 ///
 /// @param order empty if undetermined
-record ImportDateParser(Optional<Order> order, LocalDate today) {
+public record ImportDateParser(Optional<Order> order, LocalDate today) {
     private static final Pattern NUMERIC = Pattern.compile("([0-9]{1,2})[/-]([0-9]{1,2})(?:[/-]([0-9]{4}|[0-9]{2}))?");
     private static final Pattern STAMP = Pattern.compile("(?i)(.{3,40}?)(?:T|,? (?:at )?)"
             + "([0-9]{1,2}(?::[0-9]{2}(?::[0-9.]{2,12})?(?: ?[ap]m)?| ?[ap]m))"
@@ -28,7 +28,7 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     private static final int AHEAD_MONTHS = 9;
 
     /// How to read `03/12/2027`.
-    enum Order implements KebabCaseEnum {
+    public enum Order implements KebabCaseEnum {
         MDY,
         DMY
     }
@@ -36,8 +36,8 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     /// A date with the time that trackers add to it.
     ///
     /// @param time empty if there is none, or if it's midnight
-    record Stamp(String day, String time, boolean hasZone) {
-        static Stamp of(String cell) {
+    public record Stamp(String day, String time, boolean hasZone) {
+        public static Stamp of(String cell) {
             String text = cell.replaceAll("\\p{Z}", " ");
             Matcher parts = STAMP.matcher(text);
             if (!parts.matches()) {
@@ -62,7 +62,7 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     }
 
     /// Infers the order from the unambiguous dates; empty unless they agree.
-    static Optional<Order> order(List<String> cells) {
+    public static Optional<Order> order(List<String> cells) {
         List<MatchResult> dates = numeric(cells);
         boolean dayFirst = dates.stream().anyMatch(date -> number(date, 1) > 12);
         boolean monthFirst = dates.stream().anyMatch(date -> number(date, 2) > 12);
@@ -70,7 +70,7 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     }
 
     /// The first date whose meaning depends on the order.
-    static Optional<String> ambiguous(List<String> cells) {
+    public static Optional<String> ambiguous(List<String> cells) {
         return numeric(cells).stream()
                 .filter(date -> number(date, 1) != number(date, 2))
                 .filter(date -> Math.max(number(date, 1), number(date, 2)) <= 12)
@@ -79,7 +79,7 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     }
 
     /// Drops the time, and rewrites the date in an unambiguous format.
-    String day(String cell) {
+    public String day(String cell) {
         String day = Stamp.of(cell).day();
         Matcher parts = NUMERIC.matcher(day);
         if (order.isEmpty() || !parts.matches()) {
@@ -98,7 +98,7 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     }
 
     /// Parses a date relative to the application date: `Dec 10` is the first December 10 from then on.
-    ParseResult<LocalDate> after(LocalDate applied, String day) {
+    public ParseResult<LocalDate> after(LocalDate applied, String day) {
         if (RELATIVE.matcher(day).matches()) {
             return InputParser.date(day, today);
         }

@@ -1,0 +1,40 @@
+package onsite.app.anki;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.importing.ImportPreview;
+import onsite.app.importing.PendingImport;
+import onsite.app.store.Journal;
+import onsite.exercise.text.HumanFormat;
+
+/// The cards of an Anki file that a journal doesn't have yet.
+public record CardImport(AnkiImport cards, Journal journal) implements PendingImport {
+    @Override
+    public ImportPreview preview() {
+        AnkiImport.Preview found = cards.preview(journal);
+        List<String> summary = new ArrayList<>();
+        summary.add("Found " + HumanFormat.count(found.added(), "new card") + ".");
+        if (found.known() > 0) {
+            summary.add("Onsite already knows " + HumanFormat.count(found.known(), "card") + ".");
+        }
+        if (found.added() > found.questions().size()) {
+            summary.add("Here are the first " + found.questions().size() + " questions.");
+        }
+        Optional<String> amount =
+                found.added() == 0 ? Optional.empty() : Optional.of(HumanFormat.count(found.added(), "card"));
+        List<ImportPreview.Item> items = found.questions().stream()
+                .map(question -> new ImportPreview.Item("", question, "", false))
+                .toList();
+        return new ImportPreview(amount, summary, items, found.losses());
+    }
+
+    @Override
+    public List<String> add(Instant now) {
+        Optional<String> amount = preview().amount();
+        Instant at =
+                amount.isPresent() ? journal.imports().begin(amount.get(), now).at() : now;
+        return cards.addTo(journal, at);
+    }
+}

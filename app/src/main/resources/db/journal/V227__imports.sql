@@ -1,0 +1,1 @@
+-- The journal records imports and their retractions. An older Onsite would count what was retracted, so the version goes up, and it refuses the database.
