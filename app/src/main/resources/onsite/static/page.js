@@ -131,6 +131,18 @@ async function copy(button) {
   }
 }
 
+// A browser silently cuts a paste to the field's maxlength. With the whole text in, it names the limit and holds the form back.
+document.addEventListener("paste", (event) => {
+  const field = event.target.closest?.("[maxlength]");
+  if (!field) return;
+  const limit = field.maxLength;
+  field.removeAttribute("maxlength");
+  setTimeout(() => {
+    field.maxLength = limit;
+    if (field.validity.tooLong) field.reportValidity();
+  });
+});
+
 // Who changes the number in a sentence wants to say that sentence.
 document.addEventListener("input", (event) => {
   const choice = event.target.closest(".replies li")?.querySelector("[type=radio]");

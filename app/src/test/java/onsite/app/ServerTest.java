@@ -374,6 +374,13 @@ class ServerTest {
     }
 
     @Test
+    void aRefusalNamesItsLimit() throws Exception {
+        assertProblem(api.form("/offers", Map.of("company", "x".repeat(201))), 422, "200 characters");
+        assertProblem(api.form("/offers", Map.of("company", "x".repeat(2_000_000))), 413, "1 MB");
+        assertProblem(api.post("/import/leetcode", "x".repeat(24_000_000)), 413, "20 MB");
+    }
+
+    @Test
     void aBodyOfTenMegabytesIsRefusedWithoutBeingKept() throws Exception {
         String large = body("two-sum", "java", "x".repeat(10_000_000));
 

@@ -35,4 +35,21 @@ final class RefusedFormTest {
             assertThat(page.locator("#company")).hasValue("");
         }
     }
+
+    @Test
+    void aLongPasteStaysWholeAndItsLimitIsNamed(Stage stage) {
+        try (Onsite onsite = Onsite.start(home);
+                Visit visit = stage.visit(onsite)) {
+            Page page = visit.open("/offers/new").page();
+            page.evaluate("text => navigator.clipboard.writeText(text)", "x".repeat(300));
+
+            page.locator("#company").press("Control+v");
+
+            assertThat(page.locator("#company:invalid")).hasValue("x".repeat(300));
+            page.waitForCondition(() -> page.locator("#company")
+                    .evaluate("field => field.validationMessage")
+                    .toString()
+                    .contains("200"));
+        }
+    }
 }

@@ -71,7 +71,12 @@ public record DesignCanvas(String width, String height, List<Component> componen
     /// @param busy each component's utilization in a run; empty to show their sizes
     public static DesignCanvas of(String text, String selected, Map<String, Double> busy) {
         if (isTooLarge(text)) {
-            return new DesignCanvas("0", "0", List.of(), List.of(), "This design is too large to draw.");
+            return new DesignCanvas(
+                    "0",
+                    "0",
+                    List.of(),
+                    List.of(),
+                    "This design is too large to draw: the limit is " + SIZE_MAX + " parts and arrows.");
         }
         List<Shape> shapes = DiagramShapeExtractor.of(text).orElse(List.of());
         List<String> names = shapes.stream().map(Shape::name).toList();

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.AlertRule;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
@@ -104,7 +105,7 @@ record OnCallActions(Drill drill, RunningShopSession running) {
     }
 
     private Outcome finish(boolean refused, String reply) {
-        String text = reply.substring(0, Math.min(reply.length(), CHARACTERS_MAX));
+        String text = HumanFormat.truncate(reply, CHARACTERS_MAX - 1);
         running.add(second ->
                 refused ? new ShiftEvent.Refused(second, text) : new ShiftEvent.Done(second, Optional.of(text)));
         return new Outcome(refused, text);

@@ -4,6 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.security.RouteRole;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,7 +46,12 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
         var _ = seat.apply(context);
         String text = Objects.requireNonNullElse(context.formParam("text"), "");
         if (text.length() > TextChangeSet.LENGTH_MAX) {
-            throw HttpErrors.unprocessable("Too long", "This drawing is too long. Delete some of it.");
+            throw HttpErrors.unprocessable(
+                    "Too long",
+                    String.format(
+                            Locale.ROOT,
+                            "A drawing can have up to %,d characters. Delete some of it.",
+                            TextChangeSet.LENGTH_MAX));
         }
         return text;
     }

@@ -95,7 +95,8 @@ record SharedRoundActions(
     private static void requireRoom(RoundWithFriend shared) {
         if (shared.events() >= EVENTS_MAX) {
             throw HttpErrors.conflict(
-                    "Too much", "This round has reached its activity limit. End it, and start another.");
+                    "Too much",
+                    "This round has reached its limit of " + EVENTS_MAX + " actions. End it, and start another.");
         }
     }
 

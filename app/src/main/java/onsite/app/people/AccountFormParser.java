@@ -13,20 +13,32 @@ import onsite.app.web.HttpErrors;
 /// Parses and sanitizes the fields of account forms.
 final class AccountFormParser {
     static final int NAME_MAX = 80;
-    private static final int EMAIL_MAX = 200;
+    static final int EMAIL_MAX = 200;
 
     private AccountFormParser() {}
 
     /// Omits passwords, so that no page echoes one.
     static Form form(Context context) {
-        return new Form(Map.of(
-                "name", line(FormParams.field(context, "name"), NAME_MAX),
-                "email", line(FormParams.field(context, "email"), EMAIL_MAX).toLowerCase(Locale.ROOT)));
+        var form = new Form(Map.of(
+                "name",
+                line(FormParams.field(context, "name")),
+                "email",
+                line(FormParams.field(context, "email")).toLowerCase(Locale.ROOT)));
+        if (isLonger(form.value("name"), NAME_MAX)) {
+            form.complain("name", "Use a name with at most " + NAME_MAX + " characters.");
+        }
+        return form;
+    }
+
+    static boolean isLonger(String text, int lengthMax) {
+        return text.codePointCount(0, text.length()) > lengthMax;
     }
 
     /// Reads the field `email`; adds a form error if it's invalid.
     static String email(Form form) {
-        if (!form.value("email").matches("[^@ ]+@[^@ ]+")) {
+        if (isLonger(form.value("email"), EMAIL_MAX)) {
+            form.complain("email", "Use an email with at most " + EMAIL_MAX + " characters.");
+        } else if (!form.value("email").matches("[^@ ]+@[^@ ]+")) {
             form.complain("email", "Enter an email, such as ines@example.org.");
         }
         return form.value("email");
@@ -45,9 +57,14 @@ final class AccountFormParser {
     }
 
     /// Reduces text to one line, without control characters or bidi overrides.
-    static String line(String text, int lengthMax) {
-        String plain = text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Z}\\u202a-\\u202e\\u2066-\\u2069]+", " ")
+    static String line(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Z}\\u202a-\\u202e\\u2066-\\u2069]+", " ")
                 .strip();
+    }
+
+    /// Like [#line(String)], but drops the rest of a long text.
+    static String line(String text, int lengthMax) {
+        String plain = line(text);
         int length = Math.min(plain.codePointCount(0, plain.length()), lengthMax);
         return plain.substring(0, plain.offsetByCodePoints(0, length));
     }

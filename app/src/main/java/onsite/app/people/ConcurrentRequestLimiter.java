@@ -53,7 +53,9 @@ final class ConcurrentRequestLimiter implements Routes {
         context.attribute(ATTRIBUTE, key);
         if (open.merge(key, 1, Integer::sum) > key.sort().most) {
             throw HttpErrors.tooMany(
-                    "Too many requests", "Onsite is still working on your earlier requests. Try again in a moment.");
+                    "Too many requests",
+                    "Onsite is still working on your earlier requests, and takes " + key.sort().most
+                            + " at once. Try again in a moment.");
         }
     }
 

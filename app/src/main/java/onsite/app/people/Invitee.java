@@ -12,7 +12,7 @@ record Invitee(String name, String email) {
     private static final int LINE_MAX = 300;
 
     Invitee {
-        name = AccountFormParser.line(name, AccountFormParser.NAME_MAX);
+        name = AccountFormParser.line(name);
         email = email.toLowerCase(Locale.ROOT);
     }
 
@@ -21,6 +21,11 @@ record Invitee(String name, String email) {
         Matcher email = EMAIL_IN_LINE.matcher(AccountFormParser.line(line, LINE_MAX));
         String found = email.find() ? email.group(1) : "";
         return new Invitee(email.replaceFirst(" "), found);
+    }
+
+    boolean isTooLong() {
+        return AccountFormParser.isLonger(name, AccountFormParser.NAME_MAX)
+                || AccountFormParser.isLonger(email, AccountFormParser.EMAIL_MAX);
     }
 
     /// The note of their invitation, which [#of] reads back.

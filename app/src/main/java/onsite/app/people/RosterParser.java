@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.text.Csv;
+import onsite.app.text.TextLayout;
 import onsite.app.web.Form;
 
 /// Reads a pasted roster: a table with its header, as spreadsheets and learning platforms export it, or else one person
@@ -57,7 +58,16 @@ final class RosterParser {
         if (people.isEmpty() || people.size() > InvitationService.AT_ONCE_MAX) {
             form.complain("names", "Enter 1 to " + InvitationService.AT_ONCE_MAX + " names, one per line.");
         }
+        people.stream()
+                .filter(Invitee::isTooLong)
+                .findFirst()
+                .ifPresent(person -> form.complain("names", tooLong(person)));
         return people;
+    }
+
+    private static String tooLong(Invitee person) {
+        return "“%s” is too long. A name can have %d characters, and an email %d."
+                .formatted(TextLayout.cut(person.note(), 30), AccountFormParser.NAME_MAX, AccountFormParser.EMAIL_MAX);
     }
 
     private static List<Invitee> lines(String text) {

@@ -24,7 +24,6 @@ import onsite.app.web.Routes;
 public final class SignInPages implements Routes {
     static final String RESET = "/reset/";
     private static final String PATH = "/sign-in";
-    private static final int NEXT_MAX = 1_001;
 
     private final AppContext app;
     private final AuthService auth;
@@ -75,7 +74,7 @@ public final class SignInPages implements Routes {
 
     private static String next(Context context) {
         return AccountFormParser.next(
-                FormParams.typed(context, List.of("next"), NEXT_MAX).getOrDefault("next", ""));
+                FormParams.typed(context, List.of("next"), Integer.MAX_VALUE).getOrDefault("next", ""));
     }
 
     private Optional<SingleSignOn> provider(String parameter, String value) {
@@ -92,7 +91,8 @@ public final class SignInPages implements Routes {
 
     private void signIn(Context context) {
         Form form = AccountFormParser.form(context);
-        Optional<String> cookie = auth.signIn(form.value("email"), AccountFormParser.password(context, "password"));
+        String email = AccountFormParser.line(form.value("email"), AccountFormParser.EMAIL_MAX);
+        Optional<String> cookie = auth.signIn(email, AccountFormParser.password(context, "password"));
         if (cookie.isPresent()) {
             enter(context, cookie.get(), next(context));
         } else {

@@ -1,6 +1,7 @@
 package onsite.app.store;
 
 import java.util.List;
+import onsite.exercise.text.HumanFormat;
 import org.jdbi.v3.core.mapper.RowMapper;
 
 /// A collaboratively edited text in a round. The database orders the edits: each has a sequence number, and if two
@@ -42,7 +43,8 @@ public record CollaborativeText(Store store, SessionId round, String name) {
             }
             long total = last.total() + changes.length() + EDIT_BYTES;
             if (total > BYTES_MAX) {
-                throw new IllegalArgumentException("This text has had too many edits.");
+                throw new IllegalArgumentException("This text has had too many edits: the limit is "
+                        + HumanFormat.bytes(BYTES_MAX) + " in total.");
             }
             String insert = "insert into round_edits (round, name, n, id, side, changes, length, total)"
                     + " values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";

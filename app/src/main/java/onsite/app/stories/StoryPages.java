@@ -6,6 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -146,7 +147,12 @@ record StoryPages(AppContext app) implements Routes {
         story.parts().forEach((part, text) -> texts.put(part.id(), text));
         texts.forEach((field, text) -> {
             if (text.length() > TEXT_MAX) {
-                errors.put(field, "This is far too long to say out loud. Cut it to a few sentences.");
+                errors.put(
+                        field,
+                        String.format(
+                                Locale.ROOT,
+                                "This has more than %,d characters, the limit. Cut it to a few sentences.",
+                                TEXT_MAX));
             }
         });
         return errors;

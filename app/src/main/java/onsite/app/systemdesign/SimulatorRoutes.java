@@ -91,8 +91,9 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
                 text, (line, sentence) -> mistakes.add(DiagramEditorView.mistake(line, sentence)));
         Optional<Architecture> runnable = design.map(SimulatorRoutes::shortened);
         if (runnable.filter(it -> visits(it) > VISITS_MAX).isPresent()) {
-            mistakes.add("This run is too long for the browser. Shorten it, as in run: {warmup: 5s, duration: 30s},"
-                    + " or use onsite design simulate.");
+            mistakes.add(
+                    "This run is too long for the browser, whose limit is " + Math.round(VISITS_MAX / 1e6)
+                            + " million calls. Shorten it, as in run: {warmup: 5s, duration: 30s}, or use onsite design simulate.");
         }
         Optional<SimulatorView.Result> result = runnable.filter(_ ->
                         mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action))

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class FormParams {
     /// The non-blank fields, from the form or the query string. An answer chosen in `web/choices.jte` replaces the
     /// ambiguous text, unless that was edited too.
     ///
-    /// @param charactersMax longer values are truncated
+    /// @throws HttpErrorException if a value is too long
     public static Map<String, String> typed(Context context, List<String> names, int charactersMax) {
         Map<String, String> fields = new HashMap<>();
         for (String name : names) {
@@ -38,7 +39,7 @@ public final class FormParams {
                 text = answer;
             }
             if (!text.isEmpty()) {
-                fields.put(name, text.substring(0, Math.min(text.length(), charactersMax)));
+                fields.put(name, withinLimit(name, text, charactersMax));
             }
         }
         return fields;
@@ -87,10 +88,15 @@ public final class FormParams {
 
     /// Like [#text], for a field that may be empty.
     public static String optionalText(Context context, String name, int charactersMax) {
-        String value = field(context, name);
-        if (value.length() > charactersMax) {
+        return withinLimit(name, field(context, name), charactersMax);
+    }
+
+    private static String withinLimit(String name, String value, int charactersMax) {
+        // A browser counts a line break as one character, but sends two.
+        if (value.replace("\r\n", "\n").length() > charactersMax) {
             throw HttpErrors.unprocessable(
-                    "Too long", "The field '" + name + "' takes up to " + charactersMax + " characters.");
+                    "Too long",
+                    String.format(Locale.ROOT, "The field '%s' takes up to %,d characters.", name, charactersMax));
         }
         return value;
     }

@@ -13,11 +13,16 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import onsite.app.text.TextFileDecoder;
+import onsite.exercise.text.HumanFormat;
 
 /// Reads request bodies, with a size limit.
 public final class RequestBody {
     /// Twice the largest submission, because JSON escapes.
     public static final int BYTES_MAX = 512 * 1024;
+
+    private static final int MEGABYTE = 1_000_000;
+
+    static final int FORM_BYTES_MAX = MEGABYTE;
 
     /// An oversized body is drained up to this many bytes, because a client that is still sending can't read the
     /// error response.
@@ -88,9 +93,11 @@ public final class RequestBody {
         } catch (IOException e) {
             throw HttpErrors.badRequest("Broken request", "The connection closed before the whole body arrived.");
         }
-        throw new HttpErrorException(
-                413,
-                "Body too large",
-                "The body is larger than " + bytesMax / 1024 + " KiB, the most that Onsite reads.");
+        throw new HttpErrorException(413, "Body too large", tooLarge(bytesMax));
+    }
+
+    static String tooLarge(int bytesMax) {
+        String limit = bytesMax % MEGABYTE == 0 ? bytesMax / MEGABYTE + " MB" : HumanFormat.bytes(bytesMax);
+        return "You sent more than " + limit + ", the limit for this request.";
     }
 }

@@ -164,6 +164,7 @@ public final class WebServer implements AutoCloseable {
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
+        config.http.maxRequestSize = RequestBody.FORM_BYTES_MAX;
         var methods = new HttpMethodRules(config);
         config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
         var metrics = new HttpMetrics(registry);
@@ -233,6 +234,7 @@ public final class WebServer implements AutoCloseable {
                         405,
                         "Method not allowed",
                         context.path() + " accepts " + methods.allow(context) + ", but not " + context.method() + ".");
+            case 413 -> new ProblemDetail(413, "Too much text", RequestBody.tooLarge(RequestBody.FORM_BYTES_MAX));
             default -> new ProblemDetail(e.getStatus(), "Refused", String.valueOf(e.getMessage()));
         };
     }

@@ -49,4 +49,10 @@ class RosterParserTest {
         assertThat(read("ID,Name\n7,").getFirst()).contains("Line 2 has no name");
         assertThat(read("Name,Email").getFirst()).contains("Enter 1 to 500");
     }
+
+    @Test
+    void aLongNameIsRefusedWithTheLimit() {
+        assertThat(read("Ines\n" + "x".repeat(5_000)).getFirst()).contains("80 characters");
+        assertThat(read("Name\n" + "x".repeat(81)).getFirst()).contains("80 characters");
+    }
 }

@@ -655,4 +655,13 @@ class TeachingTest {
         String main = body.substring(Math.max(0, body.indexOf("<main")));
         return new Html(main.replace("<", " <")).plain().replaceAll("\\s+", " ");
     }
+
+    @Test
+    void aLongClassNameIsRefusedWithTheLimit() throws Exception {
+        HttpResponse<String> page = teacher.form("/teaching/classes", Map.of("name", "x".repeat(5_000)));
+
+        assertThat(page.statusCode()).isEqualTo(422);
+        assertThat(text(page)).contains("at most 80 characters");
+        assertThat(new ClassroomStore(store).all()).isEmpty();
+    }
 }
