@@ -2,13 +2,21 @@ package onsite.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import onsite.app.RecordedCandidate.MovedClock;
+import onsite.app.anki.AnkiImport;
+import onsite.app.store.Store;
+import onsite.catalog.Decks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,5 +87,54 @@ class OwnCardsTest {
         }
 
         assertThat(seen).hasSize(10);
+    }
+
+    private void importing(String text) throws Exception {
+        var in = new BufferedInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        server.close();
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            AnkiImport.read(in, "deck.txt", Decks.read(home)).addTo(store.journal(), clock.instant());
+        }
+        start();
+    }
+
+    private String reviewAfter(String action) throws Exception {
+        assertThat(api.form("/cards/decks", Map.of("deck", "Sorts", "do", action))
+                        .statusCode())
+                .isEqualTo(303);
+        return api.get("/review").body();
+    }
+
+    @Test
+    void anImportedDeckIsPagedPausedRemovedAndRestored() throws Exception {
+        importing(IntStream.range(0, 250)
+                .mapToObj(i -> "Sort " + i + "?\tYes\n")
+                .collect(Collectors.joining("", "#deck:Sorts\n", "")));
+        assertThat(api.get("/practice/card").body())
+                .contains("Sort 9?", "/cards?deck=Sorts")
+                .doesNotContain("Sort 10?");
+        assertThat(api.get("/cards?deck=Sorts&page=2").body())
+                .contains("Sort 149?", "Sort 50?", "Page 2 of 3")
+                .doesNotContain("Sort 150?", "Sort 49?");
+        api.form(find("/cards", "action=\"(/cards/\\w+/remove)\""), Map.of());
+
+        assertThat(reviewAfter("pause")).doesNotContain("Sort 0?");
+        assertThat(api.get("/cards/decks").body()).contains("249 cards, paused");
+        assertThat(reviewAfter("resume")).contains("Sort 0?", "Sorts");
+        assertThat(reviewAfter("remove")).doesNotContain("Sort 0?");
+        assertThat(api.get("/practice/card").body()).doesNotContain("Sorts");
+        assertThat(reviewAfter("restore")).contains("Sort 0?");
+        assertThat(api.get("/cards/decks").body()).contains("249 cards");
+    }
+
+    @Test
+    void aPictureIsServedInASandbox() throws Exception {
+        importing("#html:true\n<img src='data:image/svg+xml,%3Csvg/%3E'>\tA tree");
+        var picture = api.get(find("/review", "<img src=\"(/cards/pictures/.*?)\""));
+        assertThat(picture.body()).isEqualTo("<svg/>");
+        assertThat(picture.headers().allValues("Content-Security-Policy"))
+                .singleElement()
+                .asString()
+                .startsWith("sandbox; default-src 'none'");
     }
 }

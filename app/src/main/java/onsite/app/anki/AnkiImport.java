@@ -1,32 +1,29 @@
 package onsite.app.anki;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import onsite.app.practice.CardMarkup;
 import onsite.app.store.CustomCard;
 import onsite.app.store.Journal;
-import onsite.app.store.JournalEntries;
-import onsite.app.store.JournalEntry;
 import onsite.app.store.JournalEntryKind;
-import onsite.app.store.SubmissionId;
 import onsite.app.text.SizeLimit;
 import onsite.app.text.TextFileDecoder;
-import onsite.app.text.TextLayout;
 import onsite.catalog.Decks;
 import onsite.exercise.text.HumanFormat;
 
@@ -42,10 +39,25 @@ public final class AnkiImport {
     public static final String LIMITS =
             "a package of up to 200 MB or a text file of up to 20 MB, with up to 10,000 cards";
 
-    private static final int NAMED_MAX = 20;
+    /// The start of a text file that Onsite wrote.
+    public static final String OWN_HEADER = """
+            #separator:Comma
+            #html:true
+            #notetype:Onsite
+            #guid column:1
+            #deck column:2
+            #tags column:5
+            """;
 
-    /// Allows for HTML markup, which rarely makes a field ten times as long.
-    private static final int HTML_CHARACTERS_MAX = 10 * CustomCard.CHARACTERS_MAX;
+    /// Cards that Onsite exported don't count toward [#CARDS_MAX]. This limit and the next protect the heap.
+    static final int OWN_CARDS_MAX = 200_000;
+
+    private static final int TOTAL_CHARACTERS_MAX = 100_000_000;
+
+    /// Allows for markup, scripts and embedded pictures.
+    static final int HTML_CHARACTERS_MAX = 2_000_000;
+
+    static final String TOO_MUCH_HTML = "a side has more than 2 million characters of HTML";
 
     /// Nothing was imported. The message says why.
     public static final class Refused extends RuntimeException {
@@ -58,11 +70,14 @@ public final class AnkiImport {
         }
     }
 
-    private final Map<String, CustomCard> cards = new LinkedHashMap<>();
-    private final Set<String> seen = new HashSet<>();
-    private final List<String> skipped = new ArrayList<>();
+    private final List<ImportedCard> cards = new ArrayList<>();
+    private final AnkiMedia media = new AnkiMedia();
+    private final Map<String, CardStyle> styles = new HashMap<>();
+    private final List<CardImportPlan.Skip> skipped = new ArrayList<>();
     private final Set<String> builtIn;
-    private int notes;
+    private boolean isPackage;
+    private long characters;
+    private int foreign;
     private int total;
 
     private AnkiImport(Decks decks) {
@@ -101,6 +116,9 @@ public final class AnkiImport {
         var read = new AnkiImport(decks);
         if (isZip(in)) {
             read.readPackage(in, name);
+        } else if (new String(peek(in, OWN_HEADER.length()), StandardCharsets.UTF_8).equals(OWN_HEADER)) {
+            AnkiTextReader.readOwnExport(
+                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)), read::take);
         } else {
             var bytes = new ByteArrayOutputStream();
             if (!TEXT.copy(in, bytes)) {
@@ -126,64 +144,69 @@ public final class AnkiImport {
                     throw new Refused(PACKAGE.refusal(name));
                 }
             }
-            AnkiPackageReader.read(copy, this::take);
+            isPackage = true;
+            AnkiPackageReader.read(copy, media, this::take);
         } finally {
             Files.deleteIfExists(copy);
         }
     }
 
     private void take(ImportedNote note) {
-        notes++;
-        // A package lists a cloze note once for each of its cards.
-        if (note.guid().isEmpty() || seen.add(note.guid() + " " + note.template())) {
-            if (note.front().length() + note.back().length() > HTML_CHARACTERS_MAX) {
-                total++;
-                skip(note.front(), "it's too long");
-            } else {
-                Cloze.cards(note).forEach(this::takeCard);
-            }
+        total++;
+        if (!builtIn.contains(note.guid())) {
+            foreign += ImportedCard.isOwn(note) ? 0 : 1;
+            convert(note);
         }
-        if (Math.max(notes, total) > CARDS_MAX) {
-            throw new Refused(
-                    "This file has more than 10,000 cards, the limit for one import. Export one deck at a time.");
+        if (foreign > CARDS_MAX) {
+            throw overLimit("10,000 cards");
+        }
+        if (total > OWN_CARDS_MAX) {
+            throw overLimit("200,000 cards from Onsite");
+        }
+        if (characters > TOTAL_CHARACTERS_MAX) {
+            throw overLimit("100 million characters of text");
         }
     }
 
-    private void takeCard(ImportedNote card) {
-        total++;
-        String question = HtmlToMarkdown.of(card.front());
-        String answer = HtmlToMarkdown.of(card.back());
-        if (builtIn.contains(card.guid())) {
+    private static Refused overLimit(String limit) {
+        return new Refused(
+                "This file has more than " + limit + ", the limit for one import. Export one deck at a time.");
+    }
+
+    private void convert(ImportedNote note) {
+        if (Math.max(note.front().length(), note.back().length()) > HTML_CHARACTERS_MAX) {
+            skip(note.front(), TOO_MUCH_HTML);
             return;
         }
-        if (question.isBlank() || answer.isBlank()) {
-            skip(question + answer, "it has no " + (question.isBlank() ? "question" : "answer"));
-        } else if (isMedia(question) || isMedia(answer) || answer.contains("image-occlusion:")) {
-            skip(question, "it needs a picture or a sound");
-        } else if (Math.max(question.length(), answer.length()) > CustomCard.CHARACTERS_MAX) {
-            skip(question, "a side has more than 10,000 characters");
+        CardStyle style = styles.computeIfAbsent(note.style(), CardStyle::new);
+        CardSide front = CardSide.of(note.front(), true, style, media);
+        CardSide whole = CardSide.of(note.back(), false, style, media);
+        CardSide back = isPackage ? whole.after(front) : whole;
+        if (!note.fault().isEmpty()) {
+            skip(front.markdown(), note.fault());
+        } else if (CardSide.isEmpty(front.markdown())) {
+            skip(back.markdown(), whyEmpty(front, "question"));
+        } else if (CardSide.isEmpty(back.markdown())) {
+            skip(front.markdown(), whyEmpty(back, "answer"));
+        } else if (Math.max(front.markdown().length(), back.markdown().length()) > CustomCard.CHARACTERS_MAX) {
+            skip(front.markdown(), "a side has more than 100,000 characters");
         } else {
-            cards.putIfAbsent(id(card, question + "\n\n" + answer), new CustomCard(question, answer));
+            characters += front.markdown().length() + back.markdown().length();
+            cards.add(ImportedCard.of(note, front, back));
         }
     }
 
-    private static boolean isMedia(String side) {
-        return side.replace(HtmlToMarkdown.MEDIA, "").isBlank();
-    }
-
-    /// A user's card that was exported to Anki keeps its id on reimport.
-    private static String id(ImportedNote card, String text) {
-        if (card.template() == 0 && SubmissionId.of(card.guid()).isPresent()) {
-            return card.guid();
-        }
-        String name = card.guid().isEmpty() ? text : card.guid() + " " + card.template();
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
-                .toString()
-                .replace("-", "");
+    private static String whyEmpty(CardSide side, String name) {
+        return side.losses().stream()
+                .findFirst()
+                .map(loss -> loss == CardLoss.SCRIPT
+                        ? "its " + name + " is empty without " + loss.words()
+                        : "it needs " + loss.words())
+                .orElse("it has no " + name);
     }
 
     private void skip(String question, String reason) {
-        skipped.add("Skipped \"%s\": %s.".formatted(TextLayout.cut(question.replaceAll("\\s+", " "), 50), reason));
+        skipped.add(CardImportPlan.Skip.of(question, reason));
     }
 
     /// @param questions of the first ten new cards, one plain line each
@@ -192,47 +215,33 @@ public final class AnkiImport {
 
     /// Describes what [#addTo] would do, and changes nothing.
     public Preview preview(Journal journal) {
-        JournalEntries<CustomCard> own = journal.entries(JournalEntryKind.OWN_CARD);
-        Set<CustomCard> there =
-                own.current().stream().map(JournalEntry::body).collect(Collectors.toCollection(HashSet::new));
-        List<String> questions = cards.entrySet().stream()
-                .filter(card ->
-                        there.add(card.getValue()) && own.find(card.getKey()).isEmpty())
-                .map(card -> TextLayout.cut(card.getValue().question().replaceAll("\\s+", " "), 100))
+        var plan = new CardImportPlan(journal, cards, media.pictures(), skipped);
+        int added = plan.cards().size();
+        List<String> questions = plan.cards().values().stream()
+                .limit(10)
+                .map(card -> CardMarkup.line(card.question(), 100))
                 .toList();
-        return new Preview(
-                questions.size(),
-                total - skipped.size() - questions.size(),
-                questions.stream().limit(10).toList(),
-                skipped.stream().limit(NAMED_MAX).toList());
+        return new Preview(added, total - plan.skipped() - added, questions, plan.losses());
     }
 
     /// Adds the cards that the person doesn't have yet.
     ///
     /// @return what happened, in sentences
     public List<String> addTo(Journal journal, Instant now) {
-        JournalEntries<CustomCard> own = journal.entries(JournalEntryKind.OWN_CARD);
-        Set<CustomCard> there =
-                own.current().stream().map(JournalEntry::body).collect(Collectors.toCollection(HashSet::new));
-        Map<String, CustomCard> missing = new LinkedHashMap<>(cards);
-        missing.values().removeIf(card -> !there.add(card));
-        List<CustomCard> added = own.addMissing(missing, now);
+        var plan = new CardImportPlan(journal, cards, media.pictures(), skipped);
+        if (!plan.pictures().isEmpty()) { // first, so that an interruption leaves no card without its pictures
+            journal.entries(JournalEntryKind.CARD_PICTURE).addMissing(plan.pictures(), now);
+        }
+        int added = journal.entries(JournalEntryKind.OWN_CARD)
+                .addMissing(plan.cards(), now)
+                .size();
         List<String> sentences = new ArrayList<>();
-        sentences.add("Added " + HumanFormat.count(added.size(), "card") + ".");
-        int known = total - skipped.size() - added.size();
+        sentences.add("Added " + HumanFormat.count(added, "card") + ".");
+        int known = total - plan.skipped() - added;
         if (known > 0) {
             sentences.add("Skipped " + HumanFormat.count(known, "card") + " that Onsite already knows.");
         }
-        long media = added.stream()
-                .filter(card -> (card.question() + card.answer()).contains(HtmlToMarkdown.MEDIA))
-                .count();
-        if (media > 0) {
-            sentences.add("Left out the pictures and sounds in " + HumanFormat.count(media, "card") + ".");
-        }
-        skipped.stream().limit(NAMED_MAX).forEach(sentences::add);
-        if (skipped.size() > NAMED_MAX) {
-            sentences.add("Skipped " + (skipped.size() - NAMED_MAX) + " more for similar reasons.");
-        }
+        sentences.addAll(plan.losses());
         return sentences;
     }
 }

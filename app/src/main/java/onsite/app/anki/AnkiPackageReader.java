@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -34,7 +32,7 @@ import onsite.app.text.SizeLimit;
 import org.sqlite.Collation;
 
 /// Reads an `.apkg` or a `.colpkg`: a zip file with a SQLite collection, which newer versions
-/// compress with zstd. A card's template says which fields are its question and its answer.
+/// compress with zstd. Each card is its template, filled with its note's fields.
 final class AnkiPackageReader {
     private static final SizeLimit UNPACKED =
             new SizeLimit(500, "an unpacked collection", "Export one deck at a time.");
@@ -43,28 +41,30 @@ final class AnkiPackageReader {
     private static final List<String> COLLECTIONS =
             List.of("collection.anki21b", "collection.anki21", "collection.anki2");
 
-    /// `{{Back}}` or `{{cloze:Text}}`, but not `{{#Back}}`.
-    private static final Pattern FIELD = Pattern.compile("\\{\\{([^{}#^/][^{}]*)\\}\\}");
-
-    private record Template(String front, String back) {}
+    private record NoteType(String name, String style, List<String> fields, List<CardTemplate> templates) {
+        NoteType(String name, String style) {
+            this(name, style, new ArrayList<>(), new ArrayList<>());
+        }
+    }
 
     private interface Rows {
         void take(ResultSet row) throws SQLException, IOException;
     }
 
     private final Connection database;
-    private final Map<Long, List<String>> fieldNames = new HashMap<>();
-    private final Map<Long, List<Template>> templates = new HashMap<>();
+    private final Map<String, NoteType> types = new HashMap<>();
+    private final Map<String, String> decks = new HashMap<>();
 
     private AnkiPackageReader(Connection database) {
         this.database = database;
     }
 
     /// @throws Refused if it isn't a package, or is damaged or too large
-    static void read(Path file, Consumer<ImportedNote> notes) throws IOException {
+    static void read(Path file, AnkiMedia media, Consumer<ImportedNote> notes) throws IOException {
         Path collection = Files.createTempFile("onsite-anki", ".anki2");
-        try {
-            unpack(file, collection);
+        try (var zip = new ZipFile(file.toFile())) {
+            unpack(zip, collection);
+            media.list(zip, zip.getEntry(COLLECTIONS.getFirst()) != null);
             try (Connection database =
                     DriverManager.getConnection("jdbc:sqlite:" + collection.toUri() + "?immutable=1")) {
                 new AnkiPackageReader(database).read(notes);
@@ -76,13 +76,12 @@ final class AnkiPackageReader {
         }
     }
 
-    private static Refused damaged(Exception cause) {
+    static Refused damaged(Exception cause) {
         return new Refused("This package is damaged or incomplete. Export it from Anki again.", cause);
     }
 
-    private static void unpack(Path file, Path collection) throws IOException {
-        try (var zip = new ZipFile(file.toFile());
-                OutputStream out = Files.newOutputStream(collection)) {
+    private static void unpack(ZipFile zip, Path collection) throws IOException {
+        try (OutputStream out = Files.newOutputStream(collection)) {
             ZipEntry entry = COLLECTIONS.stream()
                     .map(zip::getEntry)
                     .filter(Objects::nonNull)
@@ -108,8 +107,18 @@ final class AnkiPackageReader {
         }
     }
 
-    private static String text(ResultSet row, int column) throws SQLException {
-        return Objects.requireNonNullElse(row.getString(column), "");
+    /// Empty if the column is missing.
+    private static byte[] bytes(ResultSet row, String column) throws SQLException {
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            if (row.getMetaData().getColumnName(i).equals(column)) {
+                return Objects.requireNonNullElse(row.getBytes(i), new byte[0]);
+            }
+        }
+        return new byte[0];
+    }
+
+    private static String text(ResultSet row, String column) throws SQLException {
+        return new String(bytes(row, column), StandardCharsets.UTF_8);
     }
 
     private void read(Consumer<ImportedNote> notes) throws SQLException, IOException {
@@ -125,102 +134,92 @@ final class AnkiPackageReader {
             if (row.getLong(2) == 0) { // Anki has no views, and one could compute forever
                 throw new SQLException("a view");
             }
-            tables.add(text(row, 1));
+            tables.add(text(row, "name"));
         });
         if (tables.contains("templates")) {
-            readTypes();
+            readTypesAndDecks(tables);
         } else {
-            each("select models from col", row -> readOldTypes(new ObjectMapper().readTree(text(row, 1))));
+            each("select * from col", this::readOldTypesAndDecks);
         }
         each(
-                "select distinct n.id, c.ord, guid, mid, flds from cards c join notes n on n.id = c.nid"
-                        + " order by n.id, c.ord limit "
-                        + (AnkiImport.CARDS_MAX + 1),
-                row -> notes.accept(note(text(row, 3), row.getLong(4), row.getInt(2), text(row, 5))));
+                "select * from cards c join notes n on n.id = c.nid order by n.id, c.ord limit "
+                        + (AnkiImport.OWN_CARDS_MAX + 1),
+                row -> notes.accept(card(row)));
     }
 
-    private void readTypes() throws SQLException, IOException {
-        each(
-                "select ntid, name from fields order by ntid, ord",
-                row -> fieldNames
-                        .computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
-                        .add(text(row, 2)));
-        each(
-                "select ntid, config from templates order by ntid, ord",
-                row -> templates
-                        .computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
-                        .add(template(Objects.requireNonNullElse(row.getBytes(2), new byte[0]))));
+    private NoteType type(String id) {
+        return types.computeIfAbsent(id, _ -> new NoteType("", ""));
     }
 
-    /// The protobuf message begins with the two sides: a tag, a varint length and the text.
-    private static Template template(byte[] config) {
-        String[] sides = {"", ""};
-        int at = 0;
-        while (at < config.length && (config[at] == 0x0a || config[at] == 0x12)) {
-            int side = config[at++] == 0x0a ? 0 : 1;
-            int length = 0;
-            boolean more = true;
-            for (int shift = 0; more && shift < 28 && at < config.length; shift += 7) {
-                length |= (config[at] & 0x7f) << shift;
-                more = config[at++] < 0;
+    private void readTypesAndDecks(List<String> tables) throws SQLException, IOException {
+        if (tables.containsAll(List.of("notetypes", "decks"))) {
+            each("select * from notetypes", row -> {
+                String style = Protobuf.text(bytes(row, "config"), 3);
+                types.put(text(row, "id"), new NoteType(text(row, "name"), style));
+            });
+            each(
+                    "select * from decks",
+                    row -> decks.put(text(row, "id"), text(row, "name").replace("\u001f", "::")));
+        }
+        each(
+                "select * from fields order by ntid, ord",
+                row -> type(text(row, "ntid")).fields().add(text(row, "name")));
+        each("select * from templates order by ntid, ord", row -> {
+            byte[] config = bytes(row, "config");
+            var template = new CardTemplate(text(row, "name"), Protobuf.text(config, 1), Protobuf.text(config, 2));
+            type(text(row, "ntid")).templates().add(template);
+        });
+    }
+
+    private void readOldTypesAndDecks(ResultSet row) throws SQLException, IOException {
+        var json = new ObjectMapper();
+        for (JsonNode deck : json.readTree(text(row, "decks"))) {
+            decks.put(deck.path("id").asText(), deck.path("name").asText());
+        }
+        for (JsonNode model : json.readTree(text(row, "models"))) {
+            var type =
+                    new NoteType(model.path("name").asText(), model.path("css").asText());
+            for (JsonNode field : model.path("flds")) {
+                type.fields().add(field.path("name").asText());
             }
-            length = Math.min(length, config.length - at);
-            sides[side] = new String(config, at, length, StandardCharsets.UTF_8);
-            at += length;
-        }
-        return new Template(sides[0], sides[1]);
-    }
-
-    private void readOldTypes(JsonNode types) {
-        for (JsonNode type : types) {
-            long id = type.path("id").asLong();
-            fieldNames.put(
-                    id,
-                    type.path("flds")
-                            .valueStream()
-                            .map(it -> it.path("name").asText())
-                            .toList());
-            templates.put(
-                    id,
-                    type.path("tmpls")
-                            .valueStream()
-                            .map(it -> new Template(
-                                    it.path("qfmt").asText(), it.path("afmt").asText()))
-                            .toList());
+            for (JsonNode each : model.path("tmpls")) {
+                var template = new CardTemplate(
+                        each.path("name").asText(),
+                        each.path("qfmt").asText(),
+                        each.path("afmt").asText());
+                type.templates().add(template);
+            }
+            types.put(model.path("id").asText(), type);
         }
     }
 
-    /// All cards of a cloze note share its only template.
-    private ImportedNote note(String guid, long type, int card, String joined) {
-        List<String> fields = List.of(joined.split("\u001f", -1));
-        List<Template> all = templates.getOrDefault(type, List.of());
-        if (all.isEmpty()) {
-            return new ImportedNote(
-                    guid,
-                    0,
-                    fields.getFirst(),
-                    AnkiTextReader.joined(fields.stream().skip(1)));
+    private ImportedNote card(ResultSet row) throws SQLException {
+        String guid = text(row, "guid");
+        int index = row.getInt("ord");
+        // A card in a filtered deck remembers its original one.
+        String deck = decks.getOrDefault(text(row, "odid"), decks.getOrDefault(text(row, "did"), ""));
+        List<String> values = List.of(text(row, "flds").split("\u001f", -1));
+        NoteType type = type(text(row, "mid"));
+        if (type.templates().isEmpty()) {
+            return new ImportedNote(guid, index, deck, values.getFirst(), "", "", "its note type isn't in the file");
         }
-        int index = Math.clamp(card, 0, all.size() - 1);
-        List<String> names = fieldNames.getOrDefault(type, List.of());
-        List<Integer> front = shown(all.get(index).front(), names, false).toList();
-        Stream<Integer> back = shown(all.get(index).back(), names, true).filter(i -> !front.contains(i));
-        return new ImportedNote(
-                guid,
-                index,
-                AnkiTextReader.joined(
-                        front.stream().filter(i -> i < fields.size()).map(fields::get)),
-                AnkiTextReader.joined(back.filter(i -> i < fields.size()).map(fields::get)));
-    }
-
-    /// The indexes of the fields on one side. On the front, `{{type:Back}}` is a box to type into.
-    private static Stream<Integer> shown(String side, List<String> names, boolean isBack) {
-        return FIELD.matcher(side)
-                .results()
-                .map(field -> field.group(1).strip())
-                .filter(field -> isBack || !field.matches("(type|hint):.*"))
-                .map(field -> names.indexOf(field.substring(field.lastIndexOf(':') + 1)))
-                .filter(index -> index >= 0)
-                .distinct();
+        // All cards of a cloze note share its only template.
+        CardTemplate template =
+                type.templates().get(Math.clamp(index, 0, type.templates().size() - 1));
+        Map<String, String> fields = new HashMap<>(Map.of("FrontSide", "", "CardFlag", "", "CardID", text(row, "id")));
+        fields.put("Tags", text(row, "tags").strip());
+        fields.put("Type", type.name());
+        fields.put("Deck", deck);
+        fields.put("Subdeck", deck.replaceFirst("^.*::", ""));
+        fields.put("Card", template.name());
+        for (int i = 0; i < type.fields().size(); i++) {
+            fields.put(type.fields().get(i), i < values.size() ? values.get(i) : "");
+        }
+        try {
+            String front = template.question(fields, index + 1);
+            return new ImportedNote(guid, index, deck, front, template.answer(fields, index + 1), type.style(), "");
+        } catch (CardTemplate.Fault e) {
+            return new ImportedNote(guid, index, deck, values.getFirst(), "", "", String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -1,5 +1,7 @@
 package onsite.app.anki;
 
+import java.io.IOException;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,12 @@ final class AnkiTextReader {
     private static final Map<String, Character> SEPARATORS =
             Map.of("tab", '\t', "comma", ',', "semicolon", ';', "space", ' ', "pipe", '|', "colon", ':');
 
+    /// Protects no-break spaces, which indent code, from the table reader.
+    private static final char KEPT_SPACE = '\u2007';
+
+    private static final int PIECE_CHARACTERS = 1_000_000;
+    private static final Pattern INDENT = Pattern.compile("(?m)^[ \\t]+");
+
     private final Map<String, String> headers = new HashMap<>();
     private final String body;
 
@@ -34,7 +42,25 @@ final class AnkiTextReader {
                 headers.put(header.group(1).toLowerCase(Locale.ROOT), header.group(2));
             }
         }
-        this.body = String.join("\n", lines);
+        this.body = String.join("\n", lines).replace('\u00a0', KEPT_SPACE);
+    }
+
+    /// Reads a file that Onsite wrote, a piece at a time. All its fields are quoted, so a row ends where quotes pair
+    /// up.
+    static void readOwnExport(Reader in, Consumer<ImportedNote> notes) throws IOException {
+        var piece = new StringBuilder();
+        boolean quoted = false;
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            piece.append((char) next);
+            quoted ^= next == '"';
+            if (next == '\n' && !quoted && piece.length() > PIECE_CHARACTERS) {
+                new AnkiTextReader(piece.toString()).read(notes);
+                piece = new StringBuilder(AnkiImport.OWN_HEADER);
+            } else if (piece.length() > AnkiImport.TEXT.bytes()) {
+                throw new AnkiImport.Refused(AnkiImport.TEXT.refusal("A row of this file"));
+            }
+        }
+        new AnkiTextReader(piece.toString()).read(notes);
     }
 
     /// Spreadsheets pad header lines with separators.
@@ -82,26 +108,47 @@ final class AnkiTextReader {
                     .filter(i -> !others.contains(i))
                     .mapToObj(
                             i -> isHtml ? row.cells().get(i) : html(row.cells().get(i)))
+                    .map(field -> field.replace(KEPT_SPACE, '\u00a0'))
                     .toList();
             String front = fields.isEmpty() ? "" : fields.getFirst();
             String type = (cell(row, "notetype") + header("notetype")).toLowerCase(Locale.ROOT);
             // In "Basic (optional reversed card)", the third field is a switch.
             boolean isOptional = type.contains("optional");
             String back = joined(fields.stream().skip(1).limit(isOptional ? 1 : fields.size()));
-            notes.accept(new ImportedNote(cell(row, "guid"), 0, front, back));
+            String deck = column("deck") >= 0 ? cell(row, "deck") : headers.getOrDefault("deck", "");
+            var note = new ImportedNote(cell(row, "guid"), 0, deck, front, back);
+            if (type.equals("onsite")) {
+                notes.accept(note);
+            } else {
+                splitClozes(note, notes);
+            }
             if (type.contains("reversed")
                     && !(isOptional && joined(fields.stream().skip(2)).isEmpty())) {
-                notes.accept(new ImportedNote(cell(row, "guid"), 1, back, front));
+                notes.accept(new ImportedNote(cell(row, "guid"), 1, deck, back, front));
             }
         }
     }
 
-    static String joined(Stream<String> fields) {
+    /// Makes one card for each cloze number, or a single one if there are no deletions.
+    private static void splitClozes(ImportedNote note, Consumer<ImportedNote> cards) {
+        var cloze = new Cloze(note.front());
+        if (cloze.numbers().isEmpty()) {
+            cards.accept(note);
+        }
+        for (int number : cloze.numbers()) {
+            String back = cloze.side(number, false) + "<p>" + note.back();
+            cards.accept(new ImportedNote(note.guid(), number - 1, note.deck(), cloze.side(number, true), back));
+        }
+    }
+
+    private static String joined(Stream<String> fields) {
         List<String> filled = fields.filter(field -> !field.isBlank()).toList();
         return filled.size() < 2 ? String.join("", filled) : "<p>" + String.join("<p>", filled);
     }
 
     private static String html(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\n", "<br>");
+        String indented = INDENT.matcher(text)
+                .replaceAll(indent -> indent.group().replace("\t", "    ").replace(' ', KEPT_SPACE));
+        return indented.replace("&", "&amp;").replace("<", "&lt;").replace("\n", "<br>");
     }
 }

@@ -1,48 +1,113 @@
 package onsite.app.anki;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Cloze deletions: `{{c1::answer}}` and `{{c1::answer::hint}}`, which may be nested.
+/// The cloze deletions of a field: `{{c1::answer}}`, `{{c1::answer::hint}}` and `{{c1,2::answer}}`, which may be
+/// nested.
 final class Cloze {
-    private static final Pattern OPENING = Pattern.compile("\\{\\{c([1-9][0-9]{0,2})::");
+    private static final Pattern TOKEN = Pattern.compile("\\{\\{c([0-9]{1,4}(?:,[0-9]{1,4}){0,99}),?::|\\}\\}");
+    private static final int DEPTH_MAX = 20;
 
-    private Cloze() {}
+    private sealed interface Part {}
 
-    /// Returns one card per cloze number, or the note itself if it has no deletions.
-    static List<ImportedNote> cards(ImportedNote note) {
-        List<MatchResult> openings = OPENING.matcher(note.front()).results().toList();
-        if (openings.isEmpty()) {
-            return List.of(note);
+    private record Text(String html) implements Part {}
+
+    private record Deletion(List<Integer> numbers, List<Part> parts, String hint) implements Part {}
+
+    /// @param index of its opening among the parts
+    private record Open(int index, List<Integer> numbers) {}
+
+    private final List<Part> parts = new ArrayList<>();
+    private final List<Deletion> deletions = new ArrayList<>();
+
+    /// A deletion that never closes stays text.
+    Cloze(String html) {
+        Deque<Open> open = new ArrayDeque<>();
+        Matcher token = TOKEN.matcher(html);
+        int end = 0;
+        while (token.find()) {
+            parts.add(new Text(html.substring(end, token.start())));
+            end = token.end();
+            String numbers = token.group(1);
+            if (numbers == null && !open.isEmpty()) {
+                close(open.pop());
+                continue;
+            }
+            if (numbers != null && open.size() < DEPTH_MAX) {
+                open.push(new Open(
+                        parts.size(),
+                        Stream.of(numbers.split(",", -1)).map(Integer::valueOf).toList()));
+            }
+            parts.add(new Text(token.group()));
         }
-        return openings.stream()
-                .map(opening -> Integer.parseInt(opening.group(1)))
+        parts.add(new Text(html.substring(end)));
+    }
+
+    private void close(Open open) {
+        List<Part> inner = new ArrayList<>();
+        String hint = "…";
+        for (Part part : parts.subList(open.index() + 1, parts.size())) {
+            if (part instanceof Text text && text.html().contains("::")) {
+                String[] halves = text.html().split("::", 2);
+                inner.add(new Text(halves[0]));
+                hint = halves[1];
+            } else {
+                inner.add(part);
+            }
+        }
+        parts.subList(open.index(), parts.size()).clear();
+        var deletion = new Deletion(open.numbers(), inner, hint);
+        parts.add(deletion);
+        deletions.add(deletion);
+    }
+
+    /// One for each card, ascending.
+    List<Integer> numbers() {
+        return deletions.stream()
+                .flatMap(deletion -> deletion.numbers().stream())
+                .filter(number -> number > 0)
                 .distinct()
                 .sorted()
-                .map(number -> new ImportedNote(
-                        note.guid(),
-                        number - 1,
-                        side(note.front(), openings, number, true),
-                        side(note.front(), openings, number, false) + "<p>" + note.back()))
                 .toList();
     }
 
-    /// Works from the end, so that inner deletions come first, and earlier offsets stay valid.
-    private static String side(String html, List<MatchResult> openings, int number, boolean hides) {
-        var text = new StringBuilder(html);
-        for (MatchResult opening : openings.reversed()) {
-            int end = text.indexOf("}}", opening.end());
-            if (end >= 0) {
-                String[] parts = text.substring(opening.end(), end).split("::", 2);
-                String shown = parts[0];
-                if (Integer.parseInt(opening.group(1)) == number) {
-                    String hint = parts.length > 1 ? parts[1] : "…";
-                    shown = hides ? "[" + hint + "]" : "<b>" + shown + "</b>";
-                }
-                text.replace(opening.start(), end + 2, shown);
-            }
+    /// One side of a card; empty if no deletion has its number.
+    String side(int number, boolean hides) {
+        return numbers().contains(number) ? Formulas.withoutBold(render(parts, number, hides)) : "";
+    }
+
+    /// A card's deletions without the text around them.
+    String only(int number, boolean hides) {
+        return deletions.stream()
+                .filter(deletion -> deletion.numbers().contains(number))
+                .map(deletion -> hides ? deletion.hint() : render(deletion.parts(), -1, false))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String render(List<Part> parts, int number, boolean hides) {
+        var html = new StringBuilder();
+        for (Part part : parts) {
+            html.append(
+                    switch (part) {
+                        case Text text -> text.html();
+                        case Deletion deletion -> render(deletion, number, hides);
+                    });
         }
-        return text.toString();
+        return html.toString();
+    }
+
+    private static String render(Deletion deletion, int number, boolean hides) {
+        String inner = render(deletion.parts(), number, hides);
+        if (!deletion.numbers().contains(number)) {
+            return inner;
+        }
+        return hides ? "[" + deletion.hint() + "]" : "<b>" + inner + "</b>";
     }
 }

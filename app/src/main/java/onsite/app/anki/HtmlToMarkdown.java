@@ -1,154 +1,315 @@
 package onsite.app.anki;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
-import org.owasp.html.HtmlSanitizer;
+import java.util.regex.Matcher;
+import onsite.app.anki.MarkdownLine.Style;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Node;
+import org.jsoup.nodes.TextNode;
 
-/// Converts the HTML of a field to Markdown. Keeps lines, lists, emphasis, code and links.
-final class HtmlToMarkdown implements HtmlSanitizer.Policy {
-    /// Placeholder for an image or a sound, which the user's cards don't support.
-    static final String MEDIA = "(media left out)";
+/// Converts a card's HTML to the Markdown of [onsite.app.practice.CardMarkup].
+final class HtmlToMarkdown {
+    private static final Set<String> LINES = Set.of(
+            "div",
+            "center",
+            "section",
+            "article",
+            "header",
+            "footer",
+            "main",
+            "aside",
+            "nav",
+            "figure",
+            "figcaption",
+            "details",
+            "summary",
+            "dl",
+            "dt",
+            "dd",
+            "li",
+            "tr",
+            "td",
+            "th",
+            "caption",
+            "fieldset",
+            "legend",
+            "address",
+            "option");
 
-    private static final Pattern SOUND = Pattern.compile("\\[sound:[^\\]\\[]*\\]");
+    /// Stands for `<br>` in a run of text, which a formula can span.
+    private static final String BREAK = "\u2028";
 
-    /// An underscore inside a word means nothing in Markdown, nor does a lone `<`.
-    private static final Pattern SPECIAL =
-            Pattern.compile("[\\\\`*]|(?<![\\p{L}\\d])_|_(?![\\p{L}\\d])|\\](?=[(:])|<(?=\\S)|&(?=#?\\w+;)");
+    /// Deeper lists and quotes aren't indented further.
+    private static final int DEPTH_MAX = 12;
 
-    private static final Set<String> VOID = Set.of("br", "hr", "img", "input", "source", "wbr", "col");
+    private final List<String> blocks = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private final int depth;
+    private MarkdownLine line = new MarkdownLine();
 
-    private record Open(String tag, String link, StringBuilder text) {}
-
-    private final Deque<Open> open = new ArrayDeque<>();
-
-    private HtmlToMarkdown() {
-        open.push(new Open("", "", new StringBuilder()));
+    private HtmlToMarkdown(int depth) {
+        this.depth = depth;
     }
 
-    static String of(String html) {
-        var markdown = new HtmlToMarkdown();
-        HtmlSanitizer.sanitize(SOUND.matcher(html).replaceAll("<img>"), markdown);
-        return markdown.out().toString().strip();
+    static String of(Element card) {
+        return new HtmlToMarkdown(0).inner(card, Style.PLAIN);
     }
 
-    private StringBuilder out() {
-        return open.getFirst().text();
+    private String inner(Element parent, Style style) {
+        var inner = new HtmlToMarkdown(depth + 1);
+        inner.children(parent, style);
+        inner.endParagraph();
+        return String.join("\n\n", inner.blocks);
     }
 
-    private boolean isIn(String tag) {
-        return open.stream().anyMatch(each -> each.tag().equals(tag));
-    }
-
-    @Override
-    public void openDocument() {}
-
-    @Override
-    public void closeDocument() {
-        while (open.size() > 1) {
-            closeTag(open.getFirst().tag());
-        }
-    }
-
-    @Override
-    public void openTag(String tag, List<String> attributes) {
-        switch (tag) {
-            case "img" -> out().append(MEDIA);
-            case "br", "hr" -> out().append(isIn("pre") || isIn("code") ? "\n" : "  \n");
-            default -> {
-                if (!VOID.contains(tag)) {
-                    int href = attributes.indexOf("href") + 1;
-                    String link = href % 2 == 1 ? attributes.get(href) : "";
-                    open.push(new Open(tag, link, new StringBuilder()));
-                }
+    private void children(Element parent, Style style) {
+        var run = new StringBuilder();
+        for (Node child : parent.childNodes()) {
+            if (child instanceof TextNode text) {
+                run.append(spaced(text.getWholeText(), parent));
+            } else if (child.nameIs("br")) {
+                run.append(BREAK);
+            } else if (child instanceof Element element) {
+                textWithFormulas(run.toString(), style);
+                run.setLength(0);
+                element(element, style);
             }
         }
+        textWithFormulas(run.toString(), style);
     }
 
-    @Override
-    public void text(String chunk) {
-        String text = chunk.replace('\u00a0', ' ');
-        if (isIn("pre") || isIn("code")) {
-            out().append(text);
-            return;
+    /// Protects the white space that CSS keeps.
+    private static String spaced(String text, Element parent) {
+        String mode = "";
+        for (Element each = parent; each != null && mode.isEmpty(); each = each.parent()) {
+            mode = CardStyle.value(each, "white-space");
         }
-        text = SPECIAL.matcher(text.replaceAll("[\\r\\n\\t]+", " ")).replaceAll("\\\\$0");
-        boolean beginsLine = out().isEmpty() || out().charAt(out().length() - 1) == '\n';
-        // Anki indents code with no-break spaces. Markdown would drop ordinary ones.
-        int indent = text.length() - text.stripLeading().length();
-        if (beginsLine && indent > 1 && chunk.startsWith("\u00a0") && !text.isBlank()) {
-            text = "\u00a0".repeat(indent) + text.stripLeading();
-        }
-        out().append(beginsLine ? text.replaceFirst("^( *)(#+ |>|[-=]+ *$)", "$1\\\\$2") : text);
+        return switch (mode) {
+            case "pre", "pre-wrap", "break-spaces" ->
+                text.replace("\n", BREAK).replace("\t", "    ").replace(' ', '\u00a0');
+            case "pre-line" -> text.replace("\n", BREAK);
+            default -> text;
+        };
     }
 
-    @Override
-    public void closeTag(String tag) {
-        if (!open.getFirst().tag().equals(tag)) {
-            return;
+    private void textWithFormulas(String run, Style style) {
+        Matcher formula = Formulas.MATHJAX.matcher(run);
+        int end = 0;
+        while (!style.code() && formula.find()) {
+            text(run.substring(end, formula.start()), style);
+            boolean displayed = formula.group(1) == null;
+            formula(run.substring(formula.start() + 2, formula.end() - 2), displayed);
+            end = formula.end();
         }
-        Open closed = open.pop();
-        String text = closed.text().toString();
-        if (isIn("pre") || isIn("code")) {
-            if (tag.equals("div")) {
-                block(text, "\n");
-            } else {
-                out().append(text);
-            }
-            return;
-        }
-        switch (tag) {
-            case "style", "script" -> {}
-            case "b", "strong" -> wrap(text, "**", "**");
-            case "i", "em" -> wrap(text, "*", "*");
-            case "sup" -> out().append(text.matches("\\w+") ? "^" + text : "^(" + text + ")");
-            case "sub" -> out().append('_').append(text);
-            case "pre", "code" -> code(text, tag.equals("pre") || text.strip().contains("\n"));
-            case "a" -> {
-                boolean isWeb = closed.link().matches("https?://[^\\s()<>]+");
-                wrap(text, isWeb ? "[" : "", isWeb ? "](" + closed.link() + ")" : "");
-            }
-            case "li" -> {
-                String marker = open.getFirst().tag().equals("ol") ? "1. " : "- ";
-                block(marker + text.strip().replace("\n", "\n   "), "\n");
-            }
-            case "td", "th" -> out().append(out().isEmpty() ? "" : " | ").append(text.strip());
-            case "div", "tr" -> block(text.stripTrailing(), "  \n");
-            case "p", "ul", "ol", "table", "blockquote", "h1", "h2", "h3", "h4" -> block(text.strip(), "\n\n");
-            default -> out().append(text);
+        text(run.substring(end), style);
+    }
+
+    private void formula(String source, boolean displayed) {
+        String tex = source.replaceAll("(?<!\\\\)%.*\\v", " ")
+                .replaceAll("[\\h\\v]+", " ")
+                .strip();
+        String dollars = displayed ? "$$" : "$";
+        if (!tex.isEmpty()) {
+            line.markdown(dollars + MarkdownLine.code(tex) + dollars);
         }
     }
 
-    private void code(String text, boolean isBlock) {
-        if (isBlock) {
-            String fence = text.contains("```") ? "~~~~" : "```";
-            block(fence + "\n" + text.replaceFirst("^\n+", "").stripTrailing() + "\n" + fence, "\n\n");
+    private void text(String run, Style style) {
+        String[] pieces = run.split(BREAK, -1);
+        for (int i = 0; i < pieces.length; i++) {
+            if (i > 0 && line.isEmpty()) {
+                endParagraph();
+            } else if (i > 0) {
+                endLine();
+            }
+            line.text(pieces[i], style);
+        }
+    }
+
+    private void element(Element element, Style style) {
+        switch (element.normalName()) {
+            case "b", "strong", "mark" ->
+                children(element, new Style(true, style.italic(), style.code(), style.link()));
+            case "i", "em", "u" -> children(element, new Style(style.bold(), true, style.code(), style.link()));
+            case "a" -> children(element, new Style(style.bold(), style.italic(), style.code(), link(element)));
+            case "pre", "code", "tt", "kbd", "samp" -> code(element, style);
+            case "sup", "sub" -> around(scriptStart(element), element, scriptEnd(element), style);
+            case "rt" -> around("(", element, ")", style);
+            case "q" -> around("“", element, "”", style);
+            case "s", "del", "strike" -> around("(crossed out: ", element, ")", style);
+            case "anki-mathjax" ->
+                formula(element.wholeText(), element.attr("block").equals("true"));
+            case "img" -> picture(element);
+            case "hr" -> block("---");
+            case "p" -> block(inner(element, style));
+            case "h1", "h2", "h3", "h4", "h5", "h6" -> heading(element, style);
+            case "blockquote" -> block(inner(element, style).replaceAll("(?m)^", depth < DEPTH_MAX ? "> " : ""));
+            case "ul", "ol" -> block(depth < DEPTH_MAX ? list(element, style) : inner(element, style));
+            case "table" -> table(element, style);
+            default -> container(element, style);
+        }
+    }
+
+    private static boolean isLine(Element element) {
+        String display = CardStyle.value(element, "display");
+        return display.equals("block") || (LINES.contains(element.normalName()) && !display.equals("inline"));
+    }
+
+    private void container(Element element, Style style) {
+        if (isLine(element)) {
+            endLine();
+            children(element, style);
+            endLine();
         } else {
-            wrap(text, text.contains("`") ? "`` " : "`", text.contains("`") ? " ``" : "`");
+            children(element, style);
         }
     }
 
-    /// Keeps whitespace outside the delimiters, as Markdown requires.
-    private void wrap(String text, String before, String after) {
-        String core = text.strip();
-        if (core.isEmpty() || core.contains("\n")) {
-            out().append(text);
+    private static String link(Element element) {
+        String address = element.attr("href");
+        return address.matches("(https?://|mailto:)[^\\s<>`\\\\]{1,2000}")
+                ? address.replace("(", "%28").replace(")", "%29")
+                : "";
+    }
+
+    private void around(String before, Element element, String after, Style style) {
+        line.text(element.hasText() ? before : "", style);
+        children(element, style);
+        line.text(element.hasText() ? after : "", style);
+    }
+
+    private static String scriptStart(Element script) {
+        return (script.nameIs("sup") ? "^" : "_") + (scriptEnd(script).isEmpty() ? "" : "(");
+    }
+
+    /// A superscript or a subscript needs parentheses unless it's clear where it ends.
+    private static String scriptEnd(Element script) {
+        boolean runsOn =
+                script.nextSibling() instanceof TextNode next && next.text().matches("\\w.*");
+        return script.text().matches("\\w+") && !runsOn ? "" : ")";
+    }
+
+    private void picture(Element picture) {
+        String description =
+                picture.attr("alt").replaceAll("[^\\p{L}\\p{N},.]+", " ").strip();
+        line.markdown("![" + (description.isEmpty() ? "Picture" : description) + "](" + picture.attr("src") + ")");
+    }
+
+    /// All have the level below the page's own "Question" and "Answer".
+    private void heading(Element heading, Style style) {
+        String text = inner(heading, style);
+        boolean hasBlocks = text.contains("\n") || text.startsWith("#") || heading.is(":has(ul, ol, hr, blockquote)");
+        block(text.isEmpty() || hasBlocks ? text : "### " + text.replaceFirst(" (#+)$", " \\\\$1"));
+    }
+
+    private void code(Element element, Style style) {
+        var source = new StringBuilder();
+        appendSource(element, source);
+        String text = source.toString().replace('\u00a0', ' ').replace("\r", "");
+        if (!element.nameIs("pre") && !text.strip().contains("\n")) {
+            container(element, new Style(false, false, true, style.link()));
+            return;
+        }
+        if (!text.isBlank()) {
+            String fence = MarkdownLine.fence(text, 3);
+            String type = element.select("code").attr("class");
+            String language = type.matches("language-[a-z0-9]+") ? type.replace("language-", "") : "";
+            block(fence + language + "\n" + text.replaceFirst("^\n+", "").stripTrailing() + "\n" + fence);
+        }
+        element.select("img").forEach(this::picture);
+    }
+
+    private static void appendSource(Node node, StringBuilder source) {
+        if (node instanceof TextNode text) {
+            source.append(text.getWholeText());
+        } else if (node.nameIs("br")) {
+            source.append('\n');
+        } else if (node instanceof Element element) {
+            boolean isScript = element.nameIs("sup") || element.nameIs("sub");
+            breakAt(element, source);
+            source.append(isScript ? scriptStart(element) : "");
+            element.childNodes().forEach(child -> appendSource(child, source));
+            source.append(isScript ? scriptEnd(element) : "");
+            breakAt(element, source);
+        }
+    }
+
+    private static void breakAt(Element element, StringBuilder source) {
+        boolean isBlock = isLine(element) || element.nameIs("p") || element.nameIs("pre");
+        if (isBlock && !source.isEmpty() && source.charAt(source.length() - 1) != '\n') {
+            source.append('\n');
+        }
+    }
+
+    private String list(Element list, Style style) {
+        int number = list.attr("start").matches("[0-9]{1,6}") ? Integer.parseInt(list.attr("start")) : 1;
+        List<String> items = new ArrayList<>();
+        for (Element item : items(list)) {
+            String text = inner(item, style);
+            if (!text.isEmpty()) {
+                String marker = list.nameIs("ol") ? number + ". " : "- ";
+                items.add(marker + text.replaceAll("\n(?!\n)", "\n" + " ".repeat(marker.length())));
+                number++;
+            }
+        }
+        return String.join("\n", items);
+    }
+
+    /// Anki's editor puts a nested list after its item. This moves it inside.
+    private static List<Element> items(Element list) {
+        List<Element> items = new ArrayList<>(List.of(new Element("li")));
+        for (Node child : list.childNodes()) {
+            if (child instanceof Element item && item.nameIs("li")) {
+                items.add(item);
+            } else if (!(child instanceof TextNode text && text.isBlank())) {
+                items.getLast().appendChild(child);
+            }
+        }
+        return items;
+    }
+
+    private void table(Element table, Style style) {
+        table.select("td").stream().filter(HtmlToMarkdown::isLineNumbers).forEach(Element::remove);
+        if (MarkdownTable.isLayout(table)) {
+            block(inner(table, style));
         } else {
-            int start = text.indexOf(core);
-            out().append(text, 0, start).append(before).append(core).append(after);
-            out().append(text, start + core.length(), text.length());
+            table.select("caption").forEach(caption -> block(inner(caption, style)));
+            block(MarkdownTable.of(table, cell -> inner(cell, style)));
         }
     }
 
-    private void block(String text, String gap) {
-        int end = out().length();
-        while (end > 0 && Character.isWhitespace(out().charAt(end - 1))) {
-            end--;
+    /// As Pygments marks them.
+    private static boolean isLineNumbers(Element cell) {
+        return cell.hasClass("linenos") || !cell.select("> .linenodiv").isEmpty();
+    }
+
+    private void endLine() {
+        if (line.isEmpty()) {
+            return;
         }
-        boolean hasEmptyLine = out().indexOf("\n\n", end) >= 0;
-        out().setLength(end);
-        out().append(end == 0 ? "" : hasEmptyLine ? "\n\n" : gap).append(text).append(gap);
+        String text = line.build();
+        line = new MarkdownLine();
+        if (text.isBlank()) {
+            endParagraph();
+        } else {
+            lines.add(text);
+        }
+    }
+
+    private void endParagraph() {
+        endLine();
+        if (!lines.isEmpty()) {
+            blocks.add(String.join("  \n", lines));
+            lines.clear();
+        }
+    }
+
+    private void block(String markdown) {
+        endParagraph();
+        if (!markdown.isEmpty()) {
+            blocks.add(markdown);
+        }
     }
 }

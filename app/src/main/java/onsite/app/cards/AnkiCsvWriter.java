@@ -1,25 +1,18 @@
 package onsite.app.cards;
 
 import java.util.List;
+import onsite.app.anki.AnkiImport;
 
 /// Anki's text file: header lines that begin with `#`, then one note per row, with every field in
 /// quotes. It names the note type of [AnkiPackageWriter], because Anki only updates notes of that type.
 ///
 /// @see <a href="https://docs.ankiweb.net/importing/text-files.html">Anki's manual, Text Files</a>
 public final class AnkiCsvWriter {
-    private static final String HEADER = """
-            #separator:Comma
-            #html:true
-            #notetype:Onsite
-            #guid column:1
-            #deck column:2
-            #tags column:5
-            """;
 
     private AnkiCsvWriter() {}
 
     public static String write(List<ExportedAnkiNote> notes) {
-        var csv = new StringBuilder(HEADER);
+        var csv = new StringBuilder(AnkiImport.OWN_HEADER);
         for (ExportedAnkiNote note : notes) {
             csv.append(String.join(
                             ",",

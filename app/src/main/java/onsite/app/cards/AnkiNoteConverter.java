@@ -3,23 +3,14 @@ package onsite.app.cards;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import onsite.app.practice.CardMarkup;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
 import onsite.exercise.Card.Side;
 import onsite.exercise.Deck;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 
 /// Converts flashcards to Anki notes.
 public final class AnkiNoteConverter {
-    private static final List<TablesExtension> TABLES = List.of((TablesExtension) TablesExtension.create());
-    private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
-    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
-            .extensions(TABLES)
-            .escapeHtml(true)
-            .sanitizeUrls(true)
-            .build();
 
     private AnkiNoteConverter() {}
 
@@ -40,7 +31,7 @@ public final class AnkiNoteConverter {
     }
 
     private static String front(Card card) {
-        return html(card.question())
+        return CardMarkup.forAnki(card.question())
                 + card.code()
                         .filter(code -> code.side() == Side.QUESTION)
                         .map(AnkiNoteConverter::source)
@@ -48,7 +39,7 @@ public final class AnkiNoteConverter {
     }
 
     private static String back(Card card) {
-        String answer = html(card.answer());
+        String answer = CardMarkup.forAnki(card.answer());
         return card.code()
                 .map(code ->
                         code.side() == Side.QUESTION ? output(code) + answer : answer + source(code) + output(code))
@@ -69,9 +60,5 @@ public final class AnkiNoteConverter {
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;");
-    }
-
-    private static String html(String markdown) {
-        return RENDERER.render(PARSER.parse(markdown));
     }
 }

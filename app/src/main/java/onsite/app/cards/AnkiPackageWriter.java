@@ -14,13 +14,17 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import onsite.app.store.CardPicture;
 import onsite.catalog.file.TextResource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/// Writes an `.apkg` file: a zip of a SQLite collection and an empty media list. Uses schema 11, which every Anki since
+/// Writes an `.apkg` file: a zip of a SQLite collection and its pictures. Uses schema 11, which every Anki since
 /// 2.0 and the mobile apps can read.
 public final class AnkiPackageWriter {
     private static final int SCHEMA = 11;
@@ -35,7 +39,13 @@ public final class AnkiPackageWriter {
 
     /// @param notes each with a guid and a deck
     /// @param at the export time, from which ids are derived
-    static void write(OutputStream out, List<ExportedAnkiNote> notes, AnkiHistoryExport history, Instant at)
+    /// @param pictures finds a picture by its name
+    static void write(
+            OutputStream out,
+            List<ExportedAnkiNote> notes,
+            AnkiHistoryExport history,
+            Instant at,
+            Function<String, Optional<CardPicture>> pictures)
             throws IOException {
         Path file = Files.createTempFile("onsite-anki", ".anki2");
         try {
@@ -45,13 +55,32 @@ public final class AnkiPackageWriter {
             zip.putNextEntry(entry("collection.anki2", at));
             Files.copy(file, zip);
             zip.closeEntry();
+            ObjectNode media = JsonNodeFactory.instance.objectNode();
+            for (String name : pictureNames(notes)) {
+                Optional<CardPicture> picture = pictures.apply(name);
+                if (picture.isPresent()) {
+                    String number = String.valueOf(media.size());
+                    media.put(number, name);
+                    zip.putNextEntry(entry(number, at));
+                    zip.write(picture.get().content());
+                }
+            }
             zip.putNextEntry(entry("media", at));
-            zip.write("{}".getBytes(StandardCharsets.UTF_8));
+            zip.write(media.toString().getBytes(StandardCharsets.UTF_8));
             zip.closeEntry();
             zip.finish();
         } finally {
             Files.deleteIfExists(file);
         }
+    }
+
+    private static List<String> pictureNames(List<ExportedAnkiNote> notes) {
+        return notes.stream()
+                .flatMap(note ->
+                        CardPicture.NAME.matcher(note.front() + note.back()).results())
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
     }
 
     private static ZipEntry entry(String name, Instant at) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
+import onsite.app.practice.CardMarkup;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseReviewState;
@@ -192,7 +193,8 @@ public final class CardReviewCommand implements Callable<Integer> {
             return Optional.of(text.toString());
         }
 
-        private void lines(String text) {
+        private void lines(String markdown) {
+            String text = CardMarkup.PICTURE.matcher(markdown).replaceAll("(a picture, which only the browser shows)");
             text.strip()
                     .lines()
                     .forEach(line -> (line.isBlank() ? List.of("") : TextLayout.wrapped(line, Terminal.WIDTH))

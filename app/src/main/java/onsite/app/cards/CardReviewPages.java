@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.practice.CardMarkup;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseReviewState;
@@ -34,7 +35,7 @@ import onsite.exercise.Slug;
 public record CardReviewPages(AppContext app) implements Routes {
 
     private Decks decks(UserContext user) {
-        return CustomCardDeck.with(app.decks(), user.journal());
+        return CustomCardDeck.withPaused(app.decks(), user.journal());
     }
 
     @Override
@@ -49,7 +50,11 @@ public record CardReviewPages(AppContext app) implements Routes {
         Instant now = app.now();
         PracticeSnapshot remembered = user.practice().now();
         DueCardQueue queue = DueCardQueue.of(
-                remembered, decks(user), user.exercises(), now, user.practice().zone());
+                remembered,
+                CustomCardDeck.with(app.decks(), user.journal()),
+                user.exercises(),
+                now,
+                user.practice().zone());
         String wanted = context.queryParam("card");
         Optional<Card> card = wanted == null ? queue.next() : Optional.of(card(user, wanted));
         var view = new CardReviewView(
@@ -72,7 +77,7 @@ public record CardReviewPages(AppContext app) implements Routes {
         return new CardReviewView.Asked(
                 card.id().text(),
                 deckOf(user, card),
-                Markdown.render(card.question()),
+                CardMarkup.forPage(card.question()),
                 code(card, Card.Side.QUESTION),
                 card.kind() == Card.Kind.PRINTS,
                 known.map(ExerciseReviewState::times).orElse(0),
@@ -87,7 +92,7 @@ public record CardReviewPages(AppContext app) implements Routes {
             UserContext user, Card card, Optional<String> typed, Optional<ReviewState> before, Instant now) {
         Optional<Boolean> right = typed.flatMap(text -> card.code().map(code -> code.isAnsweredBy(text)));
         return new CardReviewView.Answer(
-                Markdown.render(card.answer()),
+                CardMarkup.forPage(card.answer()),
                 code(card, Card.Side.ANSWER),
                 card.code().map(Card.Code::prints),
                 typed,

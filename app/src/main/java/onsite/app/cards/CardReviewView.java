@@ -2,6 +2,7 @@ package onsite.app.cards;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.practice.Recommendation;
 import onsite.app.practice.SelfRatingView;
 import onsite.app.web.Html;
@@ -29,7 +30,12 @@ public record CardReviewView(
             boolean typing,
             int seen,
             long since,
-            Optional<Answer> answer) {}
+            Optional<Answer> answer) {
+        public boolean hasFormulas() {
+            return Stream.concat(Stream.of(question), answer.map(Answer::text).stream())
+                    .anyMatch(side -> side.text().contains("<span data-formula"));
+        }
+    }
 
     /// @param code the answer's code, as HTML
     /// @param prints the code's output

@@ -49,7 +49,7 @@ public final class CardsCommand implements Callable<Integer> {
 
         /// @throws BadInputException if there are no cards, or none on this topic
         List<Deck> of(CommandContext context, Journal journal) {
-            Decks decks = CustomCardDeck.with(context.decks(), journal);
+            Decks decks = CustomCardDeck.withPaused(context.decks(), journal);
             SortedSet<String> topics = new TreeSet<>();
             decks.cards().forEach(card -> topics.addAll(card.topics()));
             if (!topic.isEmpty() && !topics.contains(topic)) {

@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
+import onsite.app.store.Journal;
 import onsite.app.store.Store;
 import onsite.app.terminal.AtomicFile;
 import onsite.app.terminal.BadInputException;
@@ -48,22 +49,24 @@ public final class CardsExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<ExportedAnkiNote> notes;
-        AnkiHistoryExport history;
         try (Store store = context.openStore()) {
-            notes = AnkiNoteConverter.of(choice.of(context, store.journal()));
-            history = AnkiHistoryExport.of(
-                    store.journal().done(), new ReviewScheduler(SchedulerSettings.DEFAULT), ZoneId.systemDefault());
+            export(store.journal());
         }
+        return ExitCode.DONE;
+    }
+
+    private void export(Journal journal) {
+        List<ExportedAnkiNote> notes = AnkiNoteConverter.of(choice.of(context, journal));
+        AnkiHistoryExport history = AnkiHistoryExport.of(
+                journal.done(), new ReviewScheduler(SchedulerSettings.DEFAULT), ZoneId.systemDefault());
         Path csv = target.csv;
         Path apkg = target.apkg;
         if (csv != null) {
             write(csv, out -> out.write(AnkiCsvWriter.write(notes).getBytes(StandardCharsets.UTF_8)));
         } else if (apkg != null) {
-            write(apkg, out -> AnkiPackageWriter.write(out, notes, history, context.now()));
+            write(apkg, out -> AnkiPackageWriter.write(out, notes, history, context.now(), journal.cards()::picture));
         }
         context.err().println("Wrote " + notes.size() + " cards to " + (csv == null ? apkg : csv) + ".");
-        return ExitCode.DONE;
     }
 
     private static void write(Path file, AtomicFile.Writer writer) {

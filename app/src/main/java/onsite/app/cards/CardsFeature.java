@@ -11,6 +11,7 @@ import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.ExercisesOfType;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
+import onsite.app.store.SingleEntryCache;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
 import onsite.catalog.snapshot.LoadedContent;
@@ -27,39 +28,49 @@ public final class CardsFeature implements Feature {
     @Override
     public ExercisesOfType shelf(LoadedContent content, Journal journal) {
         List<ExerciseInfo> cards = content.decks().decks().values().stream()
-                .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, deck, card.topics())))
+                .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, title(card), deck, card.topics())))
                 .toList();
+        var all = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(
                 ExerciseId.CARD,
                 "Cards",
-                () -> CustomCardDeck.of(journal)
-                        .map(own -> Stream.concat(
-                                        own.cards().stream().map(card -> exercise(card, own, List.of())),
-                                        cards.stream())
-                                .toList())
-                        .orElse(cards),
+                () -> all.of(
+                        own(journal),
+                        own -> Stream.concat(own.stream(), cards.stream()).toList()),
                 PracticeMenuPlacement.of(
                                 "Cards", 80, "/practice/card", "Review key facts just before you'd forget them.")
-                        .linking(new Tab("Write a card", CustomCardPages.PATH)));
+                        .linking(
+                                new Tab("Write a card", CustomCardPages.PATH),
+                                new Tab("Your decks", CardDeckPages.PATH)));
+    }
+
+    private static List<ExerciseInfo> own(Journal journal) {
+        return journal.cards()
+                .cached(
+                        "exercises",
+                        () -> CustomCardDeck.active(journal).stream()
+                                .flatMap(CardsFeature::own)
+                                .toList());
+    }
+
+    private static Stream<ExerciseInfo> own(Deck deck) {
+        return deck.cards().stream()
+                .map(card -> exercise(card, CustomCardPages.title(card.question()), deck, List.of()));
     }
 
     @Override
     public Routes pages(AppContext app) {
         return routes -> {
             new CardReviewPages(app).addTo(routes);
+            new CardDeckPages(app).addTo(routes);
             new CustomCardPages(app).addTo(routes);
         };
     }
 
-    private static ExerciseInfo exercise(Card card, Deck deck, List<String> topics) {
+    private static ExerciseInfo exercise(Card card, String title, Deck deck, List<String> topics) {
         return new ExerciseInfo(
                 ExerciseId.card(card.id()),
-                card.question()
-                        .replaceFirst("^```.*\n", "")
-                        .lines()
-                        .takeWhile(line -> !line.isBlank() && !line.startsWith("```"))
-                        .collect(Collectors.joining(" "))
-                        .replace("`", ""),
+                title,
                 List.of(),
                 Difficulty.EASY,
                 deck.name(),
@@ -68,5 +79,14 @@ public final class CardsFeature implements Feature {
                 EXPECTED,
                 Optional.empty(),
                 card.question());
+    }
+
+    private static String title(Card card) {
+        return card.question()
+                .replaceFirst("^```.*\n", "")
+                .lines()
+                .takeWhile(line -> !line.isBlank() && !line.startsWith("```"))
+                .collect(Collectors.joining(" "))
+                .replace("`", "");
     }
 }

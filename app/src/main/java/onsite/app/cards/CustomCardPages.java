@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.practice.CardMarkup;
 import onsite.app.practice.CustomCardDeck;
 import onsite.app.store.CustomCard;
 import onsite.app.store.JournalEntries;
@@ -25,18 +27,35 @@ import onsite.app.web.Routes;
 /// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
 public record CustomCardPages(AppContext app) implements Routes {
     static final String PATH = "/cards";
+    private static final int PAGE_SIZE = 100;
     private static final List<String> SIDES = List.of("question", "answer");
 
     /// @param id of the card in the form. A new card already has one, so that saving twice is idempotent
     /// @param seen the version that the form was opened with; empty for a new card
-    /// @param cards newest first
+    /// @param cards one page, newest first
     /// @param removed a deleted card that can be restored
+    /// @param deck the only one in the list; empty for all
+    /// @param page from 1
     public record View(
             String id,
             Form form,
             String seen,
             List<JournalEntry<CustomCard>> cards,
-            Optional<JournalEntry<CustomCard>> removed) {}
+            Optional<JournalEntry<CustomCard>> removed,
+            String deck,
+            int page,
+            int pages) {}
+
+    /// The address of one page of the list.
+    public static String address(String deck, int page) {
+        return FormParams.address(PATH, new TreeMap<>(Map.of("deck", deck, "page", String.valueOf(page)))) + "#yours";
+    }
+
+    /// A card's name in lists.
+    public static String title(String question) {
+        String line = CardMarkup.line(question, 200);
+        return line.isBlank() ? "Card" : line;
+    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -69,12 +88,24 @@ public record CustomCardPages(AppContext app) implements Routes {
 
     private void show(Context context, String id, Form form) {
         JournalEntries<CustomCard> cards = cards(context);
+        String deck = FormParams.query(context, "deck").orElse("");
+        List<JournalEntry<CustomCard>> listed = cards.current().reversed().stream()
+                .filter(card -> deck.isEmpty() || card.body().deckName().equals(deck))
+                .toList();
+        int pages = Math.max(1, Math.ceilDiv(listed.size(), PAGE_SIZE));
+        int page = FormParams.query(context, "page")
+                .filter(number -> number.matches("[0-9]{1,9}"))
+                .map(number -> Math.clamp(Integer.parseInt(number), 1, pages))
+                .orElse(1);
         var view = new View(
                 id,
                 form,
                 FormParams.seen(cards.find(id).map(JournalEntry::at)),
-                cards.current().reversed(),
-                FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed));
+                listed.subList((page - 1) * PAGE_SIZE, Math.min(page * PAGE_SIZE, listed.size())),
+                FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed),
+                deck,
+                page,
+                pages);
         app.show(context, "cards/own", "Your cards", Section.PRACTICE, view);
     }
 
@@ -98,13 +129,14 @@ public record CustomCardPages(AppContext app) implements Routes {
         for (String side : SIDES) {
             form.require(side, "Write the " + side + ".");
             if (form.value(side).length() > CustomCard.CHARACTERS_MAX) {
-                form.complain(side, "This is too long for one card. Split it into several.");
+                form.complain(side, "A side can have up to 100,000 characters. Split this card into several.");
             }
         }
         if (!form.hasComplaints()) {
             var card = new CustomCard(
                     form.value("question").replace("\r\n", "\n"),
-                    form.value("answer").replace("\r\n", "\n"));
+                    form.value("answer").replace("\r\n", "\n"),
+                    cards(context).find(id).flatMap(old -> old.body().deck()));
             if (cards(context)
                     .find(id)
                     .filter(old -> !old.body().equals(card) && FormParams.isOutdated(context, old.at()))
@@ -124,9 +156,11 @@ public record CustomCardPages(AppContext app) implements Routes {
                 .header("Content-Disposition", "attachment; filename=onsite.apkg");
         AnkiPackageWriter.write(
                 context.outputStream(),
-                AnkiNoteConverter.of(
-                        CustomCardDeck.with(app.decks(), user.journal()).decks().values()),
+                AnkiNoteConverter.of(CustomCardDeck.withPaused(app.decks(), user.journal())
+                        .decks()
+                        .values()),
                 AnkiHistoryExport.of(user.journal().done(), user.practice().scheduler(), app.zone()),
-                app.now());
+                app.now(),
+                user.journal().cards()::picture);
     }
 }

@@ -1,3 +1,4 @@
+@import onsite.app.cards.CustomCardPages
 @import onsite.app.web.PageLayout
 @import onsite.exercise.text.HumanFormat
 @param PageLayout chrome
@@ -10,7 +11,7 @@
     <h1>${isNew ? "Write a card" : "Edit your card"}</h1>
     <p class="lead">You get ten new cards a day, starting with your own. You can use Markdown.</p>
   </header>
-  @if(view.removed().isPresent())<form method="post" action="/cards/${view.removed().get().id()}/restore" class="notice row" role="status"><span>Removed “${view.removed().get().body().question()}”</span><button class="small">Undo</button></form>@endif
+  @if(view.removed().isPresent())<form method="post" action="/cards/${view.removed().get().id()}/restore" class="notice row" role="status"><span>Removed “${CustomCardPages.title(view.removed().get().body().question())}”</span><button class="small">Undo</button></form>@endif
   <form method="post" action="/cards/${view.id()}" class="stack" data-unsaved>
     @template.web.restored()
     @if(!form.complaint("seen").isEmpty())@template.web.outdated(address = "/cards/" + view.id())@endif
@@ -27,10 +28,18 @@
   </form>
   @if(!view.cards().isEmpty())
   <section aria-labelledby="yours">
-    <div class="list-head"><h2 id="yours">Your cards</h2><a href="/review">Review now</a></div>
+    <div class="list-head"><h2 id="yours">${view.deck().isEmpty() ? "Your cards" : view.deck()}</h2><a href="/review">Review now</a></div>
     <ul class="notes">@for(var card : view.cards())
-      <li><p><a href="/cards/${card.id()}">${card.body().question()}</a></p><form method="post" action="/cards/${card.id()}/remove"><button class="plain" aria-label="Remove ${card.body().question()}">Remove</button></form></li>
+      !{String title = CustomCardPages.title(card.body().question());}
+      <li><p><a href="/cards/${card.id()}">${title}</a></p><form method="post" action="/cards/${card.id()}/remove"><button class="plain" aria-label="Remove ${title}">Remove</button></form></li>
     @endfor</ul>
+    @if(view.pages() > 1)
+    <p class="row">
+      @if(view.page() > 1)<a class="button" href="${CustomCardPages.address(view.deck(), view.page() - 1)}">Newer</a>@endif
+      <span class="muted">Page ${view.page()} of ${view.pages()}</span>
+      @if(view.page() < view.pages())<a class="button" href="${CustomCardPages.address(view.deck(), view.page() + 1)}">Older</a>@endif
+    </p>
+    @endif
   </section>
   @endif
   <p class="hint-line"><a href="/import">Import cards from Anki</a>. <a href="/cards.apkg" download>Download all cards for Anki</a>, with your review history.</p>

@@ -3,13 +3,16 @@ package onsite.app.lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.practice.FilteredProblemList;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.Recommendation;
+import onsite.app.web.FormParams;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
@@ -32,10 +35,20 @@ public record ListView(
         int mistakes) {
     static final int PICTURES_MAX = 20;
 
+    /// An imported deck can have thousands of cards, so it has its own paged list.
+    private static final int OWN_CARDS_MAX = 10;
+
     /// @param tally such as `8 of 40`
     /// @param unit of the tally, for screen readers
+    /// @param rest the address of the whole list, if some items are left out
     public record Chapter(
-            String id, String name, String tally, String unit, boolean open, List<ExerciseListItem> items) {}
+            String id,
+            String name,
+            String tally,
+            String unit,
+            boolean open,
+            List<ExerciseListItem> items,
+            Optional<String> rest) {}
 
     /// A long list expands only the chapter of the next step, unless that step is a batch of cards. A short list
     /// expands all unfinished chapters, and a filtered one expands all.
@@ -59,7 +72,11 @@ public record ListView(
         List<Chapter> chapters = new ArrayList<>();
         for (PracticeArea.Chapter chapter : area.chapters()) {
             List<ExerciseInfo> some = chapter.exercises().stream().filter(fits).toList();
-            List<ExerciseListItem> items = some.stream()
+            List<ExerciseInfo> listed = withFewOwnCards(some);
+            Optional<String> rest = listed.size() < some.size()
+                    ? Optional.of(FormParams.address("/cards", Map.of("deck", chapter.name())) + "#yours")
+                    : Optional.empty();
+            List<ExerciseListItem> items = listed.stream()
                     .filter(each -> !(pictures && isNext.test(each)))
                     .map(each -> standings.item(each, panel.filter(_ -> isNext.test(each))))
                     .toList();
@@ -69,7 +86,8 @@ public record ListView(
                             : some.stream().anyMatch(isNext));
             if (!items.isEmpty()) {
                 String id = chapter.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-                chapters.add(new Chapter(id, chapter.name(), standings.tally(some), standings.unit(some), open, items));
+                chapters.add(new Chapter(
+                        id, chapter.name(), standings.tally(some), standings.unit(some), open, items, rest));
             }
         }
         List<ExerciseInfo> shown = all.stream().filter(fits).toList();
@@ -83,6 +101,16 @@ public record ListView(
                 chapters,
                 problems,
                 mistakes);
+    }
+
+    private static List<ExerciseInfo> withFewOwnCards(List<ExerciseInfo> exercises) {
+        // Every built-in card has a topic.
+        Predicate<ExerciseInfo> isOwnCard =
+                each -> each.id().is(ExerciseId.CARD) && each.topics().isEmpty();
+        return Stream.concat(
+                        exercises.stream().filter(isOwnCard).limit(OWN_CARDS_MAX),
+                        exercises.stream().filter(isOwnCard.negate()))
+                .toList();
     }
 
     public boolean filtered() {

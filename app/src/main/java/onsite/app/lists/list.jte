@@ -28,6 +28,7 @@
         @for(var chapter : view.chapters())
         @template.web.fold(title = chapter.name(), note = chapter.tally(), unit = chapter.unit(), open = chapter.open(), id = chapter.id(), content = @`
           @if(view.pictures())@template.lists.tiles(items = chapter.items())@else@template.lists.some(items = chapter.items(), most = view.filtered() ? chapter.items().size() : 10)@endif
+          @if(chapter.rest().isPresent())<p><a href="${chapter.rest().get()}">See the whole deck</a></p>@endif
         `)
         @endfor
       </div>

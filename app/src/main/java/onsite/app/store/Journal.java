@@ -43,6 +43,10 @@ public final class Journal {
         return new TimeZoneLog(this);
     }
 
+    public CardStore cards() {
+        return new CardStore(store, this);
+    }
+
     public HintLog hints() {
         return new HintLog(store, this);
     }

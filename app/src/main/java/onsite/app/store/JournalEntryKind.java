@@ -61,6 +61,8 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     public static final JournalEntryKind<CustomExercise> OWN_EXERCISE = kind("own-exercise", CustomExercise.class);
 
     public static final JournalEntryKind<CustomCard> OWN_CARD = kind("own-card", CustomCard.class);
+    public static final JournalEntryKind<CardPicture> CARD_PICTURE = kind("card-picture", CardPicture.class);
+    static final JournalEntryKind<CardDeckState> CARD_DECK = kind("card-deck", CardDeckState.class);
 
     /// The to-do list of a day, by its date.
     public static final JournalEntryKind<DailyTodoList> DAY = kind("day", DailyTodoList.class);

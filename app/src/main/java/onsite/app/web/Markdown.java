@@ -70,8 +70,17 @@ public final class Markdown {
         return blocks;
     }
 
+    /// @param extras what's allowed beyond plain Markdown
+    public static Html sanitized(String html, PolicyFactory extras) {
+        return focusable(SAFE.and(extras).sanitize(html));
+    }
+
     private static Html sanitized(String html) {
+        return focusable(SAFE.sanitize(html));
+    }
+
+    private static Html focusable(String html) {
         // Wide code blocks scroll, so they must be focusable by keyboard.
-        return new Html(SAFE.sanitize(html).replace("<pre>", "<pre tabindex=\"0\">"));
+        return new Html(html.replace("<pre>", "<pre tabindex=\"0\">"));
     }
 }

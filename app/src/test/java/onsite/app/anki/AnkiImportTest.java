@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,11 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
+import onsite.app.store.CardPicture;
+import onsite.app.store.CustomCard;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.Collation;
@@ -145,7 +149,7 @@ class AnkiImportTest {
 
     @Test
     void htmlBecomesMarkdown() {
-        assertThat(HtmlToMarkdown.of("O(n<sup>2</sup>)&nbsp;is <b>slow </b>here<div>a_b</div><ul><li>x<li>y</ul>"
+        assertThat(CardSideTest.markdown("O(n<sup>2</sup>)&nbsp;is <b>slow </b>here<div>a_b</div><ul><li>x<li>y</ul>"
                         + "<pre><code>if a &lt; b:<br>  c *= 2</code></pre><style>p {}</style>"))
                 .isEqualTo("O(n^2) is **slow** here  \na_b\n\n- x\n- y\n\n```\nif a < b:\n  c *= 2\n```");
     }
@@ -246,16 +250,127 @@ class AnkiImportTest {
                             .mapToObj(parts::get)
                             .collect(Collectors.joining())
                     + "end";
-            assertThat(Cloze.cards(new ImportedNote("", 0, html, "")))
+            var cloze = new Cloze(html);
+            assertThat(CardSideTest.markdown(html)).as(html).contains("end");
+            assertThat(cloze.numbers())
                     .as(html)
-                    .isNotEmpty()
-                    .allMatch(card -> HtmlToMarkdown.of(card.front()).contains("end"));
+                    .allMatch(number ->
+                            CardSideTest.markdown(cloze.side(number, true)).contains("end"));
         }
     }
 
     @Test
     void codeTypedIntoAFieldKeepsItsIndentation() {
-        assertThat(HtmlToMarkdown.of("if a:<br>&nbsp; b()<div>&nbsp; c()</div>"))
+        assertThat(CardSideTest.markdown("if a:<br>&nbsp; b()<div>&nbsp; c()</div>"))
                 .isEqualTo("if a:  \n\u00a0\u00a0b()  \n\u00a0\u00a0c()");
+    }
+
+    private static final String ONE_TYPE = """
+    create table notes (id integer primary key, guid, mid, flds);
+    create table cards (nid, ord, did);
+    create table col (models, decks);
+    insert into notes values (1, 'a', 1, 'heapsort' || char(31) || 'n log n');
+    insert into cards values (1, 0, 5), (1, 1, 5);
+    insert into col values ('{"1": {"id": 1, "flds": [{"name": "Name"}, {"name": "Time"}], "tmpls": [
+      {"qfmt": "Worst-case time of {{Name}}?", "afmt": "{{FrontSide}}<hr id=answer>{{Time}}[sound:a.mp3]"},
+      {"qfmt": "Extra space of {{Name}}?", "afmt": "<img src=a%20b.gif>"}]}}', '{"5": {"id": 5, "name": "CS::Sorts"}}');
+    """;
+
+    private String packageWithAPicture(byte[] picture) throws Exception {
+        return zip(Map.of(
+                "collection.anki2",
+                collection(ONE_TYPE),
+                "media",
+                "{\"0\": \"a b.gif\"}".getBytes(UTF_8),
+                "0",
+                picture));
+    }
+
+    @Test
+    void aTemplatesOwnWordsItsDeckAndItsPictureSurviveBothExports() throws Exception {
+        byte[] picture = "GIF89a".getBytes(UTF_8);
+        String name = CardPicture.nameOf(picture).orElseThrow();
+        assertThat(run("import", packageWithAPicture(picture)).out())
+                .contains("Added 2 cards.", "1 card has sound or video");
+        Path apkg = home.resolve("all.apkg");
+        Path json = home.resolve("all.json");
+        run("cards", "export", "--apkg", apkg.toString());
+        run("export", json.toString());
+
+        for (Path export : List.of(apkg, json)) {
+            home = Files.createTempDirectory(home, "other");
+            run("import", export.toString());
+            assertThat(cards())
+                    .containsExactly(
+                            "Worst-case time of heapsort? → n log n(media left out)",
+                            "Extra space of heapsort? → ![Picture](" + name + ")");
+            assertThat(run("cards").out()).contains("CS / Sorts");
+            try (Store store = Store.open(home.resolve("onsite.db"))) {
+                assertThat(store.journal().cards().picture(name)).contains(CardPicture.of(picture));
+            }
+        }
+    }
+
+    @Test
+    void aLostPictureHasItsCause() throws Exception {
+        assertThat(run("import", packageWithAPicture(new byte[0])).out()).contains("isn't in the file");
+        assertThat(run("import", packageWithAPicture(new byte[9])).out()).contains("isn't a PNG");
+        assertThat(run("import", packageWithAPicture(new byte[5_000_001])).out())
+                .contains("limit of 5 MB");
+    }
+
+    @Tag("slow")
+    @Test
+    void picturesHaveALimitForEachPerson() throws Exception {
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            CardPicture large = CardPicture.of(new byte[CardPicture.BYTES_MAX]);
+            for (int i = 0; i < 10; i++) {
+                store.journal().entries(JournalEntryKind.CARD_PICTURE).put("p" + i, large, Instant.EPOCH);
+            }
+        }
+        assertThat(run("import", packageWithAPicture("GIF89a".getBytes(UTF_8))).out())
+                .contains("Added 1 card.", "limit of 50 MB");
+    }
+
+    @Test
+    void longAnswersAndSharedClozesAreAdded() throws IOException {
+        String answer = "<p>Store each paste under a short random key.</p>".repeat(280);
+        importing("#html:true\n{{c1,2::a}} {{c3::b}} {{c2::c}}\t\nDesign a pastebin\t" + answer);
+        assertThat(cards())
+                .hasSize(4)
+                .startsWith("[…] b c → **a** b c", "[…] b […] → **a** b **c**", "a […] c → a **b** c");
+        assertThat(importing("#html:true\nMore\t" + answer.repeat(10)).out()).contains("more than 100,000 characters");
+    }
+
+    @Test
+    void aCardFromAnEarlierReleaseIsKnownEvenAfterAnEdit() throws IOException {
+        var old = new CustomCard("Cost?", "Safe\n\n1. a\n1. \\\\(n^2\\\\)");
+        String id = ImportedCard.idOf(old.question() + "\n\n" + old.answer());
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal().entries(JournalEntryKind.OWN_CARD).put(id, old, Instant.EPOCH);
+            store.journal().entries(JournalEntryKind.OWN_CARD).put(id, new CustomCard("Cost?", "High"), Instant.EPOCH);
+        }
+        importing("#html:true\nCost?\t<h3>Safe</h3><ol><li>a<li>\\(n^2\\)</ol>");
+        assertThat(cards()).containsExactly("Cost? → High");
+    }
+
+    @Tag("long")
+    @Test
+    void onsiteReadsItsOwnExportBeyondTheLimitsForOtherFiles() throws IOException {
+        Map<String, CustomCard> many = new LinkedHashMap<>();
+        for (int i = 0; i < 20_003; i++) {
+            many.put(ImportedCard.idOf("card " + i), new CustomCard("Question " + i, "\"A\"\n\n" + "a".repeat(1000)));
+        }
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal().entries(JournalEntryKind.OWN_CARD).addMissing(many, Instant.EPOCH);
+        }
+        List<String> expected = cards();
+        for (String format : List.of("apkg", "csv")) {
+            String file = home.resolve("cards." + format).toString();
+            run("cards", "export", "--" + format, file);
+            home = Files.createTempDirectory(home, "other");
+            run("cards", "import", file);
+            assertThat(cards().equals(expected)).as(format).isTrue();
+        }
     }
 }

@@ -167,7 +167,7 @@ class AnkiTest {
         private Path unpacked(List<ExportedAnkiNote> notes, AnkiHistoryExport history) throws IOException {
             Path file = folder.resolve("cards.apkg");
             try (var out = Files.newOutputStream(file)) {
-                AnkiPackageWriter.write(out, notes, history, NOW);
+                AnkiPackageWriter.write(out, notes, history, NOW, _ -> Optional.empty());
             }
             Path collection = folder.resolve("collection.anki2");
             try (var zip = new ZipFile(file.toFile())) {
