@@ -7,7 +7,6 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import onsite.app.career.ApplicationPages;
 import onsite.app.career.EmailPages;
@@ -28,7 +27,6 @@ import onsite.app.guide.RoadmapPages;
 import onsite.app.incident.CapacityPages;
 import onsite.app.incident.DrillPages;
 import onsite.app.incident.RunningShopRegistry;
-import onsite.app.leetcode.HistoryImportPages;
 import onsite.app.lesson.LessonPages;
 import onsite.app.library.LibraryRoutes;
 import onsite.app.lists.ListPages;
@@ -66,6 +64,7 @@ import onsite.app.reading.ReadingService;
 import onsite.app.rounds.RoundScorer;
 import onsite.app.setup.BackupPages;
 import onsite.app.setup.ExportPages;
+import onsite.app.setup.ImportPages;
 import onsite.app.setup.ModelDownloader;
 import onsite.app.setup.SandboxPages;
 import onsite.app.setup.SetupPages;
@@ -211,7 +210,7 @@ record RouteTableFactory(
                 new SandboxPages(shared.waiver()),
                 new LlmFeedbackRoutes(app.ownModel(), app.templates()),
                 new ExportPages(app),
-                new HistoryImportPages(app, shared, new ConcurrentHashMap<>()),
+                new ImportPages(app, shared),
                 new BackupPages(app),
                 new AssetPages(app.templates()::assets),
                 new LiveSocketRoutes(mocks),

@@ -1,37 +1,125 @@
-// Sends the chosen file as it is. The server keeps no copy, so a choice sends it again.
-import { takeParts } from "./page.js";
+// Previews and confirms an import. The server keeps no copy of the input, so each step sends it again.
+import { fetchPage, takeParts } from "./page.js";
 
-const byId = (id) => document.getElementById(id);
+/** Enough to recognize an export, which can have gigabytes. */
+const SAMPLE_BYTES = 65536;
+const byId = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
+const sources = ["file", "folder", "path", "list"].map(byId).filter(Boolean);
 
-document.addEventListener("submit", async (event) => {
-  const form = event.target;
-  if (form.id !== "importing" && form.id !== "imported") return;
-  event.preventDefault();
-  const trouble = byId("trouble");
-  trouble.hidden = true;
-  const { files: [file], dataset: limits } = byId("file");
+/** @type {Map<string, string>} */
+const answers = new Map();
+/** Counts changes and requests, so that an outdated preview is never shown. */
+let turn = 0;
+
+class Refusal extends Error {}
+
+/** The solutions in the chosen folder by path, and the start of each statement. */
+async function folderContents() {
+  const { files, dataset } = byId("folder");
+  const wanted = new RegExp(`^(?:${dataset.files})$`);
+  const ignored = new RegExp(`^(?:${dataset.ignored})$`);
+  /** @type {{ files: Record<string, string>, encoded: Record<string, string>, tooLarge: string[] }} */
+  const contents = { files: {}, encoded: {}, tooLarge: [] };
+  for (const file of Array.from(files ?? [])) {
+    const path = file.webkitRelativePath;
+    if (!wanted.test(path) || path.split("/").slice(1).some((name) => ignored.test(name))) continue;
+    const part = path.endsWith(".md") ? file.slice(0, 500) : file;
+    if (part.size > Number(dataset.fileBytesMax)) {
+      contents.tooLarge.push(path);
+      continue;
+    }
+    const bytes = new Uint8Array(await part.arrayBuffer());
+    const text = new TextDecoder().decode(bytes);
+    if (bytes.includes(0) || text.includes("\uFFFD")) contents.encoded[path] = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+    else contents.files[path] = text;
+  }
+  return contents;
+}
+
+/** @param {object} options */
+async function folderRequest(options) {
+  const { dataset } = byId("folder");
+  const body = new Blob([JSON.stringify({ ...options, path: byId("path")?.value, ...(await folderContents()) })], { type: "application/json" });
+  if (body.size > Number(dataset.bytesMax)) throw new Refusal(dataset.tooLarge);
+  return { address: "/import/leetcode", body };
+}
+
+/** @param {{ confirmed: boolean }} options */
+function fileRequest(options) {
+  const { files, dataset } = byId("file");
+  const file = files?.[0] ?? new File([byId("list").value], "-");
   const isPackage = /\.(apkg|colpkg)$/i.test(file.name);
-  if (file.size > Number(isPackage ? limits.packageBytesMax : limits.bytesMax)) {
-    trouble.textContent = isPackage ? limits.packageTooLarge : limits.tooLarge;
-    trouble.hidden = false;
-    return;
-  }
-  const query = new URLSearchParams(new FormData(form));
-  query.set("name", file.name);
-  event.submitter.disabled = true;
+  if (file.size > Number(isPackage ? dataset.packageBytesMax : dataset.bytesMax)) throw new Refusal(isPackage ? dataset.packageTooLarge : dataset.tooLarge);
+  const query = new URLSearchParams({ options: "1", name: file.name });
+  document.querySelectorAll("[name=replace]:checked").forEach((box) => query.append("replace", box.getAttribute("value") ?? ""));
+  const needsOnlySample = /\.json$/i.test(file.name) && !options.confirmed && !answers.has("kind");
+  const parts = [JSON.stringify(options), "\n", needsOnlySample ? file.slice(0, SAMPLE_BYTES) : file];
+  return { address: `/import?${query}`, body: new Blob(parts, { type: "application/octet-stream" }) };
+}
+
+/** @param {boolean} confirmed */
+async function post(confirmed) {
+  if (!sources.some((source) => source.value.trim())) throw new Refusal("Choose a file or a folder, or paste a list.");
+  const options = { confirmed, date: byId("date").value, answers: Object.fromEntries(answers) };
+  const { address, body } = byId("folder").value || byId("path")?.value ? await folderRequest(options) : fileRequest(options);
+  const response = await fetch(address, { method: "POST", headers: { Accept: "text/html" }, body });
+  const page = await response.text();
+  if (response.ok || response.status === 422) return page;
+  const reason = new DOMParser().parseFromString(page, "text/html").querySelector("main .lead")?.textContent;
+  throw new Refusal(reason ?? `Onsite returned status ${response.status}. Reload the page and try again.`);
+}
+
+/**
+ * @param {boolean} confirmed
+ * @param {string} focused the id of the element that gets the focus afterward
+ */
+async function send(confirmed, focused) {
+  const mine = ++turn;
+  const buttons = document.querySelectorAll("#importing button, #imported button");
+  buttons.forEach((button) => button.setAttribute("disabled", ""));
+  byId("trouble").hidden = true;
   try {
-    const response = await fetch(`/import?${query}`, {
-      method: "POST",
-      headers: { Accept: "text/html", "Content-Type": "application/octet-stream" },
-      body: file,
-    });
-    if (!response.ok && response.status !== 422) throw new Error(`Onsite returned status ${response.status}`);
-    takeParts(await response.text(), ["imported"]);
-    byId("imported").focus();
-  } catch {
-    trouble.textContent = "Onsite couldn’t import this file. If you changed it, choose it again.";
-    trouble.hidden = false;
+    const page = await post(confirmed);
+    if (mine !== turn && !confirmed) return;
+    takeParts(page, ["imported", "verdicts", "earlier"]);
+    byId(focused)?.closest("details")?.setAttribute("open", "");
+    byId(focused)?.focus({ preventScroll: focused !== "imported" });
+  } catch (error) {
+    byId("trouble").textContent = error instanceof Refusal ? error.message : "Onsite couldn’t import this. If you changed a file, choose it again.";
+    byId("trouble").hidden = false;
   } finally {
-    event.submitter.disabled = false;
+    buttons.forEach((button) => button.removeAttribute("disabled"));
   }
+}
+
+/** Refreshes the progress while Onsite is judging. */
+async function follow() {
+  if (byId("judging")) takeParts(await fetchPage("/import").catch(() => ""), ["verdicts"]);
+  setTimeout(follow, 2000);
+}
+
+// There's one source at a time, and a preview only holds for what it was made from.
+byId("importing").addEventListener("input", ({ target }) => {
+  turn++;
+  byId("imported").replaceChildren();
+  if (!sources.some((source) => source === target)) return;
+  answers.clear();
+  for (const source of sources) if (source !== target) source.value = "";
 });
+
+document.addEventListener("change", ({ target }) => {
+  const field = /** @type {HTMLInputElement} */ (target);
+  if (!field.dataset.key || !field.closest("#imported")) return;
+  if (field.type === "checkbox") answers.set(field.dataset.key, field.checked ? "" : "skip");
+  else answers.set(field.dataset.key, field.value);
+  send(false, field.id);
+});
+
+document.addEventListener("submit", (event) => {
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  if (!form.matches("#importing, #imported") || event.submitter?.hasAttribute("formaction")) return;
+  event.preventDefault();
+  send(event.submitter?.getAttribute("name") === "confirmed", "imported");
+});
+
+follow();

@@ -98,6 +98,7 @@ class ArrowsTest {
             "mock uses coding",
             "progress uses mock",
             "progress uses plan",
+            "setup uses career",
             "setup uses leetcode");
 
     private static final JavaClasses ALL = new ClassFileImporter()

@@ -7,9 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import onsite.app.command.CommandContext;
+import onsite.app.importing.ImportAnswers;
+import onsite.app.leetcode.HistoryReader;
+import onsite.app.leetcode.SolutionFolder;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.Store;
@@ -108,6 +113,55 @@ class LeetCodeHistoryTest {
     }
 
     @Test
+    void codeThatNeedsItsAuthorsFilesIsSolvedButNotJudgedAndAnUndoRetractsSolutions() throws Exception {
+        Path folder = Files.createDirectory(directory.resolve("solved"));
+        Files.writeString(folder.resolve("TwoSum.py"), ApiClient.SOLUTION);
+        Files.writeString(
+                folder.resolve("ClimbingStairs.py"),
+                "class Solution:\n    def climbStairs(self, n): return my_fibonacci(n)");
+        assertThat(run("a", "import", folder.toString(), "--yes").out())
+                .contains("Climbing Stairs: solved, not judged");
+
+        CommandContext context = ServerTest.surroundings(directory.resolve("a"), System.err);
+        try (Store store = context.openStore()) {
+            PracticeHistory practice = context.practice(context.loadContent(), store.journal());
+            assertThat(practice.now().exercises()).containsOnlyKeys(TWO_SUM, STAIRS);
+            assertThat(practice.now().failed()).isEmpty();
+            assertThat(store.journal().history().standings()).hasSize(2);
+
+            store.journal().imports().undo(store.journal().imports().current().getFirst(), context.now());
+
+            assertThat(practice.now().exercises()).isEmpty();
+            assertThat(store.journal().history().standings()).isEmpty();
+        }
+        assertThat(run("a", "import", folder.toString()).out()).contains("solution for 2 problems");
+    }
+
+    @Test
+    void aServerFinishesAnImportThatNobodyJudged() throws Exception {
+        var context = ServerTest.surroundings(directory.resolve("a"), System.err);
+        try (Store store = context.openStore()) {
+            var content = context.loadContent();
+            new HistoryReader(content, _ -> true, context.now().atZone(ZoneId.systemDefault()))
+                    .prepare(
+                            "",
+                            new SolutionFolder(FILES, Set.of(), Map.of()),
+                            "",
+                            new ImportAnswers(Map.of()),
+                            store.journal(),
+                            context.practice(content, store.journal()).now())
+                    .add(context.now());
+        }
+        try (Server server = Server.start(context, 0)) {
+            var api = new ApiClient(server.address());
+            while (api.get(PAGE).body().contains("id=\"judging\"")) {
+                Thread.sleep(50);
+            }
+        }
+        assertImported("a");
+    }
+
+    @Test
     void thePageJudgesAnUploadInTheBackground() throws Exception {
         var context = ServerTest.surroundings(directory.resolve("a"), System.err);
         try (Server server = Server.start(context, 0)) {
@@ -126,6 +180,11 @@ class LeetCodeHistoryTest {
             assertThat(api.post(PAGE, path).body()).contains("Upload the folder instead.");
             upload(api);
             assertThat(group.signedIn("Olga").get(PAGE).body()).doesNotContain("Climbing Stairs");
+            String id =
+                    MembersTest.find("name=\"id\" value=\"(\\d+)", api.get(PAGE).body());
+            assertThat(api.form("/import/undo", Map.of("id", id)).body())
+                    .contains("Undid the import of 4 problems.")
+                    .doesNotContain("Climbing Stairs");
         }
     }
 
@@ -136,10 +195,11 @@ class LeetCodeHistoryTest {
                 .contains("Import 4 problems");
         String page = api.post(PAGE, JSON.writeValueAsString(Map.of("files", FILES, "confirmed", true)))
                 .body();
+        assertThat(page).contains("Imported.");
         while (page.contains("id=\"judging\"")) {
             Thread.sleep(50);
             page = api.get(PAGE).body();
         }
-        assertThat(page).contains("Imported.", "Climbing Stairs: Wrong Answer");
+        assertThat(page).contains("Climbing Stairs: Wrong Answer");
     }
 }

@@ -91,6 +91,22 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
         text = TextFileDecoder.decode(InputFile.read(file, ApplicationImport.SIZE));
         columns.forEach(this::setColumn);
         statuses.forEach(this::setStatus);
+        return importText();
+    }
+
+    /// Imports a table that `onsite import` has recognized.
+    public void run(Path source, String table, boolean onlyPreview) {
+        file = source;
+        text = table;
+        dryRun = onlyPreview;
+        try {
+            var _ = importText();
+        } catch (BadInputException e) {
+            throw new BadInputException(e.getMessage() + " For more options, use ./onsite applications.", e);
+        }
+    }
+
+    private int importText() {
         boolean asks = keyboard.isPresent() && !dryRun;
         if (asks && !confirmed(new Scanner(keyboard.orElseThrow(), StandardCharsets.UTF_8))) {
             err.println("Nothing was added.");

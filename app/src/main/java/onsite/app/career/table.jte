@@ -9,7 +9,7 @@
     <h1>Import applications</h1>
     <p class="lead">Paste the rows of a spreadsheet or a Markdown table, or choose a CSV file from LinkedIn, Huntr, Simplify or Notion.</p>
   </header>
-  @if(!view.done().isEmpty())<div class="notice stack" role="status"><ul class="plain-list">@for(var sentence : view.done())<li>${sentence}</li>@endfor</ul><p><a class="button primary" href="/applications">See your board</a></p></div>@endif
+  @if(!view.done().isEmpty())<div class="notice stack" role="status"><ul class="plain-list">@for(var sentence : view.done())<li>${sentence}</li>@endfor</ul><p><a class="button primary" href="/applications">See your board</a> <a class="or" href="/import#earlier">Undo an import</a></p></div>@endif
   <form method="post" action="/applications/import#preview" class="stack" id="importing">
     <div class="field">
       <label for="table">Your applications</label>

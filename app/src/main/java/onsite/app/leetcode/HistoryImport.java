@@ -2,108 +2,143 @@ package onsite.app.leetcode;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.leetcode.ProblemMatcher.Task;
-import onsite.app.leetcode.SolveParser.Solve;
+import onsite.app.importing.ImportAnswers;
+import onsite.app.importing.ImportPreview;
+import onsite.app.importing.PendingImport;
 import onsite.app.practice.PracticeSnapshot;
 import onsite.app.store.CustomExercise;
 import onsite.app.store.DailyTodoList;
+import onsite.app.store.ImportReceipt;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
-import onsite.app.terminal.BadInputException;
-import onsite.app.text.TextLayout;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.coach.memory.StudyDay;
+import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 
-/// The solves that a journal doesn't have yet, one for each problem. Nothing changes before [#add].
-public final class HistoryImport {
-    public static final String REFUSED = "These solutions didn't pass here, where tests and limits differ from"
-            + " LeetCode's. Your plan brings back one a day, unless it counts as solved:";
+/// The solves that a journal doesn't have yet, one for each problem.
+public final class HistoryImport implements PendingImport {
+    private static final int OTHERS_SHOWN_MAX = 300;
 
-    private static final int NAMES_MAX = 10;
-
-    private final Journal journal;
-    private final SolveParser parsed;
+    private final HistoryReader.History history;
     private final LocalDate assumed;
-    private final Map<ExerciseId, Solve> best = new TreeMap<>();
-    private final List<Solve> unknown;
-    private final List<Solve> fresh;
-    final List<Solve> toJudge;
+    private final ZoneId zone;
+    private final Journal journal;
+    private final List<Solve> unknown = new ArrayList<>();
+    private final List<Solve> toJudge = new ArrayList<>();
+    private final List<Solve> fresh = new ArrayList<>();
+    private final List<Solve> declined = new ArrayList<>();
 
-    /// Judges a solution, and stores it with its verdict under an imported id.
-    interface Submitter {
-        Judgement submit(Submission code, Instant at) throws InterruptedException;
-    }
-
-    /// @param date as typed, for solves that have none; empty for six months ago
-    HistoryImport(SolveParser parsed, String date, Journal journal, PracticeSnapshot known) {
-        if (parsed.solves.isEmpty()) {
-            throw new BadInputException("Onsite found no solved LeetCode problems there. It looks for files such as"
-                    + " 1.two-sum.py or 0001-two-sum/solution.py, and lines such as 1. Two Sum.");
-        }
-        var given = parsed.date(date.isBlank() ? parsed.today.minusMonths(6).toString() : date);
-        this.assumed = given.found().orElseThrow(() -> new BadInputException(given.problem()));
+    /// @param assumed the date of the solves that have none
+    HistoryImport(
+            HistoryReader.History history,
+            LocalDate assumed,
+            ZoneId zone,
+            ImportAnswers answers,
+            Journal journal,
+            PracticeSnapshot known) {
+        this.history = history;
+        this.assumed = assumed;
+        this.zone = zone;
         this.journal = journal;
-        this.parsed = parsed;
-        parsed.solves.sort(Comparator.comparing(it -> it.day().orElse(LocalDate.MIN)));
-        parsed.solves.sort(Comparator.comparing(it -> it.code().isPresent()));
-        parsed.solves.forEach(solve -> best.put(solve.task().id(), solve)); // the newest with code wins
-        Predicate<ExerciseId> isNew = id -> !known.isDone(id) && !known.failed().containsKey(id);
-        unknown = best.keySet().stream().filter(isNew).map(best::get).toList();
-        toJudge = best.values().stream().filter(this::isUnjudged).toList();
-        fresh = Stream.concat(unknown.stream(), toJudge.stream()).distinct().toList();
+        for (Solve solve : history.solves()) {
+            ExerciseId id = solve.problem().id();
+            if (answers.skips(solve.problem().name())) {
+                declined.add(solve);
+                continue;
+            }
+            boolean isUnknown = !known.isDone(id) && !known.failed().containsKey(id);
+            boolean hasNewCode = hasNewCode(solve);
+            if (isUnknown) {
+                unknown.add(solve);
+            }
+            if (hasNewCode) {
+                toJudge.add(solve);
+            }
+            if (isUnknown || hasNewCode) {
+                fresh.add(solve);
+            }
+        }
     }
 
-    private boolean isUnjudged(Solve solve) {
+    private boolean hasNewCode(Solve solve) {
         return solve.code().isPresent()
-                && journal.history().newest(Optional.of(solve.task().id()), Optional.empty(), 1000).stream()
-                        .filter(old -> old.judgement().map(Judgement::verdict).orElse(null) != Verdict.JUDGE_ERROR)
+                && journal.history().newest(Optional.of(solve.problem().id()), Optional.empty(), 1000).stream()
+                        .filter(old -> old.owed()
+                                || old.judgement()
+                                        .filter(judged -> judged.verdict() != Verdict.JUDGE_ERROR)
+                                        .isPresent())
                         .noneMatch(old -> solve.code().equals(Optional.of(old.submission())));
     }
 
-    public int size() {
-        return fresh.size();
+    public boolean needsJudge() {
+        return !toJudge.isEmpty();
     }
 
-    public List<String> preview() {
-        long others =
-                fresh.stream().filter(it -> it.task().id().is(ExerciseId.OWN)).count();
-        var days = fresh.stream().flatMap(it -> it.day().stream()).sorted().toList();
-        List<String> all = new ArrayList<>();
-        say(all, best.size(), "Found %s.");
-        say(all, best.size() - size(), fresh.isEmpty() ? "Nothing is new." : "Onsite already knows about %s.");
-        say(all, toJudge.size(), "Onsite will judge your newest solution for %s.");
-        say(all, size() - toJudge.size() - others, "It takes your word for %s, because it has no code to run.");
-        say(all, others, "It will add %s that it doesn't have to your exercises from other sites.");
-        List<String> names = fresh.stream()
-                .map(Solve::task)
-                .filter(it -> !it.id().is(ExerciseId.OWN))
-                .map(Task::name)
+    @Override
+    public ImportPreview preview() {
+        Set<Solve> shown = Stream.concat(fresh.stream(), declined.stream()).collect(Collectors.toSet());
+        Stream<Solve> ours = history.solves().stream()
+                .filter(shown::contains)
+                .filter(solve -> solve.problem().isOurs());
+        Stream<Solve> others = history.solves().stream()
+                .filter(shown::contains)
+                .filter(solve -> !solve.problem().isOurs());
+        List<ImportPreview.Item> items = Stream.concat(ours, others.limit(OTHERS_SHOWN_MAX))
+                .map(this::item)
                 .toList();
-        String more = names.size() > NAMES_MAX ? ", and " + (names.size() - NAMES_MAX) + " more" : "";
+        List<String> summary = summary();
+        say(summary, shown.size() > items.size() ? items.size() : 0, "Here are the first %s.");
+        return new ImportPreview(
+                fresh.isEmpty() ? Optional.empty() : Optional.of(amount()), summary, items, history.losses());
+    }
+
+    private String amount() {
+        return HumanFormat.count(fresh.size(), "problem");
+    }
+
+    private ImportPreview.Item item(Solve solve) {
+        String detail = solve.mention().place()
+                + solve.day().map(day -> ", " + day).orElse("")
+                + (solve.problem().isOurs() ? "" : ", another site");
+        return new ImportPreview.Item(solve.problem().name(), solve.problem().name(), detail, declined.contains(solve));
+    }
+
+    private List<String> summary() {
+        List<String> all = new ArrayList<>();
+        all.add("Found " + HumanFormat.count(history.solves().size(), "problem") + ".");
         say(
                 all,
-                names.size(),
-                "It recognized %s: "
-                        + String.join(", ", names.stream().limit(NAMES_MAX).toList()) + more + ".");
-        String range = days.isEmpty()
-                ? ""
-                : days.getFirst() + (days.getFirst().equals(days.getLast()) ? "" : " to " + days.getLast());
-        say(all, days.size(), "It found dates for %s, from " + range + ".");
-        say(all, size() - days.size(), "It found no date for %s, so it assumes " + assumed + ", unless you give one.");
+                history.solves().size() - fresh.size() - declined.size(),
+                fresh.isEmpty() ? "Nothing is new." : "Onsite already knows about %s.");
+        say(all, toJudge.size(), "Onsite will judge your newest solution for %s.");
+        fresh.stream()
+                .map(Solve::whyUnjudged)
+                .filter(why -> !why.isEmpty())
+                .collect(Collectors.groupingBy(why -> why, TreeMap::new, Collectors.counting()))
+                .forEach((why, count) -> say(all, count, "Onsite takes your word for %s, because " + why + "."));
+        say(
+                all,
+                fresh.stream().filter(solve -> !solve.problem().isOurs()).count(),
+                "It will add %s that it doesn't have to your exercises from other sites.");
+        say(
+                all,
+                fresh.stream().filter(solve -> solve.day().isEmpty()).count(),
+                "It found no date for %s, so it assumes " + assumed + ", unless you give one.");
         return all;
     }
 
@@ -113,48 +148,44 @@ public final class HistoryImport {
         }
     }
 
-    /// The first files or lines that Onsite didn't understand.
-    public List<String> skipped() {
-        var more = Stream.of("and " + (parsed.skipped.size() - 10) + " more").filter(_ -> parsed.skipped.size() > 10);
-        return Stream.concat(parsed.skipped.stream().limit(10), more).toList();
-    }
-
-    /// Takes the user's word for every new problem, so that the plan is right even if judging is interrupted.
-    void add() {
-        Instant now = parsed.now.toInstant();
+    /// Takes the user's word for every new problem, so that the plan is right while the solutions wait for their
+    /// verdicts.
+    @Override
+    public List<String> add(Instant now) {
+        if (fresh.isEmpty()) {
+            return List.of("Nothing is new.");
+        }
+        ImportReceipt receipt = journal.imports().begin(amount(), now);
         Map<String, CustomExercise> others = new TreeMap<>();
-        for (Solve solve : unknown) {
-            Task task = solve.task();
-            String id = task.id().slug().text();
-            int minutes = (int) ExpectedTime.of(solve.difficulty()).toMinutes();
-            if (task.id().is(ExerciseId.OWN)) {
-                others.put(id, new CustomExercise(id, task.name(), task.link(), "", solve.difficulty(), minutes, now));
-            }
-        }
-        journal.entries(JournalEntryKind.OWN_EXERCISE).addMissing(others, now);
-        journal.done().add(unknown.stream().map(this::word).toList());
-        DailyTodoList.expire(journal, StudyDay.of(now, parsed.now.getZone()), now);
+        unknown.stream()
+                .filter(solve -> !solve.problem().isOurs())
+                .map(solve -> exercise(solve, now))
+                .forEach(exercise -> others.put(exercise.id(), exercise));
+        journal.entries(JournalEntryKind.OWN_EXERCISE).addMissing(others, receipt.at());
+        journal.done()
+                .addImported(
+                        unknown.stream()
+                                .map(solve ->
+                                        PracticeEntry.listed(solve.problem().id(), time(solve, now)))
+                                .toList(),
+                        receipt.at());
+        Map<Submission, Instant> solutions = new LinkedHashMap<>();
+        toJudge.forEach(solve -> solutions.put(solve.code().orElseThrow(), time(solve, now)));
+        journal.imports().addSolutions(receipt, solutions);
+        DailyTodoList.expire(journal, StudyDay.of(now, zone), now);
+        return List.of("Imported. It shapes your plan, but only what you do here counts toward your readiness.");
     }
 
-    private PracticeEntry word(Solve solve) {
-        var noon = solve.day().orElse(assumed).atTime(12, 0).atZone(parsed.now.getZone());
-        return PracticeEntry.listed(solve.task().id(), (noon.isAfter(parsed.now) ? parsed.now : noon).toInstant());
+    static CustomExercise exercise(Solve solve, Instant now) {
+        SolvedProblem problem = solve.problem();
+        Difficulty difficulty = ListWords.difficultyIn(solve.mention().about());
+        int minutes = (int) ExpectedTime.of(difficulty).toMinutes();
+        return new CustomExercise(
+                problem.id().slug().text(), problem.name(), problem.link(), "", difficulty, minutes, now);
     }
 
-    /// Replaces the user's word with a verdict. Returns the problem and the reason, unless it's accepted.
-    Optional<String> judge(Solve solve, Submitter submitter) throws InterruptedException {
-        PracticeEntry word = word(solve);
-        var result = submitter.submit(solve.code().orElseThrow(), word.at());
-        if (result.verdict() != Verdict.JUDGE_ERROR) {
-            journal.done().takeBack(word, parsed.now.toInstant());
-        }
-        var error = result.diagnostics().stream().filter(it -> it.error()).findFirst();
-        String failure = result.failure().map(Judgement.Failure::message).orElse("");
-        String why = HumanFormat.oneLine(error.isPresent() ? error.get().message() : failure);
-        String outcome = result.verdict() == Verdict.COMPILE_ERROR
-                ? "solved, not judged"
-                : result.verdict().label();
-        String line = solve.task().name() + ": " + outcome + (why.isEmpty() ? "" : " (" + why + ")");
-        return Optional.of(TextLayout.cut(line, 240)).filter(_ -> result.verdict() != Verdict.ACCEPTED);
+    private Instant time(Solve solve, Instant now) {
+        Instant noon = solve.day().orElse(assumed).atTime(12, 0).atZone(zone).toInstant();
+        return noon.isAfter(now) ? now : noon;
     }
 }

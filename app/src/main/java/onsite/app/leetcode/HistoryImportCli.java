@@ -1,86 +1,85 @@
 package onsite.app.leetcode;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Scanner;
+import java.util.Optional;
+import java.util.function.Function;
 import onsite.app.command.CommandContext;
-import onsite.app.store.PersonId;
+import onsite.app.importing.ImportAnswers;
+import onsite.app.importing.ImportDialog;
+import onsite.app.practice.PracticeSnapshot;
+import onsite.app.store.ImportReceipt;
 import onsite.app.store.Store;
+import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.PauseRetryingGrader;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.VerdictOnlyGrader;
 import onsite.app.terminal.ProgressLine;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.Grader;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.TestScope;
 
 /// The part of `onsite import` that takes a folder or a list, with its options `--date` and `--yes`.
-public record HistoryImportCli(CommandContext context, String date, boolean yes) {
-    /// Reads a folder, or the list from a file or standard input. Returns false for a file that names no problem.
-    public boolean run(Path path, String list) throws InterruptedException {
-        var content = context.loadContent();
+public record HistoryImportCli(CommandContext context, ImportDialog dialog, String date, boolean yes) {
+    public void run(String list, SolutionFolder folder) throws InterruptedException {
+        LoadedContent content = context.loadContent();
         try (Store store = context.openStore();
                 var runner = context.programRunner()) {
-            var now = context.now().atZone(ZoneId.systemDefault());
-            var parser = new SolveParser(
-                    content.catalog(), it -> runner.toolchain(it).isPresent(), now);
-            list.lines().forEach(parser::addLine);
-            if (Files.isDirectory(path)) {
-                SolutionFolderReader.read(path, parser);
-            } else if (Files.exists(path) && parser.solves.isEmpty()) {
-                return false;
+            var reader = new HistoryReader(
+                    content,
+                    language -> runner.toolchain(language).isPresent(),
+                    context.now().atZone(ZoneId.systemDefault()));
+            PracticeSnapshot known = context.practice(content, store.journal()).now();
+            Function<ImportAnswers, HistoryImport> read =
+                    answers -> reader.prepare(list, folder, date, answers, store.journal(), known);
+            Optional<HistoryImport> agreed = yes ? Optional.of(dialog.show(read)) : dialog.confirm(read);
+            if (agreed.isPresent() && agreed.get().preview().amount().isPresent()) {
+                if (agreed.get().needsJudge()) {
+                    var _ = runner.judge(); // asks for consent before anything changes
+                }
+                agreed.get().add(context.now()).forEach(context.out()::println);
+                context.out().println(ImportDialog.UNDO);
             }
-            var known = context.practice(content, store.journal()).now();
-            var found = new HistoryImport(parser, date, store.journal(), known);
-            found.preview().forEach(context.out()::println);
-            print("Onsite skipped what it didn't understand:", found.skipped());
-            if (found.size() > 0 && (yes || isConfirmed())) {
-                add(found, store, content, runner);
+            if (yes || dialog.isInteractive()) {
+                for (ImportReceipt receipt : store.journal().imports().current()) {
+                    judgeWaiting(receipt, store, content, runner);
+                }
             }
         }
-        return true;
     }
 
-    private boolean isConfirmed() {
-        String question = context.keyboard().isPresent() ? "Import this? [y/N] " : "To import this, add --yes.\n";
-        context.out().append("Nothing has changed yet. ").append(question).flush();
-        var answers = context.keyboard().map(in -> new Scanner(in, StandardCharsets.UTF_8));
-        return answers.map(it -> it.findInLine("(?i)^ *y(es)?\\b")).isPresent();
-    }
-
-    private void add(HistoryImport found, Store store, LoadedContent content, SharedProgramRunner runner)
+    private void judgeWaiting(ImportReceipt receipt, Store store, LoadedContent content, SharedProgramRunner runner)
             throws InterruptedException {
-        if (!found.toJudge.isEmpty()) {
-            var _ = runner.judge(); // asks for consent before anything changes
-            context.out().println("Judging. You can stop with Ctrl+C, and import again to continue.");
+        List<StoredSubmission> waiting =
+                ImportedVerdicts.of(receipt, store.journal(), content.catalog()).waiting();
+        if (waiting.isEmpty()) {
+            return;
         }
-        found.add();
-        HistoryImport.Submitter submitter = (code, at) -> {
-            var full = context.grader(code.exercise(), content, runner).orElseThrow();
-            var grader = new PauseRetryingGrader(new VerdictOnlyGrader(full), context.clock());
-            var judgement = grader.grade(code, new TestScope.All(), JudgingListener.NONE);
-            store.inTransaction(() -> {
-                var id = store.submissions().acceptImported(PersonId.LOCAL, code, at);
-                store.submissions().judged(id, judgement, context.now());
-            });
-            return judgement;
-        };
-        List<String> refused = new ArrayList<>();
+        context.out().println("Judging. You can stop with Ctrl+C: the server or your next import judges the rest.");
         try (var progress = new ProgressLine(context.terminal())) {
-            for (int i = 0; i < found.toJudge.size(); i++) {
-                progress.detail("Judging " + (i + 1) + " of " + found.toJudge.size());
-                found.judge(found.toJudge.get(i), submitter).ifPresent(refused::add);
+            for (int i = 0; i < waiting.size(); i++) {
+                progress.detail("Judging " + (i + 1) + " of " + waiting.size());
+                StoredSubmission stored = waiting.get(i);
+                Optional<Grader> full = context.grader(stored.submission().exercise(), content, runner);
+                // A running server judges them, too.
+                if (full.isPresent()
+                        && store.submissions()
+                                .find(stored.id())
+                                .filter(StoredSubmission::owed)
+                                .isPresent()) {
+                    var grader = new PauseRetryingGrader(new VerdictOnlyGrader(full.get()), context.clock());
+                    store.submissions()
+                            .judged(
+                                    stored.id(),
+                                    grader.grade(stored.submission(), new TestScope.All(), JudgingListener.NONE),
+                                    context.now());
+                }
             }
         }
-        print(HistoryImport.REFUSED, refused);
-        context.out().println("Imported. To see what's next, run ./onsite today.");
-    }
-
-    private void print(String heading, List<String> lines) {
-        context.out().print(lines.isEmpty() ? "" : heading + "\n  " + String.join("\n  ", lines) + "\n");
+        var verdicts = ImportedVerdicts.of(receipt, store.journal(), content.catalog());
+        dialog.section(ImportedVerdicts.FAILED, verdicts.failed());
+        dialog.section(ImportedVerdicts.UNJUDGED, verdicts.unjudged());
+        context.out().println("Done. To see what's next, run ./onsite today.");
     }
 }

@@ -1,79 +1,233 @@
 package onsite.app.leetcode;
 
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import onsite.app.coding.LeetCodeNumberParser;
-import onsite.app.practice.FilteredProblemList;
-import onsite.app.text.TextLayout;
-import onsite.catalog.ProblemCatalog;
-import onsite.exercise.ExerciseId;
-import onsite.exercise.Problem;
-import onsite.exercise.text.HumanFormat;
+import onsite.app.importing.ImportAnswers;
+import onsite.app.importing.ImportQuestion.Choice;
+import onsite.app.leetcode.Mention.Origin;
+import onsite.app.leetcode.ProblemIndex.Entry;
+import onsite.app.store.CustomExercise;
+import onsite.app.text.DisplaySanitizer;
 
-/// Matches numbers and titles to those of our problems that have a LeetCode number.
+/// Decides which problem a mention means, from its number, its title, and the functions in its code. If they disagree,
+/// or only hint at a problem, it asks.
 final class ProblemMatcher {
     /// leetcode-export and leetcode-sync write internal ids, which differ above this: 704 is `0792-binary-search`.
     private static final int SAME_ID_MAX = 690;
 
-    private final Map<Integer, Problem> byNumber = new HashMap<>();
-    private final Map<String, Optional<Problem>> byTitle = new HashMap<>();
+    private static final int CANDIDATES_MAX = 4;
+    private static final Choice OTHER = new Choice("other", "Another problem");
 
-    /// A file's number is right. In text, it may only count lines or chapters. Beside a slug, it may be an id.
-    enum Origin {
-        FILE,
-        TEXT,
-        SLUG
-    }
+    private final ProblemIndex index;
+    private final ImportAnswers answers;
+    private final Findings findings;
 
-    /// One of our problems, or an exercise from another site, which has a link if its slug is known.
-    record Task(ExerciseId id, String name, String link) {}
+    /// How many numbers fit the titles or the code beside them, and how many don't.
+    private int agreeing;
 
-    ProblemMatcher(ProblemCatalog catalog) {
-        for (Problem problem : catalog.problems().values()) {
-            FilteredProblemList.leetCodeNumber(problem.aliases()).ifPresent(number -> {
-                byNumber.put(Integer.valueOf(number), problem);
-                // Aliases in lower case are only search words, and a title that two problems have means neither.
-                Stream.concat(Stream.of(problem.name()), problem.aliases().stream())
-                        .filter(title -> !Character.isLowerCase(title.charAt(0)))
-                        .forEach(title ->
-                                byTitle.merge(key(title), Optional.of(problem), (a, _) -> a.filter(problem::equals)));
-            });
+    private int disagreeing;
+    private final boolean ignoresNumbers;
+
+    ProblemMatcher(ProblemIndex index, ImportAnswers answers, Findings findings) {
+        this.index = index;
+        this.answers = answers;
+        this.findings = findings;
+        for (Mention mention : findings.mentions) {
+            Optional<Entry> titled = index.titled(mention.name().title());
+            if (titled.isPresent() && number(mention) == titled.get().number()) {
+                agreeing++;
+            } else if (titled.isPresent() && number(mention) > 0) {
+                disagreeing++;
+            } else if (index.numbered(number(mention))
+                    .filter(entry -> entry.isSolvedBy(identifiers(mention)))
+                    .isPresent()) {
+                agreeing++;
+            }
         }
+        ignoresNumbers = disagreeing > 1 && disagreeing > agreeing && confirmsOwnNumbers(answers);
     }
 
-    private static String key(String title) {
-        return title.toLowerCase(Locale.ROOT).replaceAll("[ -]i$|[^a-z0-9]", "");
+    private static boolean confirmsOwnNumbers(ImportAnswers answers) {
+        var own = new Choice("own", "My own, so go by the titles");
+        List<Choice> choices = List.of(own, new Choice("leetcode", "LeetCode's"));
+        return answers.ask("numbers", "Whose numbers are these?", choices, Optional.of(own.id()))
+                .equals(Optional.of(own.id()));
     }
 
-    /// @param name such as `0001-two-sum`, `[1]Two Sum`, `1` or `two_sum`
-    Optional<Task> match(String name, Origin origin) {
-        int number =
-                Integer.parseInt(LeetCodeNumberParser.alias(name).orElse("0").replaceAll("\\D", ""));
-        String title = number == 0 ? name : name.replaceFirst("^\\D*\\d+[-_.:)\\]\\s]*", "");
-        boolean isNumbered = number > 0 && (origin != Origin.SLUG || number <= SAME_ID_MAX);
-        Optional<Problem> numbered = Optional.ofNullable(isNumbered ? byNumber.get(number) : null);
-        Optional<Problem> ours = numbered.filter(_ -> origin == Origin.FILE)
-                .or(() -> byTitle.getOrDefault(key(name), byTitle.getOrDefault(key(title), Optional.empty())))
-                .or(() -> numbered.filter(problem -> resembles(title, problem)));
-        if (ours.isPresent() || numbered.isPresent() || (!isNumbered && origin != Origin.SLUG)) {
-            return ours.map(problem -> new Task(ExerciseId.problem(problem.slug()), problem.name(), ""));
+    /// 0 if it has none, or if it may be an internal id.
+    private static int number(Mention mention) {
+        return mention.origin() == Origin.LEETCODE && mention.name().number() > SAME_ID_MAX
+                ? 0
+                : mention.name().number();
+    }
+
+    /// Empty if the mention was skipped, or waits for an answer.
+    Optional<SolvedProblem> match(Mention mention) {
+        ProblemName name = mention.name();
+        if (name.title().length() > CustomExercise.NAME_MAX - 10) {
+            return skip(mention, "it's longer than 110 characters, the limit for a title");
         }
-        String slug = title.replace('_', '-');
-        boolean isSlug = slug.matches(origin == Origin.SLUG ? "[a-z0-9-]{1,200}" : "[a-z0-9]{1,30}-[a-z0-9-]{1,170}");
-        String words = TextLayout.cut(HumanFormat.capitalize(isSlug ? slug.replace('-', ' ') : title), 55);
-        return Optional.of(new Task(
-                ExerciseId.own("leetcode-" + (isNumbered ? number : "x" + Integer.toHexString(slug.hashCode()))),
-                words.isBlank() ? "LeetCode " + number : (isNumbered ? number + ". " : "") + words,
-                isSlug ? "https://leetcode.com/problems/" + slug + "/" : ""));
+        if (mention.origin() == Origin.NEETCODE) {
+            return onNeetCode(mention);
+        }
+        if (mention.origin() == Origin.PLUGIN) {
+            return index.numbered(name.number()).map(SolvedProblem::ours).or(() -> elsewhere(name.number(), mention));
+        }
+        Optional<Entry> whole = index.titled(name.text()); // "01 Matrix" only seems to have a number
+        if (whole.isPresent()) {
+            return whole.map(SolvedProblem::ours);
+        }
+        return ignoresNumbers || number(mention) == 0 ? byTitle(mention) : byNumberAndTitle(mention);
     }
 
-    /// One word in common is enough, because LeetCode renames problems. A translated title has no words to compare.
-    private static boolean resembles(String title, Problem problem) {
-        String known = key(problem.name() + problem.aliases());
-        Stream<String> words = Stream.of(title.toLowerCase(Locale.ROOT).split("[^a-z]+"));
-        return key(title).length() < 3 || words.anyMatch(word -> word.length() > 2 && known.contains(word));
+    private Optional<SolvedProblem> onNeetCode(Mention mention) {
+        Optional<Entry> entry = index.onNeetCode(mention.name().title());
+        if (entry.isPresent()) {
+            return entry.map(SolvedProblem::ours);
+        }
+        boolean isFromOtherCourse = mention.file()
+                .filter(file -> !file.path().contains("Algorithms"))
+                .isPresent();
+        return isFromOtherCourse
+                ? skip(mention, "Onsite doesn't have it, and it isn't in Data Structures & Algorithms")
+                : elsewhere(0, mention);
+    }
+
+    private Optional<SolvedProblem> byNumberAndTitle(Mention mention) {
+        ProblemName name = mention.name();
+        Optional<Entry> numbered = index.numbered(name.number());
+        Optional<Entry> titled = index.titled(name.title());
+        if (numbered.isPresent()
+                && (titled.isPresent() ? titled.equals(numbered) : confirms(mention, numbered.get()))) {
+            return numbered.map(SolvedProblem::ours);
+        }
+        if (numbered.isPresent() || titled.isPresent()) {
+            return ask(
+                    mention, Stream.concat(titled.stream(), numbered.stream()).toList());
+        }
+        boolean isProblem = mention.file()
+                .map(file -> mention.origin() == Origin.LEETCODE || file.looksLikeLeetCode() || agreeing > disagreeing)
+                .orElseGet(() -> !name.text().matches("\\d+ [a-z ]+|\\p{L}+ \\d+")
+                        || name.title().isEmpty());
+        return isProblem
+                ? elsewhere(name.number(), mention)
+                : skip(mention, "nothing shows that its number is LeetCode's");
+    }
+
+    /// Whether anything besides the number points to this problem. In a list, a number alone is enough.
+    private static boolean confirms(Mention mention, Entry entry) {
+        ProblemName name = mention.name();
+        return entry.resembles(name)
+                || entry.titles().stream().anyMatch(name::beginsWith)
+                || entry.isSolvedBy(identifiers(mention))
+                || (!name.hasEnglishTitle()
+                        && (mention.file().isEmpty() || !name.title().isEmpty()));
+    }
+
+    private Optional<SolvedProblem> byTitle(Mention mention) {
+        ProblemName name = mention.name();
+        Set<String> identifiers = identifiers(mention);
+        Optional<Entry> sure = index.titled(name.title())
+                .or(() -> index.numbered(name.number()).filter(entry -> entry.isSolvedBy(identifiers)));
+        if (sure.isPresent()) {
+            return sure.map(SolvedProblem::ours);
+        }
+        if (mention.origin() == Origin.LEETCODE) {
+            return elsewhere(0, mention);
+        }
+        return mention.file().isPresent() ? byCode(mention, identifiers) : bySimilarTitle(mention);
+    }
+
+    private Optional<SolvedProblem> bySimilarTitle(Mention mention) {
+        ProblemName name = mention.name();
+        List<Entry> similar = index.all()
+                .filter(entry ->
+                        entry.resembles(name) || name.beginsWith(entry.titles().getFirst()))
+                .toList();
+        if (!similar.isEmpty() && ProblemName.words(name.title()).size() > 1) {
+            return ask(mention, similar);
+        }
+        boolean isProblem = (mention.origin() == Origin.TABLE || name.number() > 0)
+                && !name.title().isBlank();
+        return isProblem
+                ? elsewhere(0, mention)
+                : skip(mention, "Onsite has no problem with this title; add its number or its link");
+    }
+
+    private Optional<SolvedProblem> byCode(Mention mention, Set<String> identifiers) {
+        ProblemName name = mention.name();
+        SolutionFile file = mention.file().orElseThrow();
+        Optional<Mention> link = Mention.links(0, file.text(), "").stream().findFirst();
+        // A link alone may point to a related problem.
+        if (link.isPresent() && name.abbreviates(link.get().name().title())) {
+            return match(Mention.of(file, link.get().name(), link.get().origin()));
+        }
+        List<Entry> declared =
+                index.all().filter(entry -> entry.isSolvedBy(identifiers)).toList();
+        List<Entry> named = declared.stream()
+                .filter(entry -> entry.resembles(name) || hasTellingFunctionName(name, entry))
+                .toList();
+        // One word is too little, and a last digit may count attempts.
+        if (named.size() == 1
+                && ProblemName.words(name.title()).size() > 1
+                && !name.title().matches(".*\\d")) {
+            return Optional.of(SolvedProblem.ours(named.getFirst()));
+        }
+        List<Entry> possible = declared.stream()
+                .filter(entry -> named.contains(entry) || isWorthAsking(name, entry))
+                .toList();
+        return possible.isEmpty()
+                ? skip(mention, "its name doesn't match a problem that Onsite has; put its LeetCode number first")
+                : ask(mention, possible);
+    }
+
+    /// Many problems share a short one, such as `isValid`.
+    private static boolean hasTellingFunctionName(ProblemName name, Entry entry) {
+        return entry.entryPoints().contains(ProblemName.key(name.title()))
+                && ProblemName.words(name.title()).size() > 2;
+    }
+
+    private static boolean isWorthAsking(ProblemName name, Entry entry) {
+        List<String> words = ProblemName.words(name.title());
+        long shared = words.stream()
+                .filter(ProblemName.words(String.join(" ", entry.titles()))::contains)
+                .count();
+        return entry.entryPoints().contains(ProblemName.key(name.title())) || 2 * shared >= words.size();
+    }
+
+    private static Set<String> identifiers(Mention mention) {
+        return mention.file().map(SolutionFile::identifiers).orElse(Set.of());
+    }
+
+    private Optional<SolvedProblem> ask(Mention mention, List<Entry> candidates) {
+        List<Choice> choices = new ArrayList<>();
+        candidates.stream()
+                .limit(CANDIDATES_MAX)
+                .forEach(entry -> choices.add(new Choice(String.valueOf(entry.number()), entry.label())));
+        if (!mention.name().title().isBlank()) {
+            choices.add(OTHER);
+        }
+        choices.add(ImportAnswers.SKIP);
+        String what = mention.file().isPresent()
+                ? mention.place()
+                : DisplaySanitizer.quoted(mention.name().text());
+        return answers.ask(mention.place(), "Which problem is " + what + "?", choices, Optional.empty())
+                .flatMap(answer -> switch (answer) {
+                    case "skip" -> Optional.empty();
+                    case "other" -> elsewhere(0, mention);
+                    default -> index.numbered(Integer.parseInt(answer)).map(SolvedProblem::ours);
+                });
+    }
+
+    private static Optional<SolvedProblem> elsewhere(int number, Mention mention) {
+        return Optional.of(SolvedProblem.elsewhere(number, mention.name().title(), mention.origin()));
+    }
+
+    private Optional<SolvedProblem> skip(Mention mention, String cause) {
+        findings.skip(mention, cause);
+        return Optional.empty();
     }
 }

@@ -5,15 +5,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import onsite.app.command.InputFile;
 import onsite.app.terminal.BadInputException;
-import onsite.exercise.Submission;
+import onsite.app.text.TextFileDecoder;
 
 /// Reads a folder's solutions and their commit dates. Follows no links inside it.
-final class SolutionFolderReader {
+public final class SolutionFolderReader {
     private static final int FILES_MAX = 50_000;
     private static final int BYTES_MAX = 100_000_000;
 
@@ -25,15 +27,16 @@ final class SolutionFolderReader {
             + " --no-textconv --no-renames --no-follow --no-color --relative --name-only -z --format=%x01%as -- .";
 
     private final Map<String, String> files = new HashMap<>();
+    private final Set<String> tooLarge = new HashSet<>();
     private int seen;
     private long bytes;
 
-    static void read(Path folder, SolveParser parser) {
+    public static SolutionFolder read(Path folder) {
         try {
             Path root = folder.toRealPath();
             var reader = new SolutionFolderReader();
             reader.walk(root, root.getFileName() + "/"); // the folder's own name may be a problem's
-            parser.addFiles(reader.files, commits(root));
+            return new SolutionFolder(reader.files, reader.tooLarge, commits(root));
         } catch (IOException e) {
             throw InputFile.unreadable(folder, e);
         }
@@ -43,14 +46,18 @@ final class SolutionFolderReader {
         try (var children = Files.newDirectoryStream(folder, it -> Files.isReadable(it) && !Files.isSymbolicLink(it))) {
             for (Path path : children) {
                 String name = String.valueOf(path.getFileName());
-                boolean isWanted = name.matches(SolveParser.FILES) && Files.isRegularFile(path);
+                boolean isWanted = name.matches(SolutionFolder.FILES) && Files.isRegularFile(path);
                 if (++seen > FILES_MAX || bytes > BYTES_MAX) {
-                    throw new BadInputException("That folder is too large. Choose the one that has your solutions.");
-                } else if (Files.isDirectory(path) && !name.matches(SolveParser.IGNORED)) {
+                    throw new BadInputException(
+                            "That folder has more than 50,000 files or 100 MB of code, the limit for one import."
+                                    + " Choose the one that has your solutions.");
+                } else if (Files.isDirectory(path) && !name.matches(SolutionFolder.IGNORED)) {
                     walk(path, prefix + name + "/");
-                } else if (isWanted && Files.size(path) <= Submission.SOURCE_BYTES_MAX) {
+                } else if (isWanted && Files.size(path) > SolutionFolder.FILE_BYTES_MAX) {
+                    tooLarge.add(prefix + name);
+                } else if (isWanted) {
                     bytes += Files.size(path);
-                    files.put(prefix + name, new String(Files.readAllBytes(path), StandardCharsets.UTF_8));
+                    files.put(prefix + name, TextFileDecoder.decode(Files.readAllBytes(path)));
                 }
             }
         }

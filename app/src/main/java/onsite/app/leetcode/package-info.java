@@ -1,7 +1,9 @@
-/// Imports what somebody solved on LeetCode, for `onsite import` and the page `/import/leetcode`.
+/// Imports what somebody solved on LeetCode or NeetCode. Start at [HistoryReader].
 ///
-/// [SolutionFolderReader] reads a folder, [SolveParser] finds the solves in files or a list, and [ProblemMatcher]
-/// decides which problem a name means. [HistoryImport] describes what's new, and stores it once the user agrees.
+/// A reader for each layout finds the [Mention]s: [FolderLayout] for files, and [ProgressPageReader],
+/// [ProblemTableReader] or [ProblemLineReader] for text. [ProblemMatcher] decides which problem each one means, or
+/// asks.
+/// [HistoryImport] describes what's new, and stores it. The judging queue then gets to the solutions behind live work.
 /// Imported practice shapes the plan, but never counts as minutes, streaks, mistakes or readiness.
 @NullMarked
 package onsite.app.leetcode;

@@ -2,36 +2,55 @@ package onsite.app.setup;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import onsite.app.anki.AnkiImport;
+import onsite.app.anki.CardImport;
+import onsite.app.career.ApplicationImport;
+import onsite.app.career.ImportApplicationsCommand;
 import onsite.app.command.CommandContext;
 import onsite.app.command.InputFile;
+import onsite.app.importing.ImportDialog;
 import onsite.app.leetcode.HistoryImportCli;
+import onsite.app.leetcode.HistoryReader;
+import onsite.app.leetcode.SolutionFolder;
+import onsite.app.leetcode.SolutionFolderReader;
 import onsite.app.rounds.ImportedRoundValidator;
+import onsite.app.store.DailyTodoList;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.ImportConflict;
+import onsite.app.store.ImportLog;
+import onsite.app.store.ImportReceipt;
 import onsite.app.store.ImportResult;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
-import onsite.app.text.TextFileDecoder;
+import onsite.app.text.DisplaySanitizer;
+import onsite.app.text.SizeLimit;
 import onsite.catalog.Decks;
+import onsite.coach.memory.StudyDay;
+import onsite.exercise.KebabCaseEnum;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "import", description = "Imports an exported file or your LeetCode history. Skips what's already here.")
+@Command(
+        name = "import",
+        description = "Imports solved problems, cards, job applications or an export. Skips what's already here.")
 public final class ImportCommand implements Runnable {
-    private static final int LIST_BYTES_MAX = 1_000_000;
 
     private final CommandContext context;
 
     @Parameters(
             paramLabel = "FILE",
+            arity = "0..1",
             description = "a file of up to 2 GB from ./onsite export; or from Anki, " + AnkiImport.LIMITS
                     + "; or a folder of LeetCode solutions, or a list of solved problems (- for standard input)")
     private Path file = Path.of("");
@@ -46,8 +65,23 @@ public final class ImportCommand implements Runnable {
             description = "the same for some differences, by their numbers")
     private List<Integer> chosen = new ArrayList<>();
 
-    @Option(names = "--yes", description = "import a LeetCode history without asking")
+    @Option(names = "--yes", description = "import without asking; leaves out whatever is unclear")
     private boolean yes;
+
+    @Option(
+            names = "--as",
+            paramLabel = "KIND",
+            description = "what FILE holds: history, cards, applications or export")
+    private String kind = "";
+
+    @Option(
+            names = "--answer",
+            paramLabel = "NAME=ANSWER",
+            description = "answer one of the preview's questions, as in dates=dmy")
+    private Map<String, String> answers = new LinkedHashMap<>();
+
+    @Option(names = "--undo", description = "undo the latest import of problems, cards or applications")
+    private boolean undo;
 
     @Option(
             names = "--date",
@@ -61,11 +95,21 @@ public final class ImportCommand implements Runnable {
 
     @Override
     public void run() {
+        if (undo != file.toString().isEmpty()) {
+            throw new BadInputException("Name a FILE to import, or use --undo without one.");
+        }
+        var dialog = new ImportDialog(
+                context.out(), yes || isStandardInput() ? Optional.empty() : context.keyboard(), answers);
         try {
-            Optional<String> list = list();
-            if (list.isEmpty() || !new HistoryImportCli(context, date, yes).run(file, list.get())) {
-                importFile();
+            if (undo) {
+                undoLatest();
+            } else if (Files.isDirectory(file)) {
+                new HistoryImportCli(context, dialog, date, yes).run("", SolutionFolderReader.read(file));
+            } else {
+                importFile(dialog);
             }
+        } catch (AnkiImport.Refused e) {
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw InputFile.unreadable(file, e);
         } catch (InterruptedException _) {
@@ -73,48 +117,87 @@ public final class ImportCommand implements Runnable {
         }
     }
 
-    /// The text, if it may be a list of solved problems; blank for a folder. Leaves a named pipe unread.
-    private Optional<String> list() throws IOException {
-        if (Files.isDirectory(file)) {
-            return Optional.of("");
-        } else if (file.toString().equals("-")) {
-            return Optional.of(TextFileDecoder.decode(System.in.readNBytes(LIST_BYTES_MAX)));
-        } else if (!Files.isRegularFile(file)
-                || Files.size(file) > LIST_BYTES_MAX
-                || file.toString().matches("(?i).*\\.(json|[ct]sv)")) {
-            return Optional.empty();
-        }
-        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
-            boolean isAnki = AnkiImport.recognizes(in, file.toString());
-            // A number, a tab and a date look like a card.
-            return Optional.of(TextFileDecoder.decode(in.readAllBytes()))
-                    .filter(text -> !isAnki || text.matches("(?s)\\d+[.\t][^\n]*\\d{4}-\\d\\d-\\d\\d\r?(\n.*)?"))
-                    .filter(text -> !text.matches("(?s)\\s*(\\{.*)?|.*\0.*"));
+    private boolean isStandardInput() {
+        return file.toString().equals("-");
+    }
+
+    private void undoLatest() {
+        try (Store store = context.openStore()) {
+            ImportLog imports = store.journal().imports();
+            ImportReceipt latest = imports.current().stream()
+                    .findFirst()
+                    .orElseThrow(() -> new BadInputException("There's no import to undo."));
+            context.out().println(imports.undo(latest, context.now()));
+            DailyTodoList.expire(store.journal(), StudyDay.of(context.now(), ZoneId.systemDefault()), context.now());
         }
     }
 
-    private void importFile() throws IOException {
-        try (Store store = context.openStore();
-                var in = new BufferedInputStream(Files.newInputStream(file))) {
-            if (AnkiImport.recognizes(in, file.toString())) {
-                AnkiImport.read(in, file.toString(), Decks.read(context.content()))
-                        .addTo(store.journal(), context.now())
-                        .forEach(context.out()::println);
-                return;
+    private void importFile(ImportDialog dialog) throws IOException, InterruptedException {
+        try (var in = new BufferedInputStream(isStandardInput() ? System.in : Files.newInputStream(file))) {
+            switch (kindOf(in, dialog)) {
+                case EXPORT -> importExport(in);
+                case CARDS -> importCards(in, dialog);
+                case HISTORY ->
+                    new HistoryImportCli(context, dialog, date, yes)
+                            .run(text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+                case APPLICATIONS -> importApplications(text(in, ApplicationImport.SIZE), dialog);
             }
-            if (file.toString().matches("(?i).*\\.[ct]sv")) {
-                throw new BadInputException(
-                        file
-                                + " looks like a table. Use ./onsite applications for jobs, or ./onsite cards import for cards.");
-            }
-            if (Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
-                throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
-            }
+        }
+    }
+
+    private String text(InputStream in, SizeLimit limit) throws IOException {
+        return limit.readText(in).orElseThrow(() -> new BadInputException(limit.refusal(file.toString())));
+    }
+
+    private ImportKind kindOf(BufferedInputStream in, ImportDialog dialog) throws IOException {
+        if (!kind.isEmpty()) {
+            return KebabCaseEnum.of(ImportKind.class, kind)
+                    .orElseThrow(() -> new BadInputException("--as takes history, cards, applications or export, not "
+                            + DisplaySanitizer.quoted(kind) + "."));
+        }
+        List<ImportKind> candidates = ImportKind.candidates(
+                in,
+                file.toString(),
+                () -> new HistoryReader(
+                        context.loadContent(), _ -> true, context.now().atZone(ZoneId.systemDefault())));
+        if (candidates.size() > 1 && dialog.isInteractive()) {
+            return dialog.ask(ImportKind.question(Optional.empty()))
+                    .flatMap(id -> KebabCaseEnum.of(ImportKind.class, id))
+                    .orElseThrow(() -> new BadInputException("Nothing was imported."));
+        }
+        if (candidates.size() > 1) {
+            context.err()
+                    .println("Reading " + file + " with --as "
+                            + candidates.getFirst().id() + ". It could also be --as "
+                            + candidates.getLast().id() + ".");
+        }
+        return candidates.getFirst();
+    }
+
+    private void importCards(BufferedInputStream in, ImportDialog dialog) throws IOException {
+        try (Store store = context.openStore()) {
+            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
+            dialog.addUnlessDeclined(new CardImport(cards, store.journal()), context.now());
+        }
+    }
+
+    private void importApplications(String table, ImportDialog dialog) {
+        boolean onlyPreview = !yes && !dialog.isInteractive();
+        new ImportApplicationsCommand(context, dialog.isInteractive() ? context.keyboard() : Optional.empty())
+                .run(file, table, onlyPreview);
+        if (onlyPreview) {
+            context.out().println("Nothing has changed yet. To import this, add --yes.");
+        }
+    }
+
+    private void importExport(InputStream in) throws IOException {
+        if (!isStandardInput() && Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
+            throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
+        }
+        try (Store store = context.openStore()) {
             ImportResult imported = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
                     .read(in, file.toString(), each -> replace || chosen.contains(each.number()), context.now());
             print(new ImportReport(imported));
-        } catch (AnkiImport.Refused e) {
-            throw new BadInputException(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -1,8 +1,10 @@
 package onsite.app.text;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /// A file size limit for an import.
 ///
@@ -36,5 +38,11 @@ public record SizeLimit(int megabytes, String kind, String advice) {
             out.write(buffer, 0, read);
         }
         return true;
+    }
+
+    /// Empty if there's too much.
+    public Optional<String> readText(InputStream in) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        return copy(in, bytes) ? Optional.of(TextFileDecoder.decode(bytes.toByteArray())) : Optional.empty();
     }
 }

@@ -108,7 +108,6 @@ public final class Assets {
             "pattern.js",
             "write.js",
             "importing.js",
-            "leetcode.js",
             "pasting.js",
             "unsaved.js",
             "speaking.js",

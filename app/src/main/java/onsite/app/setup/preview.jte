@@ -1,0 +1,28 @@
+@param onsite.app.importing.ImportPreview preview
+@if(!preview.losses().isEmpty())
+<h2>What Onsite will leave out</h2>
+<ul class="plain-list">@for(var loss : preview.losses())<li>${loss}</li>@endfor</ul>
+@endif
+@if(!preview.items().isEmpty())
+<details id="items" open="${preview.items().size() <= 20}">
+  <summary>What you'll add</summary>
+  <ul class="plain-list">
+    @for(int i = 0; i < preview.items().size(); i++)
+    !{var item = preview.items().get(i);}
+    @if(item.key().isEmpty())
+    <li>${item.name()}</li>
+    @else
+    <li class="choices">
+      <label>
+        <input type="checkbox" id="item-${i}" data-key="${item.key()}" checked="${!item.skipped()}">
+        ${item.name()} <span class="hint-line">${item.detail()}</span>
+      </label>
+    </li>
+    @endif
+    @endfor
+  </ul>
+</details>
+@endif
+@if(preview.amount().isPresent())
+<div class="row"><button name="confirmed" class="primary big">Import ${preview.amount().get()}</button></div>
+@endif

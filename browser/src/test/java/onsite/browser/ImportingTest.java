@@ -1,0 +1,65 @@
+package onsite.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The page that previews, adds and undoes imports.
+@ExtendWith(Stage.class)
+final class ImportingTest {
+    @Test
+    void aPastedTableIsCorrectedAddedAndUndone(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/import").page();
+            Locator outcome = page.locator("#imported");
+            page.getByLabel("Or paste")
+                    .fill("3001\tFirst\tDone\n3002\tSecond\tTo do\n3003\tThird\tRevisit\n3004\tFourth\tDone");
+            visit.button("Preview").click();
+            assertThat(outcome).containsText("Import 2 problems");
+
+            page.getByLabel("What does \"Revisit\" mean?").selectOption("solved");
+            assertThat(outcome).containsText("Import 3 problems");
+            page.getByLabel("3004. Fourth").uncheck();
+            visit.button("Import 2 problems").click();
+            visit.button("Undo the import of 2 problems").click();
+
+            assertThat(outcome).containsText("Undid the import of 2 problems.");
+        }
+    }
+
+    @Test
+    void foldersExportsCardsAndApplicationsAllStartHere(Stage stage, @TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("SingleNumber.java"), "int singleNumber();", StandardCharsets.UTF_16);
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/import").page();
+            Locator outcome = page.locator("#imported");
+            page.getByLabel("Or a folder of solutions").setInputFiles(folder);
+            visit.button("Preview").click();
+            assertThat(outcome).containsText("judge your newest solution for 1 problem");
+
+            String export = (String) page.evaluate("fetch('/export.json').then(response => response.text())");
+            page.locator("#file").setInputFiles(Files.writeString(folder.resolve("export.json"), export));
+            visit.button("Preview").click();
+            visit.button("Import this export").click();
+            assertThat(outcome).containsText("already here");
+
+            page.getByLabel("Or paste").fill("Two Sum\tUse a hash map");
+            visit.button("Preview").click();
+            page.getByLabel("What are you importing?").selectOption("cards");
+            assertThat(outcome).containsText("Import 1 card");
+
+            page.getByLabel("Or paste").fill("Company,Role\nLarkspur,Importer");
+            visit.button("Preview").click();
+            visit.button("Check the columns").click();
+            assertThat(page.locator("#preview")).containsText("Add 1 application");
+        }
+    }
+}
