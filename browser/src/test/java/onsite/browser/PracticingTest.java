@@ -119,4 +119,27 @@ final class PracticingTest {
             assertThat(page.locator(".card-face")).isVisible();
         }
     }
+
+    @Test
+    void aCardsFormulasAreTypesetAndLoadNothing(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/cards").page();
+            page.locator("#question")
+                    .fill("Solve $`\\frac{n}{2} \\vec{v}`$ $`\\includegraphics{/a.png}`$ $`\\unknown`$");
+            page.locator("#answer").fill("No");
+            String card = page.locator("form[data-unsaved]").getAttribute("action");
+            page.locator("form[data-unsaved] .primary").click();
+            Locator remove = page.locator("form[action='" + card + "/remove'] button");
+            assertThat(remove).isVisible();
+
+            visit.open(card.replace("/cards/", "/review?card="));
+            assertThat(page.locator("#question mfrac")).hasCount(1);
+            assertThat(page.locator("#question img")).hasCount(0);
+            assertThat(page.locator("#question")).containsText("\\unknown (Onsite can't typeset this formula)");
+
+            visit.open("/cards");
+            remove.click();
+            assertThat(remove).hasCount(0);
+        }
+    }
 }

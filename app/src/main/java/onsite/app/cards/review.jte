@@ -18,6 +18,11 @@
   </header>
   @if(view.card().isPresent())
   !{var card = view.card().get();}
+  @if(card.hasFormulas())
+  <link rel="stylesheet" href="${chrome.assets().url(onsite.app.web.Assets.KATEX + "katex.min.css")}">
+  <script defer src="${chrome.assets().url(onsite.app.web.Assets.KATEX + "katex.min.js")}"></script>
+  <script type="module" src="${chrome.assets().url("formulas.js")}"></script>
+  @endif
   <article class="card-face" aria-label="Card">
     !{String asked = card.code().isPresent() ? "question question-code" : "question";}
     <h2 class="unseen">Question</h2>

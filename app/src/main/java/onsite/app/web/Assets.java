@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.catalog.file.Sha256Builder;
 
@@ -27,6 +28,12 @@ import onsite.catalog.file.Sha256Builder;
 public final class Assets {
     private static final String OWN = "onsite/static/";
     private static final String JARS = "META-INF/resources";
+
+    /// The folder of the library that typesets formulas.
+    public static final String KATEX = "webjars/katex/0.18.11/dist/";
+
+    private static final Pattern KATEX_FILE =
+            Pattern.compile(Pattern.quote(KATEX) + "(katex\\.min\\.(js|css)|fonts/[-\\w]+\\.woff2)");
 
     /// The shared parts come first, so that the others can adapt them.
     private static final List<String> STYLES = List.of(
@@ -98,6 +105,7 @@ public final class Assets {
             "together.js",
             "shared-round.js",
             "review.js",
+            "formulas.js",
             "reviewing.js",
             "assisted.js",
             "breathing.js",
@@ -120,9 +128,14 @@ public final class Assets {
             .flatMap(List::stream)
             .toList();
     private static final Map<String, String> TYPES = Map.of(
-            "js", "text/javascript; charset=utf-8",
-            "css", "text/css; charset=utf-8",
-            "svg", "image/svg+xml");
+            "js",
+            "text/javascript; charset=utf-8",
+            "css",
+            "text/css; charset=utf-8",
+            "woff2",
+            "font/woff2",
+            "svg",
+            "image/svg+xml");
 
     /// The jars that submissions in Node use. They declare import names, too, but no page may load them.
     private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker", "lodash");
@@ -236,10 +249,11 @@ public final class Assets {
                 && !path.contains("..")
                 && modules.values().stream()
                         .anyMatch(folder -> folder.endsWith("/") && ("/" + path).startsWith(folder));
-        if (!module && !FILES.contains(path)) {
+        boolean inJar = module || KATEX_FILE.matcher(path).matches();
+        if (!inJar && !FILES.contains(path)) {
             return Optional.empty();
         }
-        String resource = (module ? JARS + "/" : OWN) + path;
+        String resource = (inJar ? JARS + "/" : OWN) + path;
         if (Assets.class.getClassLoader().getResource(resource) == null) {
             return Optional.empty();
         }
