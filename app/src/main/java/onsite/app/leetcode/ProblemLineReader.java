@@ -14,6 +14,9 @@ record ProblemLineReader(List<String> lines) {
     private static final Pattern RANGE = Pattern.compile("\\b0*(\\d{1,4})(?: ?[-–] ?0*(\\d{1,4}))?\\b");
     private static final Pattern ONLY_NUMBERS = Pattern.compile("#?\\d[-–#\\d\\s,;|]*");
     private static final Pattern BULLET = Pattern.compile("^(?:[-*•+]\\s*|\\d+[.)]\\s+(?=\\d+\\. |\\[[ xX]]))");
+    private static final Pattern NEXT_TITLE = Pattern.compile("(?<=[\\p{L})])[,;] ?(?=\\d{1,4}\\. \\p{L})");
+    private static final Pattern DOUBT =
+            Pattern.compile("(?i)\\b(todo|unsolved|gave up|not (yet|done|solved)|(could|did|can|have)n?['’]t)\\b");
     private static final Pattern PERCENTAGE = Pattern.compile("\\b[\\d.]{1,5}%");
 
     /// Splits off the parts that may be a status: after punctuation, a checkbox, or an unmistakable last word.
@@ -32,7 +35,9 @@ record ProblemLineReader(List<String> lines) {
             } else if (line.matches("#+ \\D.*|.*:")) {
                 findings.skipLine(i + 1, line, "it's a heading");
             } else if (!line.isEmpty()) {
-                readLine(i + 1, line, heading, findings);
+                for (String entry : NEXT_TITLE.split(line, -1)) {
+                    readLine(i + 1, entry, heading, findings);
+                }
             }
         }
     }
@@ -54,6 +59,8 @@ record ProblemLineReader(List<String> lines) {
         List<Mention> links = Mention.links(number, line, date);
         if (ListWords.meansUnsolved(status)) {
             findings.skipLine(number, line, "it's marked " + DisplaySanitizer.quoted(status));
+        } else if (statuses.isEmpty() && DOUBT.matcher(rest).find()) {
+            findings.skipLine(number, line, "its note suggests that you haven't solved it; mark it [x] if you have");
         } else if (!links.isEmpty()) {
             links.forEach(findings::add);
         } else if (ONLY_NUMBERS.matcher(rest).matches()) {

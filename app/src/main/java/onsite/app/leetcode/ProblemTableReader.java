@@ -135,6 +135,8 @@ final class ProblemTableReader {
             findings.skipLine(row.line(), text, "it names no problem");
         } else if (!header.isEmpty() && row.cells().stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty())) {
             findings.skipLine(row.line(), text, "it has more cells than the header");
+        } else if (value.apply(HistoryColumn.NUMBER).matches("(?i)[\\d.,]+e[-+]?\\d+")) {
+            findings.skipLine(row.line(), text, "its number has an exponent, and may be rounded");
         } else {
             Optional<String> status = Optional.of(SOLVED.id());
             if (columns.contains(HistoryColumn.STATUS)) {
@@ -166,7 +168,7 @@ final class ProblemTableReader {
 
     private static List<Mention> mentions(Row row, Function<HistoryColumn, String> value, String date) {
         String title = value.apply(HistoryColumn.TITLE);
-        String number = value.apply(HistoryColumn.NUMBER);
+        String number = value.apply(HistoryColumn.NUMBER).replaceFirst("^(\\d)[,.\\h](\\d{3})$", "$1$2"); // 1,143
         String difficulty = value.apply(HistoryColumn.DIFFICULTY);
         List<Mention> links =
                 Mention.links(row.line(), difficulty + " " + value.apply(HistoryColumn.LINK) + " " + title, date);

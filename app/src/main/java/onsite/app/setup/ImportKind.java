@@ -42,11 +42,8 @@ enum ImportKind implements KebabCaseEnum {
             return List.of(CARDS); // a package, or text with Anki's header
         }
         boolean hasTabs = AnkiImport.recognizes(in, name.replaceFirst("(?i)^-$|\\.tsv$", ".txt"));
-        if (!hasTabs
-                && (name.matches("(?i).*\\.json")
-                        || start.isBlank()
-                        || start.strip().startsWith("{")
-                        || start.contains("\0"))) {
+        boolean isUnreadable = (start.isBlank() || start.contains("\0")) && !name.matches("(?i)-|.*\\.(txt|[ct]sv|md)");
+        if (!hasTabs && (name.matches("(?i).*\\.json") || start.strip().startsWith("{") || isUnreadable)) {
             return List.of(EXPORT);
         }
         HistoryReader.Resemblance resemblance = histories.get().resemblance(start);

@@ -158,6 +158,8 @@ class HistoryReaderTest {
         146 04/03/2026                                                     => dates?
         https://leetcode.com/problems/combination-sum/                     => Combination Sum with Reuse
         - [x] Two Sum¶- [ ] Coin Change¶LRU Cache - to do¶70 todo          => Two Sum
+        1. Two Sum, 146. LRU Cache¶322. Coin Change (couldn't solve)       => Two Sum; LRU Cache
+        Number;Title¶1.480;Running Sum                                     => 1480. Running Sum
         Done:¶Two Sum¶## To do¶### Arrays¶Coin Change                      => Two Sum
         1. Two Sum¶55.1%¶Easy¶Week 12                                      => Two Sum
         2025.12.12¶146. LRU Cache¶Med.¶Accepted¶11¶2025.11.03¶200. Number of Islands¶Med.¶Wrong Answer¶15 => LRU Cache @2025-12-12
