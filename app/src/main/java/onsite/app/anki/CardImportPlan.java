@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.practice.CardMarkup;
 import onsite.app.store.CardDeckState;
 import onsite.app.store.CardPicture;
@@ -59,23 +60,31 @@ final class CardImportPlan {
         journal.entries(JournalEntryKind.OWN_CARD).current().forEach(entry -> there.add(sides(entry.body())));
         for (ImportedCard each : read) {
             boolean isOlder = !each.hasGuid() && !older.isEmpty() && older.contains(words(each.card()));
+            boolean isNewText = there.add(sides(each.card()));
             if (isOlder || originals.containsKey(each.id()) || cards.containsKey(each.id())) {
                 each.card().deck().filter(removed::contains).ifPresent(removedDecks::add);
-            } else if (there.add(sides(each.card()))) {
+            } else if (isNewText) {
                 add(each);
             }
         }
     }
 
+    /// Ignores the kind of line break, in which a deck's package and its text export differ.
     private static List<String> sides(CustomCard card) {
-        return List.of(card.question(), card.answer());
+        return Stream.of(card.question(), card.answer())
+                .map(side -> side.replace("  \n", "\n\n"))
+                .toList();
+    }
+
+    private static String olderId(CustomCard card) {
+        return ImportedCard.idOf(card.question() + "\n\n" + card.answer());
     }
 
     /// Earlier releases derived an id from their own Markdown if the file had none. Such cards are known by their
     /// words.
     private static Set<String> olderImports(Map<String, CustomCard> originals) {
         return originals.entrySet().stream()
-                .filter(card -> card.getKey().equals(ImportedCard.idOf(String.join("\n\n", sides(card.getValue())))))
+                .filter(card -> card.getKey().equals(olderId(card.getValue())))
                 .map(card -> words(card.getValue()))
                 .collect(Collectors.toSet());
     }

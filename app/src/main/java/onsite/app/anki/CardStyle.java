@@ -14,7 +14,7 @@ final class CardStyle {
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?(\\*/|\\z)");
     private static final int SELECTOR_CHARACTERS_MAX = 1000;
 
-    private record Rule(String selector, String declarations) {}
+    private record Rule(String selector, String property, String value) {}
 
     private final List<Rule> rules = new ArrayList<>();
 
@@ -41,11 +41,15 @@ final class CardStyle {
         if (rule.length != 2 || rule[0].length() > SELECTOR_CHARACTERS_MAX) {
             return;
         }
-        if (rule[1].contains("display") || rule[1].contains("white-space") || rule[1].contains("visibility")) {
+        for (String property : List.of("display", "white-space", "visibility")) {
+            String value = value(rule[1], property);
+            if (!value.matches("[-a-z]{1,20}")) {
+                continue;
+            }
             Stream.of(rule[0].split(",", -1))
                     .map(String::strip)
                     .filter(selector -> selector.matches("[-\\w.#>\\s]+"))
-                    .forEach(selector -> rules.add(new Rule(selector, rule[1])));
+                    .forEach(selector -> rules.add(new Rule(selector, property, value)));
         }
     }
 
@@ -53,7 +57,9 @@ final class CardStyle {
     void applyTo(Element card) {
         for (Rule rule : rules.reversed()) {
             for (Element element : select(card, rule.selector())) {
-                element.attr("style", rule.declarations() + ";" + element.attr("style"));
+                if (value(element, rule.property()).isEmpty()) {
+                    element.attr("style", rule.property() + ":" + rule.value() + ";" + element.attr("style"));
+                }
             }
         }
     }
@@ -74,8 +80,12 @@ final class CardStyle {
 
     /// Empty unless the element's own style sets the property.
     static String value(Element element, String property) {
+        return value(element.attr("style"), property);
+    }
+
+    private static String value(String declarations, String property) {
         String value = "";
-        for (String declaration : element.attr("style").toLowerCase(Locale.ROOT).split(";", -1)) {
+        for (String declaration : declarations.toLowerCase(Locale.ROOT).split(";", -1)) {
             String[] halves = declaration.split(":", 2);
             if (halves.length == 2 && halves[0].strip().equals(property)) {
                 value = halves[1].replace("!important", "").strip();

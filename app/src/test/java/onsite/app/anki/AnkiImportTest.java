@@ -312,6 +312,12 @@ class AnkiImportTest {
     }
 
     @Test
+    void theSameTextUnderAnotherIdIsKnown() throws IOException {
+        importing("#html:true\n#guid column:1\na\tWhy?\tOne<br>Two\nb\tWhy?\tOne<p>Two");
+        assertThat(cards()).hasSize(1);
+    }
+
+    @Test
     void aLostPictureHasItsCause() throws Exception {
         assertThat(run("import", packageWithAPicture(new byte[0])).out()).contains("isn't in the file");
         assertThat(run("import", packageWithAPicture(new byte[9])).out()).contains("isn't a PNG");
