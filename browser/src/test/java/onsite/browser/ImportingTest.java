@@ -27,6 +27,7 @@ final class ImportingTest {
 
             page.getByLabel("What does \"Revisit\" mean?").selectOption("solved");
             assertThat(outcome).containsText("Import 3 problems");
+            visit.seeNoBarrier("a preview");
             page.getByLabel("3004. Fourth").uncheck();
             visit.button("Import 2 problems").click();
             visit.button("Undo the import of 2 problems").click();

@@ -38,6 +38,7 @@ public final class HistoryImport implements PendingImport {
     private final LocalDate assumed;
     private final ZoneId zone;
     private final Journal journal;
+    private final int openQuestions;
     private final List<Solve> unknown = new ArrayList<>();
     private final List<Solve> toJudge = new ArrayList<>();
     private final List<Solve> fresh = new ArrayList<>();
@@ -55,6 +56,7 @@ public final class HistoryImport implements PendingImport {
         this.assumed = assumed;
         this.zone = zone;
         this.journal = journal;
+        this.openQuestions = answers.open().size();
         for (Solve solve : history.solves()) {
             ExerciseId id = solve.problem().id();
             if (answers.skips(solve.problem().name())) {
@@ -112,7 +114,9 @@ public final class HistoryImport implements PendingImport {
     }
 
     private ImportPreview.Item item(Solve solve) {
-        String detail = solve.mention().place()
+        String knownAs = solve.problem().knownAs();
+        String detail = (knownAs.equals(solve.problem().name()) ? "" : knownAs + " on LeetCode, ")
+                + solve.mention().place()
                 + solve.day().map(day -> ", " + day).orElse("")
                 + (solve.problem().isOurs() ? "" : ", another site");
         return new ImportPreview.Item(solve.problem().name(), solve.problem().name(), detail, declined.contains(solve));
@@ -120,7 +124,10 @@ public final class HistoryImport implements PendingImport {
 
     private List<String> summary() {
         List<String> all = new ArrayList<>();
-        all.add("Found " + HumanFormat.count(history.solves().size(), "problem") + ".");
+        all.add("Found " + HumanFormat.count(history.solves().size(), "problem")
+                + (openQuestions == 0
+                        ? "."
+                        : " so far, with " + HumanFormat.count(openQuestions, "question") + " for you."));
         say(
                 all,
                 history.solves().size() - fresh.size() - declined.size(),
@@ -134,7 +141,7 @@ public final class HistoryImport implements PendingImport {
         say(
                 all,
                 fresh.stream().filter(solve -> !solve.problem().isOurs()).count(),
-                "It will add %s that it doesn't have to your exercises from other sites.");
+                "It will list %s under Exercises from other sites.");
         say(
                 all,
                 fresh.stream().filter(solve -> solve.day().isEmpty()).count(),

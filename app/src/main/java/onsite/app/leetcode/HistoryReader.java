@@ -143,7 +143,7 @@ public final class HistoryReader {
         } else if (table.fits()) {
             table.read(answers, findings);
         } else {
-            new ProblemLineReader(lines).read(findings);
+            new ProblemLineReader(lines, answers, findings).read();
         }
     }
 

@@ -42,6 +42,10 @@ record Mention(
         return new Mention(file.path(), name, origin, file.date(), file.about(), Optional.of(file), file.attempt());
     }
 
+    Mention withoutNumber() {
+        return new Mention(place, ProblemName.titled(name.text()), origin, date, about, file, attempt);
+    }
+
     /// One for each link to a problem in a text.
     static List<Mention> links(int line, String text, String date) {
         return LINK.matcher(text)

@@ -19,7 +19,7 @@ final class ProblemMatcher {
     private static final int SAME_ID_MAX = 690;
 
     private static final int CANDIDATES_MAX = 4;
-    private static final Choice OTHER = new Choice("other", "Another problem");
+    private static final Choice OTHER = new Choice("other", "Add it as a problem from another site");
 
     private final ProblemIndex index;
     private final ImportAnswers answers;
@@ -51,9 +51,9 @@ final class ProblemMatcher {
     }
 
     private static boolean confirmsOwnNumbers(ImportAnswers answers) {
-        var own = new Choice("own", "My own, so go by the titles");
-        List<Choice> choices = List.of(own, new Choice("leetcode", "LeetCode's"));
-        return answers.ask("numbers", "Whose numbers are these?", choices, Optional.of(own.id()))
+        var own = new Choice("own", "No, go by the titles");
+        List<Choice> choices = List.of(own, new Choice("leetcode", "Yes"));
+        return answers.ask("numbers", "Are these LeetCode's problem numbers?", choices, Optional.of(own.id()))
                 .equals(Optional.of(own.id()));
     }
 
@@ -105,13 +105,17 @@ final class ProblemMatcher {
             return numbered.map(SolvedProblem::ours);
         }
         if (numbered.isPresent() || titled.isPresent()) {
-            return ask(
-                    mention, Stream.concat(titled.stream(), numbered.stream()).toList());
+            Stream<Entry> byTitle = titled.isPresent()
+                    ? titled.stream()
+                    : index.all().filter(entry -> entry.resembles(name)).limit(CANDIDATES_MAX - 1);
+            return ask(mention, Stream.concat(byTitle, numbered.stream()).toList());
+        }
+        if (mention.file().isEmpty() && !name.title().isEmpty() && name.text().startsWith(name.title())) {
+            return bySimilarTitle(mention.withoutNumber()); // a number at the end may be a year, or a count
         }
         boolean isProblem = mention.file()
                 .map(file -> mention.origin() == Origin.LEETCODE || file.looksLikeLeetCode() || agreeing > disagreeing)
-                .orElseGet(() -> !name.text().matches("\\d+ [a-z ]+|\\p{L}+ \\d+")
-                        || name.title().isEmpty());
+                .orElseGet(() -> !name.text().matches("\\d+ [a-z ]+"));
         return isProblem
                 ? elsewhere(name.number(), mention)
                 : skip(mention, "nothing shows that its number is LeetCode's");
@@ -154,7 +158,7 @@ final class ProblemMatcher {
                 && !name.title().isBlank();
         return isProblem
                 ? elsewhere(0, mention)
-                : skip(mention, "Onsite has no problem with this title; add its number or its link");
+                : skip(mention, "Onsite doesn't recognize this title; add its number or its link");
     }
 
     private Optional<SolvedProblem> byCode(Mention mention, Set<String> identifiers) {

@@ -3,7 +3,6 @@ package onsite.app.leetcode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -14,6 +13,7 @@ import onsite.app.terminal.BadInputException;
 import onsite.app.text.Csv.Row;
 import onsite.app.text.DisplaySanitizer;
 import onsite.app.text.TableReader;
+import onsite.app.text.TextLayout;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 
@@ -21,8 +21,7 @@ import onsite.exercise.text.HumanFormat;
 final class ProblemTableReader {
     private static final int COLUMNS_MAX = 100;
     private static final int HEADER_ROWS = 30;
-    private static final Choice SOLVED = new Choice("solved", "Solved");
-    private static final List<Choice> STATUSES = List.of(SOLVED, new Choice("unsolved", "Not solved"));
+
     private static final List<Choice> COLUMNS = Stream.of(HistoryColumn.values())
             .map(column -> new Choice(column.id(), column.label))
             .toList();
@@ -43,6 +42,12 @@ final class ProblemTableReader {
         int width = Math.min(COLUMNS_MAX, head < 0 ? TableReader.mostCells(rows) : header.size());
         for (int i = 0; i < width; i++) {
             evident.add(HistoryColumn.of(head < 0 ? "" : header.get(i), cells(i)));
+        }
+        int firstDate = evident.indexOf(HistoryColumn.DATE);
+        if (head >= 0
+                && firstDate < evident.lastIndexOf(HistoryColumn.DATE)
+                && header.get(firstDate).matches("(?i)first.*")) {
+            evident.set(firstDate, HistoryColumn.IGNORE);
         }
     }
 
@@ -113,10 +118,10 @@ final class ProblemTableReader {
         HistoryColumn column = evident.indexOf(evident.get(index)) == index ? evident.get(index) : HistoryColumn.IGNORE;
         // Check marks under an unknown header may mean solved, or something else, such as "Premium".
         boolean mayBeStatus = !evident.contains(HistoryColumn.STATUS) && HistoryColumn.STATUS.holdsMost(cells);
-        String example = cells.isEmpty() ? "" : ", such as " + DisplaySanitizer.quoted(cells.getFirst());
+        String example = cells.isEmpty() ? "" : " (e.g. " + TextLayout.cut(cells.getFirst(), 24) + ")";
         return answers.ask(
                         "column " + name,
-                        "What's in column " + name + example + "?",
+                        "What's in column " + DisplaySanitizer.quoted(name) + example + "?",
                         COLUMNS,
                         mayBeStatus ? Optional.empty() : Optional.of(column.id()))
                 .flatMap(id -> KebabCaseEnum.of(HistoryColumn.class, id));
@@ -138,32 +143,27 @@ final class ProblemTableReader {
         } else if (value.apply(HistoryColumn.NUMBER).matches("(?i)[\\d.,]+e[-+]?\\d+")) {
             findings.skipLine(row.line(), text, "its number has an exponent, and may be rounded");
         } else {
-            Optional<String> status = Optional.of(SOLVED.id());
-            if (columns.contains(HistoryColumn.STATUS)) {
-                status = askStatus(value.apply(HistoryColumn.STATUS), answers);
-            } else if (columns.contains(HistoryColumn.DATE) && date.isEmpty() && !header.isEmpty()) {
-                status = answers.ask("no date", "What does a row without a date mean?", STATUSES, Optional.empty());
-            }
-            if (status.equals(Optional.of(SOLVED.id()))) {
+            Optional<Boolean> isSolved =
+                    isSolved(columns, value.apply(HistoryColumn.STATUS), date, new StatusQuestions(answers));
+            if (isSolved.orElse(false)) {
                 mentions.forEach(findings::add);
-            } else if (status.isPresent()) {
+            } else if (isSolved.isPresent()) {
                 findings.skipLine(row.line(), text, "it isn't marked as solved");
             }
         }
     }
 
-    private static Optional<String> askStatus(String status, ImportAnswers answers) {
-        if (status.isEmpty()) {
-            return answers.ask("no status", "What does an empty status mean?", STATUSES, Optional.of("unsolved"));
+    private Optional<Boolean> isSolved(
+            List<HistoryColumn> columns, String status, String date, StatusQuestions questions) {
+        if (columns.contains(HistoryColumn.STATUS)) {
+            return status.isEmpty()
+                    ? questions.ask("no status", "What does an empty status mean?", Optional.of(false))
+                    : questions.meansSolved(status);
         }
-        Optional<String> meaning = ListWords.isStatus(status)
-                ? Optional.of(ListWords.meansSolved(status) ? SOLVED.id() : "unsolved")
-                : Optional.empty();
-        return answers.ask(
-                "status " + status.toLowerCase(Locale.ROOT),
-                "What does " + DisplaySanitizer.quoted(status) + " mean?",
-                STATUSES,
-                meaning);
+        boolean lacksDate = columns.contains(HistoryColumn.DATE) && date.isEmpty() && !header.isEmpty();
+        return lacksDate
+                ? questions.ask("no date", "What does a row without a date mean?", Optional.empty())
+                : Optional.of(true);
     }
 
     private static List<Mention> mentions(Row row, Function<HistoryColumn, String> value, String date) {

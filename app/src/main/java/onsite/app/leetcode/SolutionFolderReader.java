@@ -32,6 +32,9 @@ public final class SolutionFolderReader {
     private long bytes;
 
     public static SolutionFolder read(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw new BadInputException("There is no folder " + folder + ".");
+        }
         try {
             Path root = folder.toRealPath();
             var reader = new SolutionFolderReader();

@@ -7,10 +7,14 @@ import onsite.exercise.text.HumanFormat;
 /// One of our problems, or an exercise from another site.
 ///
 /// @param link empty unless it's from another site, and its slug is known
-record SolvedProblem(ExerciseId id, String name, String link) {
+/// @param knownAs its title on LeetCode
+record SolvedProblem(ExerciseId id, String name, String link, String knownAs) {
     static SolvedProblem ours(ProblemIndex.Entry entry) {
         return new SolvedProblem(
-                ExerciseId.problem(entry.problem().slug()), entry.problem().name(), "");
+                ExerciseId.problem(entry.problem().slug()),
+                entry.problem().name(),
+                "",
+                entry.titles().getFirst());
     }
 
     /// @param number on LeetCode; 0 if it isn't known
@@ -27,7 +31,7 @@ record SolvedProblem(ExerciseId id, String name, String link) {
                 ? String.valueOf(number)
                 : "x" + Integer.toHexString(slug.toLowerCase(Locale.ROOT).hashCode());
         return new SolvedProblem(
-                ExerciseId.own("leetcode-" + id), name, isFromSite ? site + "/problems/" + slug + "/" : "");
+                ExerciseId.own("leetcode-" + id), name, isFromSite ? site + "/problems/" + slug + "/" : "", name);
     }
 
     boolean isOurs() {

@@ -60,8 +60,10 @@
     @template.setup.questions(questions = view.open())
     @endif
     @if(!view.answered().isEmpty())
-    <h2>How Onsite reads it</h2>
-    <div class="fields">@template.setup.questions(questions = view.answered())</div>
+    <details open="${view.answered().size() <= 3}">
+      <summary>Change how Onsite reads it</summary>
+      <div class="stack">@template.setup.questions(questions = view.answered())</div>
+    </details>
     @endif
     @if(view.outcome() instanceof ImportView.Previewed previewed)
     @template.setup.preview(preview = previewed.preview())

@@ -15,7 +15,7 @@
     <li class="choices">
       <label>
         <input type="checkbox" id="item-${i}" data-key="${item.key()}" checked="${!item.skipped()}">
-        ${item.name()} <span class="hint-line">${item.detail()}</span>
+        <span><b>${item.name()}</b> · ${item.detail()}</span>
       </label>
     </li>
     @endif

@@ -158,7 +158,13 @@ class HistoryReaderTest {
         146 04/03/2026                                                     => dates?
         https://leetcode.com/problems/combination-sum/                     => Combination Sum with Reuse
         - [x] Two Sum¶- [ ] Coin Change¶LRU Cache - to do¶70 todo          => Two Sum
-        1. Two Sum, 146. LRU Cache¶322. Coin Change (couldn't solve)       => Two Sum; LRU Cache
+        1. Two Sum, 146. LRU Cache¶322. Coin Change (couldn't solve)       => Two Sum; LRU Cache; note 2?
+        Done:¶Two Sum¶Still to do:¶3Sum                                    => Two Sum; status still to do?
+        Two Sum ✅¶3Sum                                                     => Two Sum; no status?
+        - [-] Coin Change                                                  => status [-]?
+        LRU Cache March 2026                                               => line 1?
+        Notes:¶## 2026-02-14¶Day 2: LC 1, lc146                            => Two Sum @2026-02-14; LRU Cache @2026-02-14
+        Name;First solved;Last solved¶Two Sum;2026-01-02;2026-03-04        => Two Sum @2026-03-04
         Number;Title¶1.480;Running Sum                                     => 1480. Running Sum
         Done:¶Two Sum¶## To do¶### Arrays¶Coin Change                      => Two Sum
         1. Two Sum¶55.1%¶Easy¶Week 12                                      => Two Sum
@@ -177,6 +183,7 @@ class HistoryReaderTest {
 
     @Test
     void aListGoesOnAfterJunk() {
+        given.put("no status", "solved");
         assertThat(read("""
         #1, 3007 - 3008
         my notes
