@@ -78,6 +78,7 @@ public final class AnkiImport {
     private boolean isPackage;
     private long characters;
     private int foreign;
+    private final Set<String> ids = new HashSet<>();
     private int total;
 
     private AnkiImport(Decks decks) {
@@ -192,7 +193,8 @@ public final class AnkiImport {
             skip(front.markdown(), "a side has more than 100,000 characters");
         } else {
             characters += front.markdown().length() + back.markdown().length();
-            cards.add(ImportedCard.of(note, front, back));
+            ImportedCard card = ImportedCard.of(note, front, back);
+            cards.add(ids.add(card.id()) || !card.hasGuid() ? card : card.asTwin());
         }
     }
 

@@ -44,13 +44,13 @@ record CardTemplate(String name, String front, String back) {
         var html = new StringBuilder();
         Deque<Section> open = new ArrayDeque<>();
         Matcher tags = TAG.matcher(side);
-        int end = 0;
+        int copied = 0;
         while (tags.find()) {
             boolean shown = open.isEmpty() || open.getFirst().shown();
             if (shown) {
-                html.append(side, end, tags.start());
+                html.append(side, copied, tags.start());
             }
-            end = tags.end();
+            copied = tags.end();
             String tag = Objects.requireNonNullElse(tags.group(1), "").strip();
             if (tag.startsWith("#") || tag.startsWith("^")) {
                 String field = tag.substring(1).strip();
@@ -69,7 +69,7 @@ record CardTemplate(String name, String front, String back) {
         if (!open.isEmpty()) {
             throw new Fault("its template never closes a condition");
         }
-        return html.append(side, end, side.length()).toString();
+        return html.append(side, copied, side.length()).toString();
     }
 
     private static void checkLength(CharSequence html) throws Fault {

@@ -23,6 +23,11 @@ record ImportedCard(String id, boolean hasGuid, CustomCard card, Set<CardLoss> l
         return new ImportedCard(isOwn(note) ? note.guid() : idOf(name), hasGuid, card, losses);
     }
 
+    /// With an id of its own. Generated decks can give different notes the same guid, and Anki keeps them all.
+    ImportedCard asTwin() {
+        return new ImportedCard(idOf(id + card.question() + "\u001f" + card.answer()), true, card, losses);
+    }
+
     /// Whether Onsite exported it. Such a card keeps its id.
     static boolean isOwn(ImportedNote note) {
         return note.template() == 0 && SubmissionId.of(note.guid()).isPresent();

@@ -379,4 +379,11 @@ class AnkiImportTest {
             assertThat(cards().equals(expected)).as(format).isTrue();
         }
     }
+
+    @Test
+    void differentNotesWithOneGuidAreAllAddedOnce() throws IOException {
+        String notes = "#guid column:1\nsame\tWhy?\tBecause.\nsame\tHow?\tSo.\nsame\tWhy?\tBecause.";
+        assertThat(importing(notes).out()).startsWith("Added 2 cards.");
+        assertThat(importing(notes).out()).startsWith("Added 0 cards.");
+    }
 }
