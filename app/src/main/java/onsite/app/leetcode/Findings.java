@@ -12,7 +12,7 @@ import onsite.exercise.text.HumanFormat;
 /// Collects what the readers find, and what they leave out.
 final class Findings {
     private static final int LISTED_MAX = 10_000;
-    private static final int EXAMPLES_MAX = 10;
+    private static final int EXAMPLES_MAX = 1_000;
 
     final List<Mention> mentions = new ArrayList<>();
     private final Map<String, List<String>> skippedByCause = new LinkedHashMap<>();

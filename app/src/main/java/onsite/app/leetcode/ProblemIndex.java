@@ -16,6 +16,7 @@ import onsite.app.practice.FilteredProblemList;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
+import onsite.exercise.Type;
 
 /// Our problems that have a LeetCode number, by the names that other sites use for them.
 final class ProblemIndex {
@@ -32,6 +33,14 @@ final class ProblemIndex {
 
         boolean isSolvedBy(Set<String> identifiers) {
             return entryPoints.stream().anyMatch(identifiers::contains);
+        }
+
+        /// False for code about arrays, if the problem is about a linked list or a tree.
+        boolean hasItsNodesIn(String code) {
+            boolean takesNodes = problem.signature() instanceof Signature.Function function
+                    && function.method().parameters().stream()
+                            .anyMatch(parameter -> parameter.type() instanceof Type.Linked);
+            return !takesNodes || Stream.of("Node", "next", "left").anyMatch(code::contains);
         }
 
         String label() {

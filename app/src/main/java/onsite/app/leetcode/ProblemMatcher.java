@@ -176,12 +176,13 @@ final class ProblemMatcher {
                 .toList();
         // One word is too little, and a last digit may count attempts.
         if (named.size() == 1
+                && named.getFirst().hasItsNodesIn(file.text())
                 && ProblemName.words(name.title()).size() > 1
                 && !name.title().matches(".*\\d")) {
             return Optional.of(SolvedProblem.ours(named.getFirst()));
         }
         List<Entry> possible = declared.stream()
-                .filter(entry -> named.contains(entry) || isWorthAsking(name, entry))
+                .filter(entry -> named.contains(entry) || isWorthAsking(name, entry) || isNamedByFolder(file, entry))
                 .toList();
         return possible.isEmpty()
                 ? skip(mention, "its name doesn't match a problem that Onsite has; put its LeetCode number first")
@@ -192,6 +193,11 @@ final class ProblemMatcher {
     private static boolean hasTellingFunctionName(ProblemName name, Entry entry) {
         return entry.entryPoints().contains(ProblemName.key(name.title()))
                 && ProblemName.words(name.title()).size() > 2;
+    }
+
+    /// A shorter name is usually a topic.
+    private static boolean isNamedByFolder(SolutionFile file, Entry entry) {
+        return ProblemName.words(file.folder(1)).size() > 2 && isWorthAsking(ProblemName.titled(file.folder(1)), entry);
     }
 
     private static boolean isWorthAsking(ProblemName name, Entry entry) {

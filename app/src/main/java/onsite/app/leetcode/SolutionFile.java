@@ -32,6 +32,8 @@ record SolutionFile(String path, String text, boolean isTooLarge, String stateme
     private static final Pattern DECLARED = Pattern.compile(
             "(?:class|struct|type|impl)\\s+(\\w+)|(?<![\\w.])(\\w++)\\s*+(?:\\(|=\\s*(?:function|\\(|\\w+\\s*=>))");
 
+    private static final Pattern BLOCK_COMMENT = Pattern.compile("(?s)(\"{3}|'{3}).*?(\\1|\\z)|/\\*.*?(\\*/|\\z)");
+
     /// A line of starter code: a comment, an import, a declaration or a bracket.
     private static final Pattern NO_STATEMENT =
             Pattern.compile("(?:#|//|/?\\*|(?:import|from|package|using) ).*|pass|\\.\\.\\.|[{};]*|.*[{:]");
@@ -72,7 +74,8 @@ record SolutionFile(String path, String text, boolean isTooLarge, String stateme
 
     /// Whether it's empty, or only the starter code, which plugins save for every problem that somebody opens.
     boolean isUnsolved() {
-        return !isTooLarge && code().lines().map(String::strip).allMatch(NO_STATEMENT.asMatchPredicate());
+        String withoutBlocks = BLOCK_COMMENT.matcher(code()).replaceAll("");
+        return !isTooLarge && withoutBlocks.lines().map(String::strip).allMatch(NO_STATEMENT.asMatchPredicate());
     }
 
     /// Other judges reuse LeetCode's titles and numbers for different tasks. The innermost name of a judge decides, and

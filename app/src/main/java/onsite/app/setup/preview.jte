@@ -1,7 +1,9 @@
 @param onsite.app.importing.ImportPreview preview
 @if(!preview.losses().isEmpty())
-<h2>What Onsite will leave out</h2>
-<ul class="plain-list">@for(var loss : preview.losses())<li>${loss}</li>@endfor</ul>
+<details open="${preview.losses().size() <= 20}">
+  <summary>What Onsite will leave out (${preview.losses().size()})</summary>
+  <ul class="plain-list">@for(var loss : preview.losses())<li>${loss}</li>@endfor</ul>
+</details>
 @endif
 @if(!preview.items().isEmpty())
 <details id="items" open="${preview.items().size() <= 20}">

@@ -327,4 +327,16 @@ class HistoryReaderTest {
                         .waitFor())
                 .isZero();
     }
+
+    @Test
+    void aCopiedStatementIsNoSolutionAndAHintIsOnlyAQuestion() {
+        assertThat(read(Map.of(
+                        "134. Gas Station.py",
+                        "\"\"\"\nThere are n stations.\n\"\"\"",
+                        "RemoveElements.java",
+                        "int removeElements(int[] a);",
+                        "mergeTwoSortedLinkedLists/Mine.java",
+                        "ListNode mergeTwoLists();")))
+                .containsExactly("RemoveElements.java?", "mergeTwoSortedLinkedLists/Mine.java?");
+    }
 }
