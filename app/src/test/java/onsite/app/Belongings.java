@@ -4,6 +4,7 @@ import static onsite.app.MembersTest.find;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.store.AuthToken;
+import onsite.app.store.CardPicture;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
@@ -231,6 +233,11 @@ final class Belongings {
         String card = idOn("/cards", "/cards/");
         send("/cards/" + card, Map.of("question", PRIVATE, "answer", PRIVATE));
         own(card, List.of("/cards/{id}"));
+        String drawing = "<svg>" + PRIVATE + "</svg>";
+        owner.post("/import", "#html:true\n<img src='data:image/svg+xml," + drawing + "'>\tA drawing");
+        String picture =
+                CardPicture.nameOf(drawing.getBytes(StandardCharsets.UTF_8)).orElseThrow();
+        things.add(new Thing("/cards/pictures/{name}", "/cards/pictures/" + picture, picture));
         send("/day/wins", Map.of("text", PRIVATE));
         own(idOn("/day", "/day/wins/"), List.of("/day/wins/{id}"));
         send("/plan", Map.of("date", inAMonth(), "hours", "2", "language", "python"));
