@@ -138,6 +138,31 @@ class LeetCodeHistoryTest {
     }
 
     @Test
+    @Tag("long")
+    void aSolutionFromNeetCodeIsJudgedUnderItsOwnMethodName() throws Exception {
+        Path folder =
+                Files.createDirectories(directory.resolve("solved/Data Structures & Algorithms/duplicate-integer"));
+        Files.writeString(
+                folder.resolve("submission-0.py"),
+                "class Solution:\n    def hasDuplicate(self, nums): return len(set(nums)) < len(nums)");
+        Map<String, String> environment =
+                Map.of("ONSITE_HOME", directory.resolve("a").toString());
+
+        Ran ran = Ran.of(
+                environment,
+                directory,
+                Path.of("../content"),
+                Optional.empty(),
+                Clock.systemUTC(),
+                _ -> 0,
+                "import",
+                directory.resolve("solved").toString(),
+                "--yes");
+
+        assertThat(ran.out()).contains("Contains Duplicate: Accepted");
+    }
+
+    @Test
     void aServerFinishesAnImportThatNobodyJudged() throws Exception {
         var context = ServerTest.surroundings(directory.resolve("a"), System.err);
         try (Store store = context.openStore()) {

@@ -78,7 +78,7 @@ final class ProblemMatcher {
         }
         Optional<Entry> whole = index.titled(name.text()); // "01 Matrix" only seems to have a number
         if (whole.isPresent()) {
-            return whole.map(SolvedProblem::ours);
+            return byExactTitle(mention, whole.get());
         }
         return ignoresNumbers || number(mention) == 0 ? byTitle(mention) : byNumberAndTitle(mention);
     }
@@ -137,12 +137,22 @@ final class ProblemMatcher {
         Optional<Entry> sure = index.titled(name.title())
                 .or(() -> index.numbered(name.number()).filter(entry -> entry.isSolvedBy(identifiers)));
         if (sure.isPresent()) {
-            return sure.map(SolvedProblem::ours);
+            return byExactTitle(mention, sure.get());
         }
         if (mention.origin() == Origin.LEETCODE) {
             return elsewhere(0, mention);
         }
         return mention.file().isPresent() ? byCode(mention, identifiers) : bySimilarTitle(mention);
+    }
+
+    /// People name their own files loosely: `ValidPalindrome.java` may solve Valid Palindrome II.
+    private Optional<SolvedProblem> byExactTitle(Mention mention, Entry entry) {
+        Set<String> identifiers = identifiers(mention);
+        boolean isSure = mention.origin() == Origin.LEETCODE
+                || mention.name().number() == entry.number()
+                || identifiers.isEmpty()
+                || entry.isSolvedBy(identifiers);
+        return isSure ? Optional.of(SolvedProblem.ours(entry)) : ask(mention, List.of(entry));
     }
 
     private Optional<SolvedProblem> bySimilarTitle(Mention mention) {

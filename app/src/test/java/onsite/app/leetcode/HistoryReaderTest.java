@@ -87,8 +87,8 @@ class HistoryReaderTest {
         problems/pascal's_triangle/solution.js                                   | Pascal's triangle
         1. Two Sum/python/main.py                                                | Two Sum
         _1TwoSum.java                                                            | Two Sum
-        3Sum.java                                                                | Three Sum
-        01 Matrix.py                                                             | Distance to the Nearest Zero
+        3Sum.java                                                                | ?
+        01 Matrix.py                                                             | ?
         Binary Search/FloorOfRoot.java                                           |
         BalancedBrackets.java                                                    |
         mine/Two Sum - GFG/two-sum.cpp                                           |
@@ -140,6 +140,23 @@ class HistoryReaderTest {
                 .singleElement()
                 .asString()
                 .endsWith("CoinChange.py: it has only comments or starter code");
+    }
+
+    @Test
+    void aFileWhoseCodeDoesNotConfirmItsTitleIsAQuestion() throws Exception {
+        Files.writeString(folder.resolve("ValidPalindrome.java"), "boolean validPalindrome(String s);");
+
+        assertThat(read("", SolutionFolderReader.read(folder)))
+                .singleElement()
+                .asString()
+                .endsWith("ValidPalindrome.java?");
+    }
+
+    @Test
+    void aTitleMayBeginWithADigit() {
+        assertThat(read(Map.of(
+                        "3Sum.java", "List<List<Integer>> threeSum();", "01 Matrix.java", "int[][] updateMatrix();")))
+                .containsExactlyInAnyOrder("Three Sum", "Distance to the Nearest Zero");
     }
 
     /// `¶` is a line break.
