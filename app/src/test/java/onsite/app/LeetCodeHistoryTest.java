@@ -159,7 +159,9 @@ class LeetCodeHistoryTest {
                 directory.resolve("solved").toString(),
                 "--yes");
 
-        assertThat(ran.out()).contains("Contains Duplicate: Accepted");
+        assertThat(ran.out()).contains("Contains Duplicate").doesNotContain("not judged");
+        assertThat(JSON.readTree(run("a", "export", "-").out()).findValuesAsText("verdict"))
+                .containsOnly("AC");
     }
 
     @Test
