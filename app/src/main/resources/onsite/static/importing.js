@@ -1,8 +1,6 @@
 // Previews and confirms an import. The server keeps no copy of the input, so each step sends it again.
 import { fetchPage, takeParts } from "./page.js";
 
-/** Enough to recognize an export, which can have gigabytes. */
-const SAMPLE_BYTES = 65536;
 const byId = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 const sources = ["file", "folder", "path", "list"].map(byId).filter(Boolean);
 
@@ -38,8 +36,9 @@ async function folderContents() {
 
 /** @param {object} options */
 async function folderRequest(options) {
-  const { dataset } = byId("folder");
-  const body = new Blob([JSON.stringify({ ...options, path: byId("path")?.value, ...(await folderContents()) })], { type: "application/json" });
+  const { files, dataset } = byId("folder");
+  const name = files?.[0]?.webkitRelativePath.split("/")[0];
+  const body = new Blob([JSON.stringify({ ...options, name, path: byId("path")?.value, ...(await folderContents()) })], { type: "application/json" });
   if (body.size > Number(dataset.bytesMax)) throw new Refusal(dataset.tooLarge);
   return { address: "/import/leetcode", body };
 }
@@ -52,8 +51,7 @@ function fileRequest(options) {
   if (file.size > Number(isPackage ? dataset.packageBytesMax : dataset.bytesMax)) throw new Refusal(isPackage ? dataset.packageTooLarge : dataset.tooLarge);
   const query = new URLSearchParams({ options: "1", name: file.name });
   document.querySelectorAll("[name=replace]:checked").forEach((box) => query.append("replace", box.getAttribute("value") ?? ""));
-  const needsOnlySample = /\.json$/i.test(file.name) && !options.confirmed && !answers.has("kind");
-  const parts = [JSON.stringify(options), "\n", needsOnlySample ? file.slice(0, SAMPLE_BYTES) : file];
+  const parts = [JSON.stringify(options), "\n", file];
   return { address: `/import?${query}`, body: new Blob(parts, { type: "application/octet-stream" }) };
 }
 

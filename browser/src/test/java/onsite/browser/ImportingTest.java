@@ -49,13 +49,24 @@ final class ImportingTest {
             String export = (String) page.evaluate("fetch('/export.json').then(response => response.text())");
             page.locator("#file").setInputFiles(Files.writeString(folder.resolve("export.json"), export));
             visit.button("Preview").click();
-            visit.button("Import this export").click();
             assertThat(outcome).containsText("already here");
+
+            page.locator("#file").setInputFiles(Files.writeString(folder.resolve("laptop.json"), """
+                    {"format": "onsite-export", "version": 227, "submissions": [], "judgements": [], "drafts": [],
+                     "entries": [{"kind": "win", "id": "a", "body": {"text": "I slept well"}, "at": 1}]}
+                    """));
+            visit.button("Preview").click();
+            assertThat(outcome).containsText("This export adds 1 win.");
+            visit.button("Import this export").click();
+            visit.button("Undo the import of Onsite data from laptop.json").click();
+            assertThat(outcome).containsText("Undid the import of Onsite data.");
+            page.waitForLoadState();
 
             page.getByLabel("Or paste").fill("Two Sum\tUse a hash map");
             visit.button("Preview").click();
             page.getByLabel("What are you importing?").selectOption("cards");
             assertThat(outcome).containsText("Import 1 card");
+            assertThat(outcome).containsText("drops colors and fonts");
 
             page.getByLabel("Or paste").fill("Company,Role\nLarkspur,Importer");
             visit.button("Preview").click();

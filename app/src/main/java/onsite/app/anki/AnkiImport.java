@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import onsite.app.practice.CardMarkup;
+import onsite.app.store.CardAllowance;
 import onsite.app.store.CustomCard;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntryKind;
@@ -50,7 +51,7 @@ public final class AnkiImport {
             """;
 
     /// Cards that Onsite exported don't count toward [#CARDS_MAX]. This limit and the next protect the heap.
-    static final int OWN_CARDS_MAX = 200_000;
+    static final int OWN_CARDS_MAX = 2 * CardAllowance.CARDS_MAX;
 
     private static final int TOTAL_CHARACTERS_MAX = 100_000_000;
 
@@ -231,6 +232,7 @@ public final class AnkiImport {
     /// @return what happened, in sentences
     public List<String> addTo(Journal journal, Instant now) {
         var plan = new CardImportPlan(journal, cards, media.pictures(), skipped);
+        plan.evicted().forEach(journal.cards()::erasePicture);
         if (!plan.pictures().isEmpty()) { // first, so that an interruption leaves no card without its pictures
             journal.entries(JournalEntryKind.CARD_PICTURE).addMissing(plan.pictures(), now);
         }

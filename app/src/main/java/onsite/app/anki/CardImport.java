@@ -10,7 +10,7 @@ import onsite.app.store.Journal;
 import onsite.exercise.text.HumanFormat;
 
 /// The cards of an Anki file that a journal doesn't have yet.
-public record CardImport(AnkiImport cards, Journal journal) implements PendingImport {
+public record CardImport(AnkiImport cards, String source, Journal journal) implements PendingImport {
     @Override
     public ImportPreview preview() {
         AnkiImport.Preview found = cards.preview(journal);
@@ -18,6 +18,9 @@ public record CardImport(AnkiImport cards, Journal journal) implements PendingIm
         summary.add("Found " + HumanFormat.count(found.added(), "new card") + ".");
         if (found.known() > 0) {
             summary.add("Onsite already knows " + HumanFormat.count(found.known(), "card") + ".");
+        }
+        if (found.added() > 0) {
+            summary.add("Onsite drops colors and fonts, and shows cards in its own style.");
         }
         if (found.added() > found.questions().size()) {
             summary.add("Here are the first " + found.questions().size() + " questions.");
@@ -32,6 +35,10 @@ public record CardImport(AnkiImport cards, Journal journal) implements PendingIm
 
     @Override
     public List<String> add(Instant now) {
+        return journal.imports().from(source, () -> addCards(now));
+    }
+
+    private List<String> addCards(Instant now) {
         Optional<String> amount = preview().amount();
         Instant at =
                 amount.isPresent() ? journal.imports().begin(amount.get(), now).at() : now;

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.CardMarkup;
+import onsite.app.store.CardAllowance;
 import onsite.app.store.CardDeckState;
 import onsite.app.store.CardPicture;
 import onsite.app.store.CustomCard;
@@ -46,13 +47,21 @@ final class CardImportPlan {
     private final List<Skip> skipped;
     private final Map<String, CardPicture> offered;
     private final Set<String> stored;
+    private final CardAllowance allowance;
+
+    /// The sizes of the stored pictures that no card needs. They stay until new ones need their room.
+    private final Map<String, Long> unused;
+
+    private final List<String> evicted = new ArrayList<>();
     private long bytesLeft;
 
     CardImportPlan(Journal journal, List<ImportedCard> read, Map<String, CardPicture> offered, List<Skip> skipped) {
         this.skipped = new ArrayList<>(skipped);
         this.offered = offered;
         this.stored = journal.cards().pictureNames();
-        this.bytesLeft = CardPicture.TOTAL_BYTES_MAX - journal.cards().pictureBytes();
+        this.allowance = journal.cards().allowance();
+        this.unused = journal.cards().unusedPictures();
+        this.bytesLeft = CardPicture.TOTAL_BYTES_MAX - journal.cards().pictureBytes() + unusedBytes();
         Map<String, CustomCard> originals = journal.cards().originals();
         Set<String> older = olderImports(originals);
         Set<String> removed = Set.copyOf(journal.cards().decks(CardDeckState.Status.REMOVED));
@@ -65,6 +74,23 @@ final class CardImportPlan {
                 each.card().deck().filter(removed::contains).ifPresent(removedDecks::add);
             } else if (isNewText) {
                 add(each);
+            }
+        }
+        if (!pictures.isEmpty()) {
+            evictUnused();
+        }
+    }
+
+    private long unusedBytes() {
+        return unused.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void evictUnused() {
+        long excess = unusedBytes() - bytesLeft;
+        for (Map.Entry<String, Long> picture : unused.entrySet()) {
+            if (excess > 0) {
+                evicted.add(picture.getKey());
+                excess -= picture.getValue();
             }
         }
     }
@@ -94,6 +120,10 @@ final class CardImportPlan {
     }
 
     private void add(ImportedCard read) {
+        if (!allowance.take(read.card())) {
+            skipped.add(Skip.of(read.card().question(), "it's beyond " + CardAllowance.LIMIT));
+            return;
+        }
         Set<CardLoss> lost = new HashSet<>(read.losses());
         String question = withPicturesThatFit(read.card().question(), lost);
         String answer = withPicturesThatFit(read.card().answer(), lost);
@@ -109,7 +139,8 @@ final class CardImportPlan {
         return CardMarkup.PICTURE.matcher(markdown).replaceAll(match -> {
             String name = match.group(1);
             CardPicture picture = offered.get(name);
-            if (picture != null && !stored.contains(name) && !pictures.containsKey(name)) {
+            boolean isCounted = pictures.containsKey(name) || (stored.contains(name) && !unused.containsKey(name));
+            if (picture != null && !isCounted) {
                 int bytes = picture.content().length;
                 if (bytes > bytesLeft) {
                     lost.add(CardLoss.NO_ROOM);
@@ -117,6 +148,7 @@ final class CardImportPlan {
                 }
                 bytesLeft -= bytes;
                 pictures.put(name, picture);
+                unused.remove(name);
             }
             return "$0";
         });
@@ -129,6 +161,11 @@ final class CardImportPlan {
 
     Map<String, CardPicture> pictures() {
         return pictures;
+    }
+
+    /// The names of the unused pictures that must make room.
+    List<String> evicted() {
+        return evicted;
     }
 
     int skipped() {
@@ -151,6 +188,10 @@ final class CardImportPlan {
             if (alike.size() > named.size()) {
                 sentences.add("Skipped " + (alike.size() - named.size()) + " more for the same reason.");
             }
+        }
+        if (!evicted.isEmpty()) {
+            sentences.add("To stay within 50 MB, this import erases " + HumanFormat.count(evicted.size(), "picture")
+                    + " of cards that you removed.");
         }
         removedDecks.forEach(deck ->
                 sentences.add("You removed the deck \"" + deck + "\". You can restore it under Cards, Your decks."));

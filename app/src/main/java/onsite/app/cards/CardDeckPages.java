@@ -8,6 +8,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.CardMarkup;
 import onsite.app.practice.CustomCardDeck;
+import onsite.app.store.CardAllowance;
 import onsite.app.store.CardDeckState;
 import onsite.app.store.CardPicture;
 import onsite.app.store.CardStore;
@@ -58,7 +59,11 @@ public record CardDeckPages(AppContext app) implements Routes {
             case "pause" -> cards.setPaused(name, true, app.now());
             case "resume" -> cards.setPaused(name, false, app.now());
             case "remove" -> cards.remove(name, app.now());
-            case "restore" -> cards.restore(name, app.now());
+            case "restore" -> {
+                if (!cards.restore(name, app.now())) {
+                    throw HttpErrors.unprocessable("No room for this deck", CardAllowance.REFUSAL);
+                }
+            }
             default -> throw HttpErrors.unprocessable("No such action", "Choose pause, resume, remove or restore.");
         }
         context.redirect(PATH, HttpStatus.SEE_OTHER);

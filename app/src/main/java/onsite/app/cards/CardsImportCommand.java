@@ -32,7 +32,9 @@ public final class CardsImportCommand implements Callable<Integer> {
         try (var in = new BufferedInputStream(Files.newInputStream(file));
                 Store store = context.openStore()) {
             var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
-            new CardImport(cards, store.journal()).add(context.now()).forEach(context.out()::println);
+            new CardImport(cards, file.toString(), store.journal())
+                    .add(context.now())
+                    .forEach(context.out()::println);
             return ExitCode.DONE;
         } catch (AnkiImport.Refused e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);

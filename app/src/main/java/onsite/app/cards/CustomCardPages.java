@@ -12,6 +12,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.CardMarkup;
 import onsite.app.practice.CustomCardDeck;
+import onsite.app.store.CardAllowance;
 import onsite.app.store.CustomCard;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
@@ -68,10 +69,16 @@ public record CustomCardPages(AppContext app) implements Routes {
             cards(context).remove(id, app.now());
             context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
         });
-        routes.post(PATH + "/{id}/restore", context -> {
-            cards(context).restore(saved(context).id(), app.now());
-            context.redirect(PATH, HttpStatus.SEE_OTHER);
-        });
+        routes.post(PATH + "/{id}/restore", this::restore);
+    }
+
+    private void restore(Context context) {
+        JournalEntry<CustomCard> card = saved(context);
+        if (!app.user(context).journal().cards().fits(card.id(), card.body())) {
+            throw HttpErrors.unprocessable("No room for this card", CardAllowance.REFUSAL);
+        }
+        cards(context).restore(card.id(), app.now());
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
     private JournalEntries<CustomCard> cards(Context context) {
@@ -137,15 +144,18 @@ public record CustomCardPages(AppContext app) implements Routes {
                     form.value("question").replace("\r\n", "\n"),
                     form.value("answer").replace("\r\n", "\n"),
                     cards(context).find(id).flatMap(old -> old.body().deck()));
-            if (cards(context)
+            if (!app.user(context).journal().cards().fits(id, card)) {
+                form.complain("answer", CardAllowance.REFUSAL);
+            } else if (cards(context)
                     .find(id)
                     .filter(old -> !old.body().equals(card) && FormParams.isOutdated(context, old.at()))
                     .isEmpty()) {
                 cards(context).put(id, card, app.now());
                 context.redirect(PATH, HttpStatus.SEE_OTHER);
                 return;
+            } else {
+                form.complain("seen", "outdated");
             }
-            form.complain("seen", "outdated");
         }
         context.status(HttpStatus.UNPROCESSABLE_CONTENT);
         show(context, id, form);

@@ -117,7 +117,9 @@ public record ApplicationImportPages(AppContext app) implements Routes {
 
     private List<String> added(ApplicationImport table, UserContext user) {
         try {
-            return table.addTo(user.journal(), app.zone(), app.now(), app.random());
+            return user.journal()
+                    .imports()
+                    .from("a table", () -> table.addTo(user.journal(), app.zone(), app.now(), app.random()));
         } catch (StoreException e) {
             if (e.getCause() instanceof DiskFullException || e.getCause() instanceof StoreBusyException) {
                 throw HttpErrors.unavailable("Only some were added", String.valueOf(e.getMessage()));

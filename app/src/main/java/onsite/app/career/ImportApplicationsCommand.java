@@ -153,7 +153,11 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     private void add(ApplicationImport table) {
         try (Store store = context.openStore()) {
             Instant now = context.now();
-            table.addTo(store.journal(), ZoneId.systemDefault(), now, new SecureRandom())
+            store.journal()
+                    .imports()
+                    .from(
+                            file.toString(),
+                            () -> table.addTo(store.journal(), ZoneId.systemDefault(), now, new SecureRandom()))
                     .forEach(context.out()::println);
         }
     }

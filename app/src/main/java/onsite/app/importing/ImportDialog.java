@@ -149,7 +149,7 @@ public final class ImportDialog {
         out.println("  " + DisplaySanitizer.of(line));
     }
 
-    /// For cards, which a script adds without a preview.
+    /// For cards and exports, which a script adds without a preview.
     public void addUnlessDeclined(PendingImport pending, Instant now) {
         if (!isInteractive()) {
             pending.add(now).forEach(out::println);

@@ -22,7 +22,7 @@ import onsite.exercise.TestScope;
 
 /// The part of `onsite import` that takes a folder or a list, with its options `--date` and `--yes`.
 public record HistoryImportCli(CommandContext context, ImportDialog dialog, String date, boolean yes) {
-    public void run(String list, SolutionFolder folder) throws InterruptedException {
+    public void run(String source, String list, SolutionFolder folder) throws InterruptedException {
         LoadedContent content = context.loadContent();
         try (Store store = context.openStore();
                 var runner = context.programRunner()) {
@@ -38,7 +38,10 @@ public record HistoryImportCli(CommandContext context, ImportDialog dialog, Stri
                 if (agreed.get().needsJudge()) {
                     var _ = runner.judge(); // asks for consent before anything changes
                 }
-                agreed.get().add(context.now()).forEach(context.out()::println);
+                store.journal()
+                        .imports()
+                        .from(source, () -> agreed.get().add(context.now()))
+                        .forEach(context.out()::println);
                 context.out().println(ImportDialog.UNDO);
             }
             if (yes || dialog.isInteractive()) {

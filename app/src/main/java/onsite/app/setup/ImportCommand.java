@@ -3,7 +3,6 @@ package onsite.app.setup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -26,10 +25,8 @@ import onsite.app.leetcode.SolutionFolderReader;
 import onsite.app.rounds.ImportedRoundValidator;
 import onsite.app.store.DailyTodoList;
 import onsite.app.store.ExportArchive;
-import onsite.app.store.ImportConflict;
 import onsite.app.store.ImportLog;
 import onsite.app.store.ImportReceipt;
-import onsite.app.store.ImportResult;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.text.DisplaySanitizer;
@@ -51,7 +48,7 @@ public final class ImportCommand implements Runnable {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "a file of up to 2 GB from ./onsite export; or from Anki, " + AnkiImport.LIMITS
+            description = "a file from ./onsite export; or from Anki, " + AnkiImport.LIMITS
                     + "; or a folder of LeetCode solutions, or a list of solved problems (- for standard input)")
     private Path file = Path.of("");
 
@@ -80,7 +77,7 @@ public final class ImportCommand implements Runnable {
             description = "answer one of the preview's questions, as in dates=dmy")
     private Map<String, String> answers = new LinkedHashMap<>();
 
-    @Option(names = "--undo", description = "undo the latest import of problems, cards or applications")
+    @Option(names = "--undo", description = "undo the latest import")
     private boolean undo;
 
     @Option(
@@ -104,7 +101,8 @@ public final class ImportCommand implements Runnable {
             if (undo) {
                 undoLatest();
             } else if (Files.isDirectory(file)) {
-                new HistoryImportCli(context, dialog, date, yes).run("", SolutionFolderReader.read(file));
+                new HistoryImportCli(context, dialog, date, yes)
+                        .run(file.toAbsolutePath().normalize().toString(), "", SolutionFolderReader.read(file));
             } else {
                 importFile(dialog);
             }
@@ -135,11 +133,11 @@ public final class ImportCommand implements Runnable {
     private void importFile(ImportDialog dialog) throws IOException, InterruptedException {
         try (var in = new BufferedInputStream(isStandardInput() ? System.in : Files.newInputStream(file))) {
             switch (kindOf(in, dialog)) {
-                case EXPORT -> importExport(in);
+                case EXPORT -> importExport(in, dialog);
                 case CARDS -> importCards(in, dialog);
                 case HISTORY ->
                     new HistoryImportCli(context, dialog, date, yes)
-                            .run(text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+                            .run(file.toString(), text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
                 case APPLICATIONS -> importApplications(text(in, ApplicationImport.SIZE), dialog);
             }
         }
@@ -177,7 +175,7 @@ public final class ImportCommand implements Runnable {
     private void importCards(BufferedInputStream in, ImportDialog dialog) throws IOException {
         try (Store store = context.openStore()) {
             var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
-            dialog.addUnlessDeclined(new CardImport(cards, store.journal()), context.now());
+            dialog.addUnlessDeclined(new CardImport(cards, file.toString(), store.journal()), context.now());
         }
     }
 
@@ -190,40 +188,20 @@ public final class ImportCommand implements Runnable {
         }
     }
 
-    private void importExport(InputStream in) throws IOException {
-        if (!isStandardInput() && Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
+    private void importExport(BufferedInputStream in, ImportDialog dialog) throws IOException {
+        boolean isOwnFile = Files.isRegularFile(file) && ExportArchive.isOwn(in);
+        Optional<SizeLimit> limit = isOwnFile ? Optional.empty() : Optional.of(ExportArchive.SIZE);
+        if (!isOwnFile && !isStandardInput() && Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
             throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
         }
         try (Store store = context.openStore()) {
-            ImportResult imported = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint)
-                    .read(in, file.toString(), each -> replace || chosen.contains(each.number()), context.now());
-            print(new ImportReport(imported));
-        }
-    }
-
-    private void print(ImportReport report) {
-        PrintStream out = context.out();
-        report.sentences().forEach(out::println);
-        for (ImportConflict each : report.imported().overtaken()) {
-            out.println();
-            out.println(ImportReport.title(each) + ", before this import");
-            each.fields().forEach(field -> out.println(ImportReport.line("   " + field.name() + ": " + field.here())));
-        }
-        int number = 0;
-        for (ImportConflict each : report.differences()) {
-            out.println();
-            out.println(++number + ". " + ImportReport.title(each));
-            for (ImportConflict.Field field : each.fields()) {
-                ImportConflict.Field brief = ImportReport.excerpt(field);
-                out.println("   " + brief.name());
-                out.println("     here: " + brief.here());
-                out.println("     file: " + brief.there());
-            }
-        }
-        if (report.hasChoice()) {
-            out.println();
-            out.println(
-                    "To use the file's versions, import it again with --replace, or choose some, as in --replace-only 1.");
+            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint);
+            var _ = archive.open(in, file.toString(), limit, export -> {
+                var pending =
+                        new ExportImport(export, file.toString(), each -> replace || chosen.contains(each.number()));
+                dialog.addUnlessDeclined(pending, context.now());
+                return true;
+            });
         }
     }
 }

@@ -169,7 +169,7 @@ public final class ImportPages implements Routes {
         List<ImportReceipt> receipts = journal.imports().current();
         List<ImportView.Earlier> earlier = receipts.stream()
                 .map(receipt -> new ImportView.Earlier(
-                        receipt.id(), receipt.title(), LocalDate.ofInstant(receipt.at(), app.zone())))
+                        receipt.id(), receipt.titleWithSource(), LocalDate.ofInstant(receipt.at(), app.zone())))
                 .toList();
         Optional<ImportedVerdicts> verdicts = receipts.stream()
                 .filter(receipt -> !receipt.submissions().isEmpty())

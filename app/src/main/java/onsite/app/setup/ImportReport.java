@@ -5,8 +5,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import onsite.app.importing.ImportPreview;
 import onsite.app.store.ImportConflict;
+import onsite.app.store.ImportLog;
 import onsite.app.store.ImportResult;
 import onsite.app.text.TextLayout;
 import onsite.exercise.text.HumanFormat;
@@ -82,6 +86,67 @@ public record ImportReport(ImportResult imported) {
         return sentences.isEmpty() ? List.of("Everything in this export is already here.") : sentences;
     }
 
+    /// The whole report, for a terminal.
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(sentences());
+        for (ImportConflict each : imported().overtaken()) {
+            lines.add("");
+            lines.add(title(each) + ", before this import");
+            each.fields().forEach(field -> lines.add(line("   " + field.name() + ": " + field.here())));
+        }
+        int number = 0;
+        for (ImportConflict each : differences()) {
+            lines.add("");
+            lines.add(++number + ". " + title(each));
+            for (ImportConflict.Field field : each.fields()) {
+                ImportConflict.Field brief = excerpt(field);
+                lines.add("   " + brief.name());
+                lines.add("     here: " + brief.here());
+                lines.add("     file: " + brief.there());
+            }
+        }
+        if (hasChoice()) {
+            lines.add("");
+            lines.add(
+                    "To use the file's versions, import it again with --replace, or choose some, as in --replace-only 1.");
+        }
+        return lines;
+    }
+
+    /// Describes a result that hasn't happened yet.
+    ImportPreview asPreview(int known) {
+        if (imported.added().isEmpty()
+                && imported.replaced().isEmpty()
+                && differences().isEmpty()) {
+            return new ImportPreview(Optional.empty(), sentences(), List.of(), List.of());
+        }
+        List<String> summary = new ArrayList<>();
+        List<String> counts = counts(imported.added());
+        if (!counts.isEmpty()) {
+            summary.add("This export adds " + HumanFormat.list(counts) + ".");
+        } else if (!imported.added().isEmpty()) {
+            summary.add("This export updates what's already here.");
+        }
+        if (known > 0) {
+            summary.add("Onsite already has " + known + " of its records.");
+        }
+        int removals = imported.added().getOrDefault("removed", 0);
+        if (removals > 0) {
+            summary.add(
+                    "It also repeats " + HumanFormat.count(removals, "deletion") + " that you made before exporting.");
+        }
+        Stream.concat(imported.overtaken().stream(), imported.replaced().stream())
+                .forEach(each -> summary.add(title(each) + ". The file's version replaces yours."));
+        if (hasChoice()) {
+            summary.add("Where the file differs, you can compare both versions and choose after the import.");
+        }
+        summary.add(ImportLog.STAYS_AFTER_UNDO);
+        List<String> losses = differences().stream()
+                .map(each -> title(each) + ". The file's version differs, and yours stays.")
+                .toList();
+        return new ImportPreview(Optional.of("this export"), summary, List.of(), losses);
+    }
+
     /// Such as `Story: Stale prices`.
     public static String title(ImportConflict difference) {
         String name = TextLayout.cut(line(difference.name()), EXCERPT);
@@ -117,11 +182,15 @@ public record ImportReport(ImportResult imported) {
                 .toList());
     }
 
-    private static String added(Map<String, Integer> added) {
-        List<String> counts = KINDS.stream()
+    private static List<String> counts(Map<String, Integer> added) {
+        return KINDS.stream()
                 .filter(kind -> added.containsKey(kind.word()))
                 .map(kind -> HumanFormat.count(added.getOrDefault(kind.word(), 0), kind.one(), kind.many()))
                 .toList();
+    }
+
+    private static String added(Map<String, Integer> added) {
+        List<String> counts = counts(added);
         return counts.isEmpty() ? "Updated what was already here." : "Added " + HumanFormat.list(counts) + ".";
     }
 }

@@ -20,7 +20,6 @@ import onsite.app.career.ApplicationImport;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.importing.ImportAnswers;
-import onsite.app.importing.ImportPreview;
 import onsite.app.importing.ImportQuestion;
 import onsite.app.leetcode.HistoryImport;
 import onsite.app.leetcode.HistoryReader;
@@ -85,9 +84,9 @@ final class ImportRequest {
             return new ImportView.Nothing();
         }
         return switch (kind.get()) {
-            case EXPORT -> isConfirmed() ? export(in, replaced) : exportNotice();
-            case CARDS -> cards(in, isConfirmed());
-            case HISTORY -> history(text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+            case EXPORT -> export(in, name, replaced, isConfirmed());
+            case CARDS -> cards(in, name, isConfirmed());
+            case HISTORY -> history(name, text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
             case APPLICATIONS -> new ImportView.Applications(text(in, ApplicationImport.SIZE));
         };
     }
@@ -95,10 +94,10 @@ final class ImportRequest {
     /// A script's export or cards are added at once.
     ImportView.Outcome fileFromScript(BufferedInputStream in, String name, List<String> replaced) throws IOException {
         if (!AnkiImport.recognizes(in, name)) {
-            return export(in, replaced);
+            return export(in, name, replaced, true);
         }
         return ImportKind.candidates(in, name, this::historyReader).contains(ImportKind.CARDS)
-                ? cards(in, true)
+                ? cards(in, name, true)
                 : file(in, name, replaced);
     }
 
@@ -106,28 +105,24 @@ final class ImportRequest {
         return limit.readText(in).orElseThrow(() -> new BadInputException(limit.refusal(THIS_FILE)));
     }
 
-    private static ImportView.Outcome exportNotice() {
-        List<String> summary = List.of(
-                "Onsite will read this as one of its own exports. It adds what's missing here, and shows you where the file differs.",
-                "You can't undo this kind of import.");
-        return new ImportView.Previewed(new ImportPreview(Optional.of("this export"), summary, List.of(), List.of()));
-    }
-
-    private ImportView.Outcome export(InputStream in, List<String> replaced) throws IOException {
+    private ImportView.Outcome export(InputStream in, String name, List<String> replaced, boolean adds)
+            throws IOException {
         var archive = new ExportArchive(app.store(), user.journal(), ImportedRoundValidator::complaint);
-        return new ImportView.Merged(
-                new ImportReport(archive.read(in, THIS_FILE, each -> replaced.contains(each.key()), app.now())));
+        return archive.open(in, THIS_FILE, Optional.of(ExportArchive.SIZE), export -> {
+            var pending = new ExportImport(export, name, each -> replaced.contains(each.key()));
+            return adds ? new ImportView.Merged(pending.merge(app.now())) : new ImportView.Previewed(pending.preview());
+        });
     }
 
-    private ImportView.Outcome cards(BufferedInputStream in, boolean adds) throws IOException {
-        var cards = new CardImport(AnkiImport.read(in, THIS_FILE, app.decks()), user.journal());
+    private ImportView.Outcome cards(BufferedInputStream in, String name, boolean adds) throws IOException {
+        var cards = new CardImport(AnkiImport.read(in, THIS_FILE, app.decks()), name, user.journal());
         return adds
                 ? new ImportView.Added(cards.add(app.now()), "/cards", "See your cards")
                 : new ImportView.Previewed(cards.preview());
     }
 
-    /// Reads the options `list`, and a `path` or `files`. Files that aren't UTF-8 are in `encoded`, as Base64, and
-    /// `tooLarge` names those that weren't sent.
+    /// Reads the options `list`, and a `path` or `files` with their folder's `name`. Files that aren't UTF-8 are in
+    /// `encoded`, as Base64, and `tooLarge` names those that weren't sent.
     ImportView.Outcome folder(boolean inGroup) {
         String path = options.path("path").asText().strip();
         if (!path.isEmpty() && inGroup) {
@@ -135,6 +130,7 @@ final class ImportRequest {
         }
         Path home = Path.of(System.getProperty("user.home"));
         return history(
+                path.isEmpty() ? options.path("name").asText() : path,
                 options.path("list").asText(),
                 path.isEmpty() ? uploaded() : SolutionFolderReader.read(home.resolve(path.replaceFirst("^~/", ""))));
     }
@@ -157,7 +153,7 @@ final class ImportRequest {
         return new HistoryReader(app.content(), app.installed(), app.now().atZone(app.zone()));
     }
 
-    private ImportView.Outcome history(String list, SolutionFolder folder) {
+    private ImportView.Outcome history(String source, String list, SolutionFolder folder) {
         HistoryImport found = historyReader()
                 .prepare(
                         list,
@@ -172,7 +168,7 @@ final class ImportRequest {
         if (found.needsJudge()) {
             requireJudge.run();
         }
-        List<String> sentences = new ArrayList<>(found.add(app.now()));
+        List<String> sentences = new ArrayList<>(user.journal().imports().from(source, () -> found.add(app.now())));
         app.submissions().judgeImported();
         if (!answers.open().isEmpty()) {
             sentences.add("Left out whatever depends on "

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.store.ImportEntryMerger.Row;
 import onsite.exercise.ExerciseId;
 import org.jdbi.v3.core.Handle;
@@ -30,6 +32,13 @@ final class ArchiveImporter {
     private final List<ImportConflict> overtaken = new ArrayList<>();
     private final List<ImportConflict> differences = new ArrayList<>();
 
+    private final List<String> newSubmissions = new ArrayList<>();
+
+    /// Those among the new submissions that an undone import left in the database.
+    private final List<String> revived = new ArrayList<>();
+
+    private int known;
+
     /// Rows added concurrently since the comparison, such as by a second import of this file.
     private final Set<Row> meanwhile = new HashSet<>();
 
@@ -43,13 +52,46 @@ final class ArchiveImporter {
         this.batch = new BatchWriter(store, to.person(), meanwhile::add);
     }
 
+    /// Compares both databases, and writes nothing.
+    LoadedExport.Preview preview() {
+        IdOwnershipCheck.refuse(from, store, to.person());
+        compareSubmissions();
+        var _ = entriesToAdd();
+        count("submissions", newSubmissions.size());
+        count("judgements", countNewJudgements());
+        count("drafts", to.drafts().countNew(from.journal().drafts()));
+        return new LoadedExport.Preview(result(), known);
+    }
+
+    private int countNewJudgements() {
+        var judged = new HashSet<>(from.list("select submission from judgements", (row, _) -> row.getString(1)));
+        judged.removeAll(ids("select id from submissions join judgements on submission = id where person = :person"));
+        return judged.size();
+    }
+
+    private ImportResult result() {
+        added.putAll(addedEntries);
+        return new ImportResult(added, replaced, overtaken, differences);
+    }
+
+    ImportReceipt.Merge written() {
+        return new ImportReceipt.Merge(batch.spans(), newSubmissions);
+    }
+
     /// Inserts ratings before their submissions, or a running server would rate those itself.
     ///
     /// @param judgement resolves the other database's `judgement` column to its text
     ImportResult copy(UnaryOperator<String> judgement) {
         IdOwnershipCheck.refuse(from, store, to.person());
         compareSubmissions();
-        copyEntries();
+        for (Row row : entriesToAdd()) {
+            batch.add(String.valueOf(row.body()).length(), (handle, statements) -> insert(row, handle, statements));
+        }
+        for (String id : revived) {
+            var unmarking = new Row(JournalEntryKind.UNDONE.word(), id, null, now.toEpochMilli());
+            batch.add(0, (_, statements) -> batch.insert(statements, unmarking));
+        }
+        count("submissions", revived.size());
         long person = to.person().n();
         // Mark imported submissions as needing neither a verdict nor an explanation.
         copy(
@@ -77,8 +119,7 @@ final class ArchiveImporter {
             batch.add(0, (_, _) -> drafts.run());
             batch.write();
         }
-        added.putAll(addedEntries);
-        return new ImportResult(added, replaced, overtaken, differences);
+        return result();
     }
 
     private void copy(String name, String query, String insertion, Consumer<List<@Nullable Object>> complete) {
@@ -113,14 +154,29 @@ final class ArchiveImporter {
     }
 
     private void compareSubmissions() {
-        String ours = "select id from submissions where person = ?";
-        var known = new HashSet<>(
-                store.list(ours, (row, _) -> row.getString(1), to.person().n()));
+        Set<String> stored = ids("select id from submissions where person = :person");
+        Set<String> undone = ids("select id from submissions where person = :person and id in " + MergeUndo.MARKED);
         each("select id, files from submissions order by n", row -> {
-            if (known.contains(String.valueOf(row.get(0)))) {
-                compare(String.valueOf(row.get(0)), String.valueOf(row.get(1)));
+            String id = String.valueOf(row.get(0));
+            if (!stored.contains(id)) {
+                newSubmissions.add(id);
+                return;
+            }
+            compare(id, String.valueOf(row.get(1)));
+            if (undone.contains(id)) {
+                newSubmissions.add(id);
+                revived.add(id);
+            } else {
+                known++;
             }
         });
+    }
+
+    private Set<String> ids(String query) {
+        return store.read(handle -> handle.createQuery(query)
+                .bind("person", to.person().n())
+                .mapTo(String.class)
+                .set());
     }
 
     private void compare(String id, String files) {
@@ -135,10 +191,19 @@ final class ArchiveImporter {
         return replaced.size() + differences.size() + 1;
     }
 
-    private void copyEntries() {
-        var merge = new ImportEntryMerger(
-                store.read(handle -> BatchWriter.entries(handle, to.person(), 0)),
-                from.read(other -> BatchWriter.entries(other, PersonId.LOCAL, 0)));
+    private static List<Row> entries(Store database, PersonId person, String condition) {
+        String query = "select kind, id, body, at from entries where person + 0 = :person" + condition + " order by n";
+        return database.read(handle -> handle.createQuery(query)
+                .bind("person", person.n())
+                .map((row, _) -> new Row(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
+                .list());
+    }
+
+    private List<Row> entriesToAdd() {
+        List<Row> ours = entries(store, to.person(), MergeUndo.PORTABLE);
+        List<Row> theirs = entries(from, PersonId.LOCAL, MergeUndo.PORTABLE);
+        var merge = new ImportEntryMerger(ours, theirs);
+        known += (int) theirs.stream().filter(new HashSet<>(ours)::contains).count();
         List<Row> rows = new ArrayList<>(merge.missing());
         rows.forEach(row -> addedEntries.merge(word(row), 1, Integer::sum));
         for (ImportEntryMerger.Conflict conflict : merge.conflicts()) {
@@ -159,9 +224,29 @@ final class ArchiveImporter {
                 differences.add(difference);
             }
         }
-        for (Row row : rows) {
-            batch.add(String.valueOf(row.body()).length(), (handle, statements) -> insert(row, handle, statements));
-        }
+        rows.addAll(outrankUndos(ours, rows));
+        return rows;
+    }
+
+    /// The rows that an undo left behind would hide an older export's versions, so those get a copy that's as late.
+    private List<Row> outrankUndos(List<Row> ours, List<Row> adding) {
+        Map<List<String>, Long> undone =
+                entries(store, to.person(), " and cast(n as text) in " + MergeUndo.MARKED).stream()
+                        .collect(Collectors.toMap(Row::key, Row::at, Math::max));
+        Set<List<String>> affected =
+                adding.stream().map(Row::key).filter(undone::containsKey).collect(Collectors.toSet());
+        List<Row> copies = new ArrayList<>();
+        Stream.concat(ours.stream(), adding.stream())
+                .filter(row -> affected.contains(row.key()))
+                .collect(Collectors.groupingBy(Row::key))
+                .forEach((key, versions) -> {
+                    Row newest = ImportEntryMerger.newest(versions);
+                    long at = undone.getOrDefault(key, 0L);
+                    if (newest.at() < at) {
+                        copies.add(new Row(newest.kind(), newest.id(), newest.body(), at));
+                    }
+                });
+        return copies;
     }
 
     private void insert(Row row, Handle handle, StatementCache statements) {

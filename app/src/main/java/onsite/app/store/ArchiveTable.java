@@ -24,13 +24,13 @@ record ArchiveTable(String name, List<String> columns, String rows, Consumer<Row
             new ArchiveTable(
                     "entries",
                     List.of("kind", "id", "body", "at"),
-                    "entries where person = :person order by n",
+                    "entries where person = :person" + MergeUndo.PORTABLE + "order by n",
                     row -> JournalEntryKind.of(row.getColumn("kind", String.class))
                             .check(row.getColumn("body", String.class))),
             new ArchiveTable(
                     "submissions",
                     List.of("id", "exercise", "language", "files", "stated_time", "scope", "inputs", "at"),
-                    "submissions where person = :person order by n",
+                    "submissions where person = :person and id not in " + MergeUndo.MARKED + " order by n",
                     row -> {
                         row.getColumn("id", SubmissionId.class);
                         SubmissionLog.submitted(row);
@@ -41,7 +41,7 @@ record ArchiveTable(String name, List<String> columns, String rows, Consumer<Row
                     List.of("submission", "verdict", "judgement", "at"),
                     "judgements where submission in"
                             + " (select id from submissions where person = :person)"
-                            + " order by submission",
+                            + " and submission not in " + MergeUndo.MARKED + " order by submission",
                     row -> JudgementJson.read(row.getColumn("judgement", String.class))),
             new ArchiveTable(
                     "drafts",

@@ -63,12 +63,16 @@ public final class AssignmentProgressQueries {
                                 + JUDGED
                                 + "s.person "
                                 + whose
-                                + " and s.exercise in (<exercises>) and s.scope = 'all'"
+                                + notUndone("s") + " and s.exercise in (<exercises>) and s.scope = 'all'"
                                 + " and j.verdict = 'AC' group by s.person, s.exercise",
                         query -> query.bindList("exercises", ids.keySet()),
                         row -> Map.entry(work(row.getLong(1), row.getString(2), ids), RecordJson.time(row.getLong(3))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private String notUndone(String submissions) {
+        return " and " + submissions + ".id not in " + MergeUndo.marked(whose);
     }
 
     /// The runs on exercises that the person hasn't solved yet, oldest first.
@@ -82,11 +86,11 @@ public final class AssignmentProgressQueries {
                         + " (select verdict from judgements where submission = r.id)"
                         + " from submissions r where r." + NOT_IMPORTED + "r.person "
                         + whose
-                        + " and r.exercise in (<exercises>) and r.at >= :since"
+                        + notUndone("r") + " and r.exercise in (<exercises>) and r.at >= :since"
                         + " and not exists (select 1"
                         + JUDGED
                         + "s.person = r.person and s.exercise = r.exercise and s.scope = 'all'"
-                        + " and j.verdict = 'AC') order by r.at, r.n",
+                        + notUndone("s") + " and j.verdict = 'AC') order by r.at, r.n",
                 query -> query.bindList("exercises", ids.keySet()).bind("since", since),
                 row -> {
                     String scope = row.getString(4);
@@ -156,7 +160,8 @@ public final class AssignmentProgressQueries {
         entries(
                 JournalEntryKind.TARGET,
                 "id = ''",
-                (person, row) -> row.body().ifPresent(target -> targets.put(person, target)));
+                (person, row) -> row.body()
+                        .ifPresentOrElse(target -> targets.put(person, target), () -> targets.remove(person)));
         return targets;
     }
 

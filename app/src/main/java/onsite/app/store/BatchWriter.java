@@ -2,6 +2,7 @@ package onsite.app.store;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
@@ -9,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import onsite.app.store.ImportEntryMerger.Row;
+import onsite.app.store.ImportReceipt.Span;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ final class BatchWriter {
     private final PersonId person;
     private final Consumer<Row> meanwhile;
     private final Queue<Pending> pending = new ArrayDeque<>();
+    private final List<Span> spans = new ArrayList<>();
     private long characters;
     private boolean begun;
     private boolean crowded;
@@ -78,7 +81,9 @@ final class BatchWriter {
     void write() {
         try {
             while (!pending.isEmpty()) {
-                seen = store.write(this::writeSome);
+                Span span = store.write(this::writeSome);
+                remember(span);
+                seen = span.last();
                 begun = true;
             }
         } catch (DiskFullException | StoreBusyException e) {
@@ -95,8 +100,18 @@ final class BatchWriter {
         characters = 0;
     }
 
-    /// @return the newest entry afterward
-    private long writeSome(Handle handle) {
+    private void remember(Span span) {
+        boolean continues = !spans.isEmpty() && spans.getLast().last() == span.after();
+        spans.add(continues ? new Span(spans.removeLast().after(), span.last()) : span);
+    }
+
+    /// The entries that this has written.
+    List<Span> spans() {
+        return spans;
+    }
+
+    private Span writeSome(Handle handle) {
+        long before = newest(handle);
         entries(handle, person, seen).forEach(meanwhile);
         try (var statements = new StatementCache(handle)) {
             long written = 0;
@@ -107,10 +122,10 @@ final class BatchWriter {
                 crowded |= store.hasWaitingWriter();
             }
         }
-        return newest(handle);
+        return new Span(before, newest(handle));
     }
 
-    private static long newest(Handle handle) {
+    static long newest(Handle handle) {
         return handle.createQuery("select coalesce(max(n), 0) from entries")
                 .mapTo(Long.class)
                 .one();

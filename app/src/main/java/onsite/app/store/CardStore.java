@@ -40,7 +40,7 @@ public final class CardStore {
     public Map<String, CustomCard> originals() {
         Map<String, CustomCard> first = new HashMap<>();
         Set<Instant> undos = journal.imports().undoTimes();
-        cards.each("order by at, n", Map.of(), row -> {
+        cards.each(MergeUndo.PORTABLE + "order by at, n", Map.of(), row -> {
             row.body().ifPresent(card -> first.putIfAbsent(row.id(), card));
             if (row.body().isEmpty() && undos.contains(row.at())) {
                 first.remove(row.id());
@@ -86,7 +86,9 @@ public final class CardStore {
     }
 
     /// Undoes [#remove]. Cards that were removed one by one stay removed.
-    public void restore(String deck, Instant now) {
+    ///
+    /// @return false, and restores nothing, if they exceed the [CardAllowance]
+    public boolean restore(String deck, Instant now) {
         Set<Instant> removals = states.all(deckId(deck)).stream()
                 .filter(state -> state.body().status() == Status.REMOVED)
                 .map(JournalEntry::at)
@@ -97,17 +99,37 @@ public final class CardStore {
             row.body().ifPresent(card -> bodies.put(row.id(), card));
             newest.put(row.id(), row);
         });
-        var batch = new BatchWriter(store, journal.person(), _ -> {});
+        Map<JournalEntries.Row<CustomCard>, CustomCard> returning = new LinkedHashMap<>();
         for (JournalEntries.Row<CustomCard> row : newest.values()) {
             CustomCard card = bodies.get(row.id());
             boolean wentWithADeck = row.body().isEmpty() && removals.contains(row.at());
             if (wentWithADeck && card != null && card.deckName().equals(deck)) {
-                long at = Math.max(now.toEpochMilli(), row.at().toEpochMilli() + 1);
-                write(batch, row.id(), JournalEntryKind.OWN_CARD.write(card), at);
+                returning.put(row, card);
             }
         }
+        if (!returning.values().stream().allMatch(allowance()::take)) {
+            return false;
+        }
+        var batch = new BatchWriter(store, journal.person(), _ -> {});
+        returning.forEach((row, card) -> {
+            long at = Math.max(now.toEpochMilli(), row.at().toEpochMilli() + 1);
+            write(batch, row.id(), JournalEntryKind.OWN_CARD.write(card), at);
+        });
         batch.write();
         setPaused(deck, false, now);
+        return true;
+    }
+
+    public CardAllowance allowance() {
+        return new CardAllowance(cards.current());
+    }
+
+    /// Whether there's room to save a new, edited or restored card.
+    public boolean fits(String id, CustomCard card) {
+        return cards.find(id)
+                .filter(old -> !old.removed())
+                .map(old -> allowance().allowsEdit(old.body(), card))
+                .orElseGet(() -> allowance().take(card));
     }
 
     private static void write(BatchWriter batch, String id, @Nullable String json, long at) {
@@ -126,6 +148,34 @@ public final class CardStore {
         return store.read(handle -> handle.select(query, journal.person().n(), JournalEntryKind.CARD_PICTURE.word())
                 .mapTo(String.class)
                 .set());
+    }
+
+    /// The approximate sizes of the pictures that no card shows anymore, by name, oldest first.
+    public Map<String, Long> unusedPictures() {
+        String query = "select id, length(body) from entries where person = ? and kind = ? order by n";
+        Map<String, Long> sizes = new LinkedHashMap<>();
+        store.list(
+                        query,
+                        (row, _) -> Map.entry(row.getString(1), row.getLong(2) * 3 / 4),
+                        journal.person().n(),
+                        JournalEntryKind.CARD_PICTURE.word())
+                .forEach(picture -> sizes.merge(picture.getKey(), picture.getValue(), Long::sum));
+        for (JournalEntry<CustomCard> card : cards.current()) {
+            CardPicture.NAME
+                    .matcher(card.body().question() + card.body().answer())
+                    .results()
+                    .forEach(name -> sizes.remove(name.group()));
+        }
+        return sizes;
+    }
+
+    /// Erases a picture. A tombstone would let the database and its exports grow without a limit.
+    public void erasePicture(String name) {
+        store.update(
+                "delete from entries where person = ? and kind = ? and id = ?",
+                journal.person().n(),
+                JournalEntryKind.CARD_PICTURE.word(),
+                name);
     }
 
     /// The approximate size of all pictures, including those of removed cards.

@@ -215,11 +215,39 @@ public final class DraftStore {
     ///
     /// @return how many added a new text
     int copy(DraftStore from) {
-        List<Draft> drafts = from.store.read(handle -> LenientRowReader.list(
-                handle.createQuery(DRAFTS + "order by version").bind("person", from.person.n()), DraftStore::draft));
-        return (int) drafts.stream()
+        return (int) from.all().stream()
                 .filter(draft -> copy(draft, from.earlier(draft.editor())))
                 .count();
+    }
+
+    private List<Draft> all() {
+        return store.read(handle -> LenientRowReader.list(
+                handle.createQuery(DRAFTS + "order by version").bind("person", person.n()), DraftStore::draft));
+    }
+
+    /// The number that [#copy(DraftStore)] would return.
+    int countNew(DraftStore from) {
+        return (int) from.all().stream().filter(draft -> isNew(draft, from)).count();
+    }
+
+    private boolean isNew(Draft draft, DraftStore from) {
+        Optional<Draft> here = find(draft.editor());
+        if (here.isEmpty()) {
+            return true;
+        }
+        return !here.get().text().equals(draft.text())
+                && (continues(draft, from.earlier(draft.editor()), here.get())
+                        || isUnseen(draft.text(), earlier(draft.editor())));
+    }
+
+    private static boolean continues(Draft draft, List<Earlier> before, Draft here) {
+        boolean descends = isBlank(here.text())
+                || before.stream().anyMatch(each -> !each.aside() && each.text().equals(here.text()));
+        return descends && draft.at().isAfter(here.at());
+    }
+
+    private static boolean isUnseen(Text text, List<Earlier> versions) {
+        return !isBlank(text) && versions.stream().noneMatch(each -> each.text().equals(text));
     }
 
     /// An imported draft replaces the local one only if it descends from it and is newer. Otherwise its text
@@ -237,10 +265,7 @@ public final class DraftStore {
             if (here.text().equals(draft.text())) {
                 return false;
             }
-            boolean continues = isBlank(here.text())
-                    || before.stream()
-                            .anyMatch(each -> !each.aside() && each.text().equals(here.text()));
-            if (continues && draft.at().isAfter(here.at())) {
+            if (continues(draft, before, here)) {
                 remember(to, editor, new Earlier(here.text(), here.at()));
                 before.stream()
                         .takeWhile(each -> !each.text().equals(here.text()))
@@ -250,9 +275,7 @@ public final class DraftStore {
                 replace(to, editor, draft.text(), Origin.UNKNOWN, draft.at());
                 return true;
             }
-            boolean isNew = !isBlank(draft.text())
-                    && earlier(to, editor).stream()
-                            .noneMatch(each -> each.text().equals(draft.text()));
+            boolean isNew = isUnseen(draft.text(), earlier(to, editor));
             if (isNew) {
                 remember(to, editor, new Earlier(draft.text(), draft.at(), true));
             }

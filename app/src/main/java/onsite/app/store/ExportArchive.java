@@ -12,12 +12,14 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.BufferedInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,9 +43,11 @@ import org.slf4j.LoggerFactory;
 /// `version` is the schema version.
 public final class ExportArchive {
     public static final SizeLimit SIZE =
-            new SizeLimit(2000, "an export", "To move this much, use ./onsite backup and ./onsite restore.");
+            new SizeLimit(2000, "an export", "If Onsite wrote it, use ./onsite import FILE, which takes any size.");
 
     static final String FORMAT = "onsite-export";
+
+    private static final int HEAD_BYTES = 64;
 
     /// Judgements are the longest texts. Onsite itself writes them, and shortens what they quote.
     private static final int TEXT_CHARACTERS_MAX = 8 << 20;
@@ -157,7 +161,7 @@ public final class ExportArchive {
     /// @param name of the document, for error messages
     /// @throws StoreException if it isn't an Onsite export or is damaged; the message names the row
     public ImportResult read(InputStream in, String name) throws IOException {
-        return read(in, name, _ -> false, Instant.EPOCH, Optional.empty());
+        return open(in, name, Optional.empty(), export -> export.restore(_ -> false, Instant.EPOCH));
     }
 
     /// Imports a document, resolving conflicts as the person chose.
@@ -166,11 +170,19 @@ public final class ExportArchive {
     /// @throws StoreException also if it's larger than [#SIZE]
     public ImportResult read(InputStream in, String name, Predicate<ImportConflict> replace, Instant now)
             throws IOException {
-        return read(in, name, replace, now, Optional.of(SIZE));
+        return open(in, name, Optional.of(SIZE), export -> export.restore(replace, now));
     }
 
-    private ImportResult read(
-            InputStream in, String name, Predicate<ImportConflict> replace, Instant now, Optional<SizeLimit> limit)
+    /// Whether a stream starts the way [#write] starts. Peeks at it without consuming it.
+    public static boolean isOwn(BufferedInputStream in) throws IOException {
+        in.mark(HEAD_BYTES);
+        var head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
+        in.reset();
+        return head.contains(FORMAT);
+    }
+
+    /// Validates a document and passes it to `use`. It's only valid during that call.
+    public <T> T open(InputStream in, String name, Optional<SizeLimit> limit, Function<LoadedExport, T> use)
             throws IOException {
         // The document is read several times, and must not change in between.
         Path copy = Files.createTempFile("onsite-import", ".json");
@@ -183,7 +195,7 @@ public final class ExportArchive {
                 }
             }
             // Take the import lock only now, so that a slow upload blocks nobody.
-            return store.imports().inTurn(() -> readCopy(copy, file, name, replace, now));
+            return store.imports().inTurn(() -> readCopy(copy, file, name, use));
         } catch (JdbiException | FlywayException e) {
             throw store.explained(e);
         } catch (StreamConstraintsException e) {
@@ -208,22 +220,16 @@ public final class ExportArchive {
         }
     }
 
-    private ImportResult readCopy(
-            Path path, RandomAccessFile file, String name, Predicate<ImportConflict> take, Instant now)
+    private <T> T readCopy(Path path, RandomAccessFile file, String name, Function<LoadedExport, T> use)
             throws IOException {
         try {
-            return read(path, Optional.of(new ExportJudgementIndex(file)), name, take, now);
+            return read(path, Optional.of(new ExportJudgementIndex(file)), name, use);
         } catch (ExportJudgementIndex.Unusual e) { // nothing has been written yet
-            return read(path, Optional.empty(), name, take, now);
+            return read(path, Optional.empty(), name, use);
         }
     }
 
-    private ImportResult read(
-            Path file,
-            Optional<ExportJudgementIndex> spans,
-            String name,
-            Predicate<ImportConflict> replace,
-            Instant now)
+    private <T> T read(Path file, Optional<ExportJudgementIndex> spans, String name, Function<LoadedExport, T> use)
             throws IOException {
         try (var reader = new ArchiveReader(name, new ArchiveRowValidator(complaint), spans)) {
             // The version can come last, so the document is read twice.
@@ -232,7 +238,7 @@ public final class ExportArchive {
             }
             try (JsonParser parser = JSON.createParser(file.toFile())) {
                 Store from = reader.load(parser);
-                return new ArchiveImporter(from, store, journal, replace, now).copy(reader::judgement);
+                return use.apply(new LoadedExport(from, reader::judgement, store, journal));
             }
         }
     }

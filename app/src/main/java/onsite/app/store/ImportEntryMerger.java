@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// does user-written content that changed on both sides. There, the later version wins, so that two computers converge.
 final class ImportEntryMerger {
     /// User-written kinds, whose conflicts are reported.
-    private static final Set<JournalEntryKind<?>> WRITTEN = Set.of(
+    static final Set<JournalEntryKind<?>> WRITTEN = Set.of(
             JournalEntryKind.STORY,
             JournalEntryKind.APPLICATION,
             JournalEntryKind.OFFER,
@@ -32,7 +32,7 @@ final class ImportEntryMerger {
     /// @param body JSON; null for a tombstone
     /// @param at in milliseconds since 1970
     record Row(String kind, String id, @Nullable String body, long at) {
-        private List<String> key() {
+        List<String> key() {
             return List.of(kind, id);
         }
 

@@ -8,15 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Submission;
 
-/// A person's imports of histories, cards and applications. Undoing one appends tombstones, and deletes nothing.
+/// A person's imports. Undoing one appends tombstones, and deletes nothing.
 public final class ImportLog {
     /// An SQL condition that leaves out the retracted ones among `:person`'s submissions `s`.
     static final String NOT_RETRACTED =
-            " and s.id not in (select id from entries where person = :person and kind = 'retraction') ";
+            " and s.id not in (select id from entries where person = :person and kind = 'retraction')"
+                    + " and s.id not in " + MergeUndo.MARKED + " ";
+
+    public static final String STAYS_AFTER_UNDO =
+            "Undo can't take back an export's drafts, transcripts, used hints, or interviews and drills with their results.";
 
     /// An application that has moved on takes two entries, a millisecond apart.
     private static final int SPAN_MILLIS = 2;
@@ -24,11 +29,13 @@ public final class ImportLog {
     private final Store store;
     private final Journal journal;
     private final JournalEntries<ImportReceipt> receipts;
+    private final JournalEntries<ImportReceipt> merges;
 
     ImportLog(Store store, Journal journal) {
         this.store = store;
         this.journal = journal;
         this.receipts = journal.entries(JournalEntryKind.IMPORT);
+        this.merges = journal.entries(JournalEntryKind.MERGE);
     }
 
     /// The imports that weren't undone, newest first.
@@ -39,7 +46,8 @@ public final class ImportLog {
     }
 
     private Stream<ImportReceipt> all() {
-        return receipts.current().stream().map(JournalEntry::body);
+        return Stream.concat(receipts.current().stream(), merges.current().stream())
+                .map(JournalEntry::body);
     }
 
     /// The timestamps of the tombstones that undos wrote.
@@ -49,8 +57,28 @@ public final class ImportLog {
 
     /// Records an import before it writes anything, so that an interrupted one can be undone, too.
     public ImportReceipt begin(String title, Instant now) {
-        return store.callInTransaction(
-                () -> save(new ImportReceipt(title, unusedTime(now), List.of(), Optional.empty(), false)));
+        return store.callInTransaction(() -> save(ImportReceipt.of(title, unusedTime(now), Optional.empty())));
+    }
+
+    void recordMerge(ImportReceipt.Merge merge, String source, Instant now) {
+        store.inTransaction(() -> {
+            ImportReceipt receipt = ImportReceipt.of("Onsite data", unusedTime(now), Optional.of(merge));
+            merges.put(receipt.id(), receipt.withSource(source), receipt.at());
+        });
+    }
+
+    /// Runs an import, and notes its source on the receipt.
+    ///
+    /// @param source a file's name or path, or `-` for pasted text
+    public <T> T from(String source, Supplier<T> adding) {
+        Set<String> earlier = all().map(ImportReceipt::id).collect(Collectors.toSet());
+        T result = adding.get();
+        for (ImportReceipt receipt : current()) {
+            if (!earlier.contains(receipt.id()) && receipt.source().isEmpty()) {
+                var _ = save(receipt.withSource(source));
+            }
+        }
+        return result;
     }
 
     /// Stores solutions as a part of an import. From then on, Onsite owes their verdicts.
@@ -62,12 +90,13 @@ public final class ImportLog {
             solutions.forEach((code, at) -> ids.add(store.submissions()
                     .acceptImported(journal.person(), code, at)
                     .text()));
-            var _ = save(new ImportReceipt(receipt.title(), receipt.at(), ids, Optional.empty(), false));
+            var _ = save(receipt.withSubmissions(ids));
         });
     }
 
     private ImportReceipt save(ImportReceipt receipt) {
-        receipts.put(receipt.id(), receipt, receipt.at());
+        JournalEntries<ImportReceipt> log = merges.find(receipt.id()).isPresent() ? merges : receipts;
+        log.put(receipt.id(), receipt, receipt.at());
         return receipt;
     }
 
@@ -84,22 +113,30 @@ public final class ImportLog {
     /// @return what happened, in a sentence or two
     public String undo(ImportReceipt receipt, Instant now) {
         Instant at = receipt.undoneAt().orElseGet(() -> unusedTime(now));
-        var _ = save(new ImportReceipt(receipt.title(), receipt.at(), receipt.submissions(), Optional.of(at), false));
+        var _ = save(receipt.withUndo(at, false));
+        // A receipt among the others can come from an edited export, and name any rows.
+        boolean isMerge = merges.find(receipt.id()).isPresent();
+        int kept = isMerge ? new MergeUndo(store, journal.person(), receipt, at).run() : retractAll(receipt, at);
+        var _ = save(receipt.withUndo(at, true));
+        return "Undid the import of " + receipt.title() + "."
+                + (kept == 0 ? "" : " Kept what you've practiced or changed since.")
+                + (isMerge ? " " + STAYS_AFTER_UNDO : "");
+    }
+
+    /// @return how many entries stay
+    private int retractAll(ImportReceipt receipt, Instant at) {
         retractPractice(receipt, at);
         Set<String> practiced = journal.entries(JournalEntryKind.DONE).current().stream()
                 .map(done -> done.body().exercise().slug().text())
                 .collect(Collectors.toSet());
         Set<String> changed = changedApplications(receipt);
-        int kept = retract(JournalEntryKind.OWN_CARD, receipt, practiced::contains, at)
+        return retract(JournalEntryKind.OWN_CARD, receipt, practiced::contains, at)
                 + retract(JournalEntryKind.OWN_EXERCISE, receipt, practiced::contains, at)
                 + retract(
                         JournalEntryKind.APPLICATION,
                         receipt,
                         id -> changed.contains(ApplicationStore.application(id)),
                         at);
-        var _ = save(new ImportReceipt(receipt.title(), receipt.at(), receipt.submissions(), Optional.of(at), true));
-        return "Undid the import of " + receipt.title() + "."
-                + (kept == 0 ? "" : " Kept what you've practiced or changed since.");
     }
 
     private void retractPractice(ImportReceipt receipt, Instant at) {

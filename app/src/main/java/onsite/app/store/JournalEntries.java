@@ -73,7 +73,7 @@ public final class JournalEntries<T> {
 
     /// The current value of a kind that has one entry per person.
     public Optional<T> only() {
-        return cached("only", () -> find("").map(JournalEntry::body));
+        return cached("only", () -> find("").filter(entry -> !entry.removed()).map(JournalEntry::body));
     }
 
     /// Everything that the person wrote under an id, oldest first.
@@ -179,7 +179,7 @@ public final class JournalEntries<T> {
         Set<String> used = new HashSet<>();
         var batch = new BatchWriter(store, person, row -> used.add(row.id()));
         Set<Instant> undos = store.journal(person).imports().undoTimes();
-        each(IN_ORDER, Map.of(), row -> {
+        each(MergeUndo.PORTABLE + IN_ORDER, Map.of(), row -> {
             if (row.body().isEmpty() && undos.contains(row.at())) {
                 used.remove(row.id());
             } else {

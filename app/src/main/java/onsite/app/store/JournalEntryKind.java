@@ -88,6 +88,12 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     /// An imported submission that no longer counts, keyed by its id. The text is the id of its import.
     static final JournalEntryKind<Text> RETRACTION = kind("retraction", Text.class);
 
+    /// An imported export that can be undone, keyed by its time. Never exported.
+    static final JournalEntryKind<ImportReceipt> MERGE = kind("merge", ImportReceipt.class);
+
+    /// A mark of [MergeUndo], keyed by a row's number or a submission's id. Never exported.
+    static final JournalEntryKind<Text> UNDONE = kind("undone", Text.class);
+
     /// Form values by field name.
     public record Fields(Map<String, String> fields) {
         public Fields {

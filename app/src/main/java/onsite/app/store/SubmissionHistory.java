@@ -63,10 +63,11 @@ public final class SubmissionHistory {
 
     public List<Standing> standings() {
         var retractions = store.journal(person).entries(JournalEntryKind.RETRACTION);
+        var undone = store.journal(person).entries(JournalEntryKind.UNDONE);
         return store.cache()
                 .get(
                         List.of(person, "standings"),
-                        () -> List.of(progress(), retractions.newest()),
+                        () -> List.of(progress(), retractions.newest(), undone.newest()),
                         () -> List.copyOf(readStandings()));
     }
 

@@ -7,8 +7,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /// Stores a person's speech transcripts. A microphone may pick up private speech, so these and their readings are
-/// the only entries that are physically erased: only the newest row for an id stays. An import doesn't bring a deleted
-/// transcript back.
+/// physically erased: only the newest row for an id stays. An import doesn't bring a deleted transcript back.
 public final class TranscriptStore {
     private final Store store;
     private final Journal journal;

@@ -17,6 +17,7 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
+import onsite.app.store.CardAllowance;
 import onsite.app.store.CardPicture;
 import onsite.app.store.CustomCard;
 import onsite.app.store.JournalEntryKind;
@@ -331,11 +333,52 @@ class AnkiImportTest {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             CardPicture large = CardPicture.of(new byte[CardPicture.BYTES_MAX]);
             for (int i = 0; i < 10; i++) {
-                store.journal().entries(JournalEntryKind.CARD_PICTURE).put("p" + i, large, Instant.EPOCH);
+                String name = "onsite-%032d.png".formatted(i);
+                store.journal().entries(JournalEntryKind.CARD_PICTURE).put(name, large, Instant.EPOCH);
+                store.journal()
+                        .entries(JournalEntryKind.OWN_CARD)
+                        .put("c" + i, new CustomCard("What?", "![](" + name + ")"), Instant.EPOCH);
             }
         }
         assertThat(run("import", packageWithAPicture("GIF89a".getBytes(UTF_8))).out())
                 .contains("Added 1 card.", "limit of 50 MB");
+
+        run("import", "--undo");
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal().cards().remove(CustomCard.WRITTEN_DECK, Instant.now());
+        }
+        assertThat(run("import", packageWithAPicture("GIF89a".getBytes(UTF_8))).out())
+                .contains("erases 1 picture of cards that you removed")
+                .doesNotContain("limit of 50 MB");
+        run("import", "--undo");
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            assertThat(store.journal().cards().unusedPictures()).hasSize(10);
+            assertThat(store.journal().cards().pictureBytes()).isLessThan(CardPicture.TOTAL_BYTES_MAX);
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aFullCollectionTakesNoMoreAndItsExportIsRead() throws IOException {
+        Map<String, CustomCard> full = new HashMap<>();
+        int side = CardAllowance.CHARACTERS_MAX / CardAllowance.CARDS_MAX / 2;
+        for (int i = 0; i < CardAllowance.CARDS_MAX; i++) {
+            String id = "%020d".formatted(i);
+            full.put(id, new CustomCard(id + "q".repeat(side - id.length()), "a".repeat(side)));
+        }
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            store.journal().entries(JournalEntryKind.OWN_CARD).addMissing(full, Instant.EPOCH);
+            var small = new CustomCard("Why?", "So.");
+            assertThat(store.journal().cards().fits("new", small)).isFalse();
+            assertThat(store.journal().cards().fits("0".repeat(20), small)).isTrue();
+        }
+        full.clear();
+        assertThat(importing("Why?\tBecause.").out()).contains("Added 0 cards.", CardAllowance.LIMIT);
+
+        String file = home.resolve("all.apkg").toString();
+        run("cards", "export", "--apkg", file);
+        home = Files.createDirectory(home.resolve("other"));
+        assertThat(run("import", file).out()).containsPattern("Added 100,?000 cards");
     }
 
     @Test

@@ -74,8 +74,8 @@ class CardSideTest {
 
     @Test
     void markupRunsAndLoadsNothing() {
-        String html =
-                "<script>a()</script><img src=http://localhost/a.png onerror=a()><iframe src=/today></iframe><a href='javascript:a()'>b</a>";
+        String html = "<script>a()</script><img src=http://localhost/a.png onerror=a()>"
+                + "<iframe src=/today></iframe><a href='javascript:a()'>b</a>";
         assertThat(shown(html).select("p *")).isEmpty();
         assertThat(front(html, "").losses())
                 .containsExactlyInAnyOrder(CardLoss.SCRIPT, CardLoss.WEB_PICTURE, CardLoss.EMBEDDED);
@@ -94,8 +94,8 @@ class CardSideTest {
 
     @Test
     void anyHtmlShowsTheCharactersThatABrowserShows() {
-        String tags =
-                "<b> </b> <i> </i> <code> </code> <pre> </pre> <div> </div> <p> <br> <ul> <ol> <li> </ul> <h2> </h2> <blockquote> <hr> <table><tr><td>x<td> </table> </a>";
+        String tags = "<b> </b> <i> </i> <code> </code> <pre> </pre> <div> </div> <p> <br>"
+                + " <ul> <ol> <li> </ul> <h2> </h2> <blockquote> <hr> <table><tr><td>x<td> </table> </a>";
         String text = "a b 1. 2) * _ ` ``` ~~~ # - + = | ! [x] ] (y) : \\z &lt; &gt; &amp; amp; &nbsp; é";
         List<String> parts = new ArrayList<>(List.of((tags + " " + text).split(" ", -1)));
         parts.addAll(List.of(" ", " ", "\n", "<a href=http://localhost/>"));

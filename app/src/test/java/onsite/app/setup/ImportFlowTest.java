@@ -26,6 +26,9 @@ import onsite.app.importing.ImportPreview;
 import onsite.app.leetcode.HistoryReader;
 import onsite.app.leetcode.SolutionFolder;
 import onsite.app.practice.PracticeSnapshot;
+import onsite.app.store.ExportArchive;
+import onsite.app.store.ImportLog;
+import onsite.app.store.ImportReceipt;
 import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
@@ -109,6 +112,36 @@ class ImportFlowTest {
         assertThat(run("import", jobs, "--yes").out()).contains("Added 1 application.");
         assertThat(run("import", list, "--yes").out()).contains("Imported.").doesNotContain("already knows");
         assertThat(run("import", list).out()).contains("Nothing is new.");
+    }
+
+    @Test
+    void anExportIsPreviewedAddedAndUndone() throws IOException {
+        String cards = file("cards.txt", "Why?\tBecause.");
+        run("import", cards);
+        run("import", file("jobs.csv", "Company,Role\nAcme,SRE"), "--yes");
+        Path export = home.resolve("mine.json");
+        run("export", export.toString());
+        home = Files.createDirectory(home.resolve("other"));
+
+        try (Store store = Store.open(home.resolve("onsite.db"));
+                var in = Files.newInputStream(export)) {
+            ImportPreview preview = new ExportArchive(store, store.journal(), _ -> Optional.empty())
+                    .open(in, "", Optional.empty(), loaded -> new ExportImport(loaded, "", _ -> false).preview());
+            assertThat(preview.summary())
+                    .containsExactly(
+                            "This export adds 1 application step and 1 card edit.", ImportLog.STAYS_AFTER_UNDO);
+        }
+        assertThat(run("import", export.toString()).out()).isEqualTo("Added 1 application step and 1 card edit.\n");
+        try (Store store = Store.open(home.resolve("onsite.db"))) {
+            assertThat(store.journal().imports().current())
+                    .extracting(ImportReceipt::titleWithSource)
+                    .containsExactly(
+                            "Onsite data from mine.json", "1 application from jobs.csv", "1 card from cards.txt");
+        }
+
+        assertThat(run("import", "--undo").out()).startsWith("Undid the import of Onsite data.");
+        Ran.assertRefused(run("import", "--undo"), "no import to undo");
+        assertThat(run("import", cards).out()).startsWith("Added 1 card.");
     }
 
     @Test
