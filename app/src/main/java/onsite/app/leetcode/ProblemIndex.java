@@ -35,12 +35,15 @@ final class ProblemIndex {
             return entryPoints.stream().anyMatch(identifiers::contains);
         }
 
-        /// False for code about arrays, if the problem is about a linked list or a tree.
-        boolean hasItsNodesIn(String code) {
-            boolean takesNodes = problem.signature() instanceof Signature.Function function
+        boolean takesNodes() {
+            return problem.signature() instanceof Signature.Function function
                     && function.method().parameters().stream()
                             .anyMatch(parameter -> parameter.type() instanceof Type.Linked);
-            return !takesNodes || Stream.of("Node", "next", "left").anyMatch(code::contains);
+        }
+
+        /// False for code about arrays, if the problem is about a linked list or a tree.
+        boolean hasItsNodesIn(String code) {
+            return !takesNodes() || Stream.of("Node", "next", "left").anyMatch(code::contains);
         }
 
         String label() {

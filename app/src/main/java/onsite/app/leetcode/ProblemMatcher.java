@@ -35,7 +35,8 @@ final class ProblemMatcher {
         this.index = index;
         this.answers = answers;
         this.findings = findings;
-        for (Mention mention : findings.mentions) {
+        for (Mention found : findings.mentions) {
+            Mention mention = withBestName(found);
             Optional<Entry> titled = index.titled(mention.name().title());
             if (titled.isPresent() && number(mention) == titled.get().number()) {
                 agreeing++;
@@ -64,8 +65,20 @@ final class ProblemMatcher {
                 : mention.name().number();
     }
 
+    private Mention withBestName(Mention mention) {
+        return mention.file()
+                .filter(_ -> mention.origin() == Origin.USER)
+                .map(file -> Mention.of(file, evidence(mention).bestName(), Origin.USER))
+                .orElse(mention);
+    }
+
+    private FileEvidence evidence(Mention mention) {
+        return new FileEvidence(index, mention.file().orElseThrow(), mention.name());
+    }
+
     /// Empty if the mention was skipped, or waits for an answer.
-    Optional<SolvedProblem> match(Mention mention) {
+    Optional<SolvedProblem> match(Mention found) {
+        Mention mention = withBestName(found);
         ProblemName name = mention.name();
         if (name.title().length() > CustomExercise.NAME_MAX - 10) {
             return skip(mention, "it's longer than 110 characters, the limit for a title");
@@ -76,11 +89,38 @@ final class ProblemMatcher {
         if (mention.origin() == Origin.PLUGIN) {
             return index.numbered(name.number()).map(SolvedProblem::ours).or(() -> elsewhere(name.number(), mention));
         }
+        Optional<Integer> commented = mention.file().flatMap(SolutionFile::numberInComment);
+        if (mention.origin() == Origin.USER && commented.isPresent() && commented.get() != name.number()) {
+            return byComment(mention, commented.get());
+        }
         Optional<Entry> whole = index.titled(name.text()); // "01 Matrix" only seems to have a number
         if (whole.isPresent()) {
             return byExactTitle(mention, whole.get());
         }
         return ignoresNumbers || number(mention) == 0 ? byTitle(mention) : byNumberAndTitle(mention);
+    }
+
+    /// A comment may be copied from another file, so the code has to confirm it, and the name mustn't contradict it.
+    private Optional<SolvedProblem> byComment(Mention mention, int number) {
+        ProblemName name = mention.name();
+        boolean hasOtherNumber = !ignoresNumbers && name.number() > 0;
+        List<Entry> byName = index.titled(name.title())
+                .map(List::of)
+                .orElseGet(() -> evidence(mention).named());
+        Optional<Entry> commented = index.numbered(number);
+        boolean nameAgrees = !hasOtherNumber
+                && (byName.isEmpty() || commented.filter(byName::contains).isPresent());
+        if (nameAgrees && commented.isEmpty()) {
+            List<Entry> possible = evidence(mention).possible(); // the number may be mistyped
+            return possible.isEmpty() ? elsewhere(number, mention) : ask(mention, possible);
+        }
+        if (nameAgrees && commented.orElseThrow().isSolvedBy(identifiers(mention))) {
+            return commented.map(SolvedProblem::ours);
+        }
+        List<Entry> candidates = new ArrayList<>(byName);
+        commented.ifPresent(candidates::addFirst);
+        index.numbered(name.number()).filter(_ -> hasOtherNumber).ifPresent(candidates::add);
+        return ask(mention, candidates);
     }
 
     private Optional<SolvedProblem> onNeetCode(Mention mention) {
@@ -142,7 +182,7 @@ final class ProblemMatcher {
         if (mention.origin() == Origin.LEETCODE) {
             return elsewhere(0, mention);
         }
-        return mention.file().isPresent() ? byCode(mention, identifiers) : bySimilarTitle(mention);
+        return mention.file().isPresent() ? byCode(mention) : bySimilarTitle(mention);
     }
 
     /// People name their own files loosely: `ValidPalindrome.java` may solve Valid Palindrome II.
@@ -150,9 +190,16 @@ final class ProblemMatcher {
         Set<String> identifiers = identifiers(mention);
         boolean isSure = mention.origin() == Origin.LEETCODE
                 || mention.name().number() == entry.number()
-                || identifiers.isEmpty()
-                || entry.isSolvedBy(identifiers);
-        return isSure ? Optional.of(SolvedProblem.ours(entry)) : ask(mention, List.of(entry));
+                || identifiers.isEmpty();
+        if (isSure) {
+            return Optional.of(SolvedProblem.ours(entry));
+        }
+        List<Entry> candidates = Stream.concat(Stream.of(entry), evidence(mention).namesakes().stream())
+                .distinct()
+                .toList();
+        return candidates.size() == 1 && entry.isSolvedBy(identifiers)
+                ? Optional.of(SolvedProblem.ours(entry))
+                : ask(mention, candidates);
     }
 
     private Optional<SolvedProblem> bySimilarTitle(Mention mention) {
@@ -171,51 +218,36 @@ final class ProblemMatcher {
                 : skip(mention, "Onsite doesn't recognize this title; add its number or its link");
     }
 
-    private Optional<SolvedProblem> byCode(Mention mention, Set<String> identifiers) {
+    private Optional<SolvedProblem> byCode(Mention mention) {
         ProblemName name = mention.name();
         SolutionFile file = mention.file().orElseThrow();
         Optional<Mention> link = Mention.links(0, file.text(), "").stream().findFirst();
         // A link alone may point to a related problem.
         if (link.isPresent() && name.abbreviates(link.get().name().title())) {
-            return match(Mention.of(file, link.get().name(), link.get().origin()));
+            return byLink(Mention.of(file, link.get().name(), link.get().origin()));
         }
-        List<Entry> declared =
-                index.all().filter(entry -> entry.isSolvedBy(identifiers)).toList();
-        List<Entry> named = declared.stream()
-                .filter(entry -> entry.resembles(name) || hasTellingFunctionName(name, entry))
-                .toList();
-        // One word is too little, and a last digit may count attempts.
-        if (named.size() == 1
-                && named.getFirst().hasItsNodesIn(file.text())
-                && ProblemName.words(name.title()).size() > 1
-                && !name.title().matches(".*\\d")) {
+        FileEvidence evidence = evidence(mention);
+        List<Entry> named = evidence.named();
+        if (named.size() == 1 && evidence.isEnoughFor(named.getFirst())) {
             return Optional.of(SolvedProblem.ours(named.getFirst()));
         }
-        List<Entry> possible = declared.stream()
-                .filter(entry -> named.contains(entry) || isWorthAsking(name, entry) || isNamedByFolder(file, entry))
-                .toList();
+        ProblemName folder = ProblemName.parse(file.folder(1));
+        if (!ignoresNumbers && folder.number() > 0 && name.abbreviates(folder.title())) {
+            return byNumberAndTitle(Mention.of(file, folder, Origin.USER));
+        }
+        List<Entry> possible = evidence.possible();
         return possible.isEmpty()
-                ? skip(mention, "its name doesn't match a problem that Onsite has; put its LeetCode number first")
+                ? skip(mention, "its name and its code don't identify a problem; put its LeetCode number first")
                 : ask(mention, possible);
     }
 
-    /// Many problems share a short one, such as `isValid`.
-    private static boolean hasTellingFunctionName(ProblemName name, Entry entry) {
-        return entry.entryPoints().contains(ProblemName.key(name.title()))
-                && ProblemName.words(name.title()).size() > 2;
-    }
-
-    /// A shorter name is usually a topic.
-    private static boolean isNamedByFolder(SolutionFile file, Entry entry) {
-        return ProblemName.words(file.folder(1)).size() > 2 && isWorthAsking(ProblemName.titled(file.folder(1)), entry);
-    }
-
-    private static boolean isWorthAsking(ProblemName name, Entry entry) {
-        List<String> words = ProblemName.words(name.title());
-        long shared = words.stream()
-                .filter(ProblemName.words(String.join(" ", entry.titles()))::contains)
-                .count();
-        return entry.entryPoints().contains(ProblemName.key(name.title())) || 2 * shared >= words.size();
+    /// Somebody pasted the link, so the code may be about something else.
+    private Optional<SolvedProblem> byLink(Mention link) {
+        String slug = link.name().title();
+        Optional<Entry> linked = link.origin() == Origin.NEETCODE ? index.onNeetCode(slug) : index.titled(slug);
+        return linked.isPresent() && !linked.get().isSolvedBy(identifiers(link))
+                ? ask(link, List.of(linked.get()))
+                : match(link);
     }
 
     private static Set<String> identifiers(Mention mention) {
@@ -225,6 +257,7 @@ final class ProblemMatcher {
     private Optional<SolvedProblem> ask(Mention mention, List<Entry> candidates) {
         List<Choice> choices = new ArrayList<>();
         candidates.stream()
+                .distinct()
                 .limit(CANDIDATES_MAX)
                 .forEach(entry -> choices.add(new Choice(String.valueOf(entry.number()), entry.label())));
         if (!mention.name().title().isBlank()) {

@@ -20,6 +20,13 @@ record ProblemName(String text, int number, String title) {
     private static final Pattern NUMBER_LAST =
             Pattern.compile("(.*?\\p{L})[-_ (#]*(?i:leetcode|lc)?[-_ ]?(\\d{2,4})\\)?");
 
+    /// The number after one of these counts something other than problems.
+    private static final Pattern COUNTED = Pattern.compile(
+            "(?i)(leet.?code|lc|(bi)?week(ly)?|contests?|day|round|part|chapter|lesson|lecture|session|exercise|assignment|homework|practice|[-_ ])++");
+
+    /// A position in a list, a topic's initials, and a title, such as `02-AH-ValidAnagram`.
+    private static final Pattern TAGGED = Pattern.compile("[a-z]?\\d{1,4}[-_. ]+\\d?[A-Z]{2,4}[-_. ]+(.+)");
+
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z])(?=[A-Z0-9])|(?<=[A-Z0-9])(?=[A-Z][a-z])");
     private static final Set<String> FILLERS = Set.of("a", "an", "the", "of", "in", "to", "and", "from", "with");
@@ -34,7 +41,9 @@ record ProblemName(String text, int number, String title) {
             return new ProblemName(text, Integer.parseInt(first.group(1)), first.group(2));
         }
         Matcher last = NUMBER_LAST.matcher(text);
-        return last.matches() ? new ProblemName(text, Integer.parseInt(last.group(2)), last.group(1)) : titled(text);
+        return last.matches() && !COUNTED.matcher(last.group(1)).matches()
+                ? new ProblemName(text, Integer.parseInt(last.group(2)), last.group(1))
+                : titled(text);
     }
 
     static ProblemName titled(String title) {
@@ -43,6 +52,11 @@ record ProblemName(String text, int number, String title) {
 
     static ProblemName of(int number, String title) {
         return new ProblemName(title.isEmpty() ? String.valueOf(number) : number + ". " + title, number, title);
+    }
+
+    ProblemName withoutTag() {
+        Matcher tagged = TAGGED.matcher(text);
+        return tagged.matches() ? new ProblemName(text, number, tagged.group(1)) : this;
     }
 
     /// False for a translated title, too.

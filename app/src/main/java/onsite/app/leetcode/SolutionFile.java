@@ -1,5 +1,6 @@
 package onsite.app.leetcode;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,11 @@ record SolutionFile(String path, String text, boolean isTooLarge, String stateme
     /// A line of starter code: a comment, an import, a declaration or a bracket.
     private static final Pattern NO_STATEMENT =
             Pattern.compile("(?:#|//|/?\\*|(?:import|from|package|using) ).*|pass|\\.\\.\\.|[{};]*|.*[{:]");
+
+    /// A comment that begins with a number, as in `// LeetCode #5`. One later in a sentence may be a related problem's.
+    private static final Pattern NUMBER_IN_COMMENT =
+            Pattern.compile("(?im)^\\h*+[/*#]++\\h*+(?:(?:question|problem): )?(?:leet ?code|lc)"
+                    + "(?: problem| question| no)?[-:.# ]{0,3}0*([1-9]\\d{0,3})(?![\\w%]|\\.\\d| ?ms)");
 
     String stem() {
         return path.substring(path.lastIndexOf('/') + 1, path.lastIndexOf('.'));
@@ -93,6 +99,17 @@ record SolutionFile(String path, String text, boolean isTooLarge, String stateme
         return Optional.empty();
     }
 
+    /// Empty if its comments have none, or several.
+    Optional<Integer> numberInComment() {
+        List<Integer> numbers = NUMBER_IN_COMMENT
+                .matcher(text)
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .distinct()
+                .toList();
+        return numbers.size() == 1 ? Optional.of(numbers.getFirst()) : Optional.empty();
+    }
+
     boolean isTest() {
         return stem().matches("tests?|test_.*|.*([._]test|\\.spec|Tests?)");
     }
@@ -105,12 +122,13 @@ record SolutionFile(String path, String text, boolean isTooLarge, String stateme
                 || (text + statement).contains("leetcode.c");
     }
 
-    /// The names of its functions and classes, in lower case and without underscores.
+    /// The names of its functions and classes, in lower case and without underscores. A last `1` marks the first of
+    /// several approaches, and is dropped.
     Set<String> identifiers() {
         return DECLARED.matcher(text)
                 .results()
                 .map(found -> found.group(found.group(1) == null ? 2 : 1))
-                .map(word -> word.replace("_", "").toLowerCase(Locale.ROOT))
+                .map(word -> word.replaceAll("_|1$", "").toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
     }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /// The files of a folder, from the disk or from an upload.
 ///
-/// @param texts by path, with `/` between folders
+/// @param texts by path, with `/` between folders; empty for a file that isn't one of [#FILES]
 /// @param tooLarge the paths of the files that weren't read
 /// @param commits the date of each file's latest commit, where it's known
 public record SolutionFolder(Map<String, String> texts, Set<String> tooLarge, Map<String, String> commits) {
@@ -26,13 +26,19 @@ public record SolutionFolder(Map<String, String> texts, Set<String> tooLarge, Ma
     private static final Pattern FAILED =
             Pattern.compile("Wrong Answer|Limit Exceeded|(Runtime|Compile|Internal) Error");
 
+    /// Nobody expects these to be imported.
+    private static final Pattern NO_CODE = Pattern.compile("(?i)(.*/)?(\\.[^/]*|LICENSE|README|Makefile)"
+            + "|.*\\.(md|png|jpe?g|gif|svg|json|xml|ya?ml|toml|lock|iml|class|jar|pyc|exe|o)");
+
     void read(Findings findings) {
         var paths = new TreeSet<>(texts.keySet());
         paths.addAll(tooLarge);
-        paths.removeIf(path -> !path.matches(FILES) || path.endsWith(".md"));
+        paths.removeIf(NO_CODE.asMatchPredicate());
         for (String path : paths) {
             SolutionFile file = file(path);
-            if (FAILED.matcher(path).find()) {
+            if (!path.matches(FILES)) {
+                findings.skip(path, "its name doesn't end in an extension that Onsite reads, such as .py or .sql");
+            } else if (FAILED.matcher(path).find()) {
                 findings.skip(path, "LeetCode didn't accept it");
             } else if (file.text().chars().anyMatch(character -> character < '\b')) {
                 findings.skip(path, "it isn't text");

@@ -61,6 +61,8 @@ public final class SolutionFolderReader {
                 } else if (isWanted) {
                     bytes += Files.size(path);
                     files.put(prefix + name, TextFileDecoder.decode(Files.readAllBytes(path)));
+                } else if (Files.isRegularFile(path)) {
+                    files.put(prefix + name, "");
                 }
             }
         }

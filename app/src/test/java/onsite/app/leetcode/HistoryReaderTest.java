@@ -152,6 +152,50 @@ class HistoryReaderTest {
                 .endsWith("ValidPalindrome.java?");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        LongestPalindrome.java   | LeetCode #5                       | longestPalindrome | ?
+        LongestPalindrome.java   | mine                              | longestPalindrome | ?
+        LongestPalindrome.java   | LeetCode #409                     | longestPalindrome | Longest Palindrome
+        Coins.java               | LeetCode #322 (Medium)            | coinChange        | Coin Change
+        Coins.java               | LeetCode #1                       | coinChange        | ?
+        CoinChange.java          | LC 3001                           | coinChange        | ?
+        CoinChange.java          | Similar to LeetCode 518           | coinChange        | Coin Change
+        MyCoinChange.java        | LC 3220                           | coinChange        | ?
+        Zigzag.java              | LeetCode 6                        | convert           | 6. Zigzag
+        MaxProduct.java          | mine                              | maxProduct        | ?
+        merge_sort.cpp           | mine                              | merge             | ?
+        Coin.java                | leetcode.com/problems/coin-change | twoSum            | ?
+        Coin.java                | leetcode.com/problems/coin-change | coinChange        | Coin Change
+        Week330.java             | mine                              | first             |
+        BiweeklyContest99.java   | mine                              | first             |
+        a07_DP_coinChange.java   | mine                              | coinChange1       | Coin Change
+        a07_DP_coinChange.java   | mine                              | twoSum            | ?
+        18. 4Sum/4Sum.cpp        | mine                              | fourSum           | 18. 4Sum
+        322. Coin Change/Dp.java | mine                              | coinChange        | Coin Change
+        """)
+    void aFilesNameCommentAndCodeHaveToAgree(String path, String comment, String function, @Nullable String expected) {
+        String code = "// " + comment + "\nclass Solution { int " + function + "(); }";
+        assertThat(read(Map.of(path, code)))
+                .isEqualTo(Stream.ofNullable("?".equals(expected) ? path + "?" : expected)
+                        .toList());
+    }
+
+    @Test
+    void aTitleMayFollowAPositionAndATopic() {
+        assertThat(read(Map.of("02-AH-TwoSum.py", TWO_SUM, "03-DP-CoinChange.java", "int coinChange();")))
+                .containsExactly("Two Sum", "Coin Change");
+    }
+
+    @Test
+    void aFileWithAnUnknownExtensionIsReported() throws Exception {
+        for (String name : List.of("TwoSumjava", "175.mysql", "1.txt", "LICENSE", ".gitignore", "tree.png")) {
+            Files.writeString(folder.resolve(name), TWO_SUM);
+        }
+        assertThat(read("", SolutionFolderReader.read(folder))).isEmpty();
+        assertThat(history.losses()).hasSize(3).allMatch(loss -> loss.contains("extension"));
+    }
+
     @Test
     void aTitleMayBeginWithADigit() {
         assertThat(read(Map.of(
