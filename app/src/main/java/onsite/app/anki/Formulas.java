@@ -12,6 +12,12 @@ final class Formulas {
 
     private static final Pattern LATEX = Pattern.compile("(?si)\\[(\\$\\$?|latex)\\]((?:(?!\\[\\1\\]).)*?)\\[/\\1\\]");
     private static final Pattern DOLLARS = Pattern.compile("(\\$\\$?)([^$]++)\\1");
+    private static final Pattern ENVIRONMENT = Pattern.compile(
+            "(?s)\\\\begin\\{((math|displaymath|equation|eqnarray|align|gather|multline)\\*?)\\}(.{0,5000}?)\\\\end\\{\\1\\}");
+
+    /// Whichever begins first, because an environment may be inside another notation.
+    private static final Pattern ANY_FORMULA =
+            Pattern.compile(ENVIRONMENT.pattern() + "|\\$\\$[^$]++\\$\\$|\\$[^$]++\\$|" + MATHJAX.pattern());
 
     private Formulas() {}
 
@@ -28,12 +34,29 @@ final class Formulas {
                 return replacement(block);
             }
             losses.add(CardLoss.LATEX);
-            return Matcher.quoteReplacement(DOLLARS.matcher(block.group(2)).replaceAll(Formulas::replacement));
+            return Matcher.quoteReplacement(ANY_FORMULA.matcher(block.group(2)).replaceAll(Formulas::inLatexBlock));
         });
     }
 
+    private static String inLatexBlock(MatchResult formula) {
+        if (formula.group(1) == null) {
+            return Matcher.quoteReplacement(DOLLARS.matcher(formula.group()).replaceAll(Formulas::replacement));
+        }
+        String body = formula.group(3);
+        return switch (formula.group(2)) {
+            case "math" -> delimited(body, true);
+            case "align", "eqnarray" -> delimited("\\begin{aligned}" + body + "\\end{aligned}", false);
+            case "gather", "multline" -> delimited("\\begin{gathered}" + body + "\\end{gathered}", false);
+            default -> delimited(body, false);
+        };
+    }
+
     private static String replacement(MatchResult formula) {
-        String tex = formula.group(2).replaceAll("</?[a-z][^<>]*>", " ");
-        return Matcher.quoteReplacement(formula.group(1).equals("$") ? "\\(" + tex + "\\)" : "\\[" + tex + "\\]");
+        return delimited(formula.group(2), formula.group(1).equals("$"));
+    }
+
+    private static String delimited(String html, boolean isInline) {
+        String tex = html.replaceAll("</?[a-z][^<>]*>", " ");
+        return Matcher.quoteReplacement(isInline ? "\\(" + tex + "\\)" : "\\[" + tex + "\\]");
     }
 }

@@ -41,6 +41,10 @@ final class HtmlToMarkdown {
     /// Stands for `<br>` in a run of text, which a formula can span.
     private static final String BREAK = "\u2028";
 
+    /// As Pygments, Rouge, highlight.js and GitHub mark them.
+    private static final String LINE_NUMBERS =
+            "td:has(> .linenodiv), td.linenos, span.linenos, pre .lineno, td.rouge-gutter, td.hljs-ln-numbers, td.blob-num";
+
     /// Deeper lists and quotes aren't indented further.
     private static final int DEPTH_MAX = 12;
 
@@ -54,6 +58,7 @@ final class HtmlToMarkdown {
     }
 
     static String of(Element card) {
+        card.select(LINE_NUMBERS).remove();
         return new HtmlToMarkdown(0).inner(card, Style.PLAIN);
     }
 
@@ -271,18 +276,12 @@ final class HtmlToMarkdown {
     }
 
     private void table(Element table, Style style) {
-        table.select("td").stream().filter(HtmlToMarkdown::isLineNumbers).forEach(Element::remove);
         if (MarkdownTable.isLayout(table)) {
             block(inner(table, style));
         } else {
             table.select("caption").forEach(caption -> block(inner(caption, style)));
             block(MarkdownTable.of(table, cell -> inner(cell, style)));
         }
-    }
-
-    /// As Pygments marks them.
-    private static boolean isLineNumbers(Element cell) {
-        return cell.hasClass("linenos") || !cell.select("> .linenodiv").isEmpty();
     }
 
     private void endLine() {
