@@ -17,9 +17,15 @@ import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
+@ParameterizedClass
+@MethodSource("onsite.app.store.Databases#chosen")
 class MergeUndoTest {
     private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
     private static final String ID = "01kbn2c0e0000000000000000a";
@@ -32,8 +38,8 @@ class MergeUndoTest {
     private final Store here;
     private final Store there;
 
-    MergeUndoTest(@TempDir Path folder) {
-        here = Store.open(folder.resolve("here.db"));
+    MergeUndoTest(Databases database, @TempDir Path folder) {
+        here = database.open(folder, "here");
         there = Store.open(folder.resolve("there.db"));
     }
 
