@@ -20,7 +20,11 @@ async function folderContents() {
   const contents = { files: {}, encoded: {}, tooLarge: [] };
   for (const file of Array.from(files ?? [])) {
     const path = file.webkitRelativePath;
-    if (!wanted.test(path) || path.split("/").slice(1).some((name) => ignored.test(name))) continue;
+    if (path.split("/").slice(1).some((name) => ignored.test(name))) continue;
+    if (!wanted.test(path)) {
+      contents.files[path] = ""; // so that the preview can say why it's skipped
+      continue;
+    }
     const part = path.endsWith(".md") ? file.slice(0, 500) : file;
     if (part.size > Number(dataset.fileBytesMax)) {
       contents.tooLarge.push(path);

@@ -39,12 +39,14 @@ final class ImportingTest {
     @Test
     void foldersExportsCardsAndApplicationsAllStartHere(Stage stage, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("SingleNumber.java"), "int singleNumber();", StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("JumpGamejava"), "boolean canJump();");
         try (Visit visit = stage.visit()) {
             Page page = visit.open("/import").page();
             Locator outcome = page.locator("#imported");
             page.getByLabel("Or a folder of solutions").setInputFiles(folder);
             visit.button("Preview").click();
             assertThat(outcome).containsText("judge your newest solution for 1 problem");
+            assertThat(outcome).containsText("JumpGamejava");
 
             String export = (String) page.evaluate("fetch('/export.json').then(response => response.text())");
             page.locator("#file").setInputFiles(Files.writeString(folder.resolve("export.json"), export));
