@@ -7,8 +7,17 @@ modules() {
 
 # The folder of the module with this name: judge and engine/judge/ both mean engine/judge.
 module_named() {
-    modules | grep -Fx -e "${1%/}" -e "engine/${1%/}" && return
-    say "There's no module named '$1'. Choose from: $(modules | sed 's#^engine/##' | paste -sd ' ' -)"
+    local name=${1%/}
+    case ${name#engine/} in # earlier names
+        workshop) name=runner ;;
+        explorer) name=concurrency ;;
+        objects) name=objectdesign ;;
+        design) name=systemdesign ;;
+        reader) name=rubrics ;;
+        listening) name=localmodels ;;
+    esac
+    modules | grep -Fx -e "$name" -e "engine/$name" -e "testing/$name" && return
+    say "There's no module named '$1'. Choose from: $(modules | sed 's#^engine/##; s#^testing/##' | paste -sd ' ' -)"
     return 1
 }
 
@@ -21,7 +30,7 @@ uncommitted_files() {
 test_classes() {
     local module
     for module in "$@"; do
-        [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*Test.java' | sed 's#.*/java/##'
+        [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*Test.java' | sed 's#.*/src/test/java/##'
     done
 }
 
@@ -36,7 +45,7 @@ changed_modules() {
             count = split(modules, all, " ")
             tested_by["engine/exercise"] = "engine/catalog"
             tested_by["engine/simulation/bench"] = "engine/simulation"
-            tested_by["browser"] = tested_by["bench"] = tested_by["watchdog"] = "app"
+            tested_by["testing/browser"] = tested_by["bench"] = tested_by["testing/watchdog"] = "app"
         }
         {
             found = ""

@@ -208,7 +208,7 @@ provide_model_file() {
 
 # Puts Onsite's own models into target/models, and a small language model with a server for it.
 provide_models_for_tests() {
-    grep -v '^#' engine/listening/src/main/resources/onsite/listening/models/files.txt |
+    grep -v '^#' engine/localmodels/src/main/resources/onsite/localmodels/models/files.txt |
         while read -r model repository revision file _ checksum; do
             provide_model_file "target/models/$model" "$repository" "$revision" "$file" "$checksum" || exit 1
         done || return 1

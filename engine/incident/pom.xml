@@ -11,7 +11,7 @@
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId></dependency>
-    <dependency><groupId>onsite</groupId><artifactId>workshop</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>runner</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- The shop runs with its jar. -->

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId></dependency>
-    <dependency><groupId>onsite</groupId><artifactId>workshop</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>runner</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>codebase</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>

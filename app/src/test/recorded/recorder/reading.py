@@ -7,7 +7,7 @@ import urllib.parse
 import program
 from program import first, form, get
 
-RESOURCES = "engine/reader/src/main/resources/onsite/reader"
+RESOURCES = "engine/rubrics/src/main/resources/onsite/rubrics"
 
 
 def finds(question, unusual):

@@ -87,8 +87,8 @@ import onsite.app.web.RouteTable;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.listening.models.ModelStore;
-import onsite.listening.questions.QuestionMatcher;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.questions.QuestionMatcher;
 
 /// Wires the pages and the API for one version of the content. In development, they're rebuilt when the content
 /// changes; this record's components are reused.

@@ -1,4 +1,4 @@
-// Turns a recording into the state at each step. The Java package onsite.workshop.recording has the format.
+// Turns a recording into the state at each step. The Java package onsite.runner.recording has the format.
 // A submission can forge its recording, so this is where every part gets its type and its bounds.
 
 /** @typedef {{ref?: string, text?: string, scalar?: string | number | boolean | null}} Value with exactly one of these */

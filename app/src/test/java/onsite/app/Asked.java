@@ -15,12 +15,12 @@ import onsite.app.mock.ClarifyingQuestions;
 import onsite.app.systemdesign.DesignMessageMatcher;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.design.DesignInterviewCatalog;
-import onsite.design.HiddenRequirement;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Slug;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.listening.questions.StatementSentenceAnswers;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.HiddenRequirement;
 
 /// A question in somebody's own words, and what answers it.
 ///

@@ -94,8 +94,8 @@ final class CodeNames {
     /// @param engine the sources of the version on the class path
     /// @param temp an empty folder
     static NavigableSet<String> of(String list, Path engine, Path temp) throws IOException, ClassNotFoundException {
-        Path katas = engine.resolve("explorer/src/main/resources/onsite/explorer");
-        Path objects = engine.resolve("objects/src/main/resources/onsite/objects/play");
+        Path katas = engine.resolve("concurrency/src/main/resources/onsite/concurrency");
+        Path objects = engine.resolve("objectdesign/src/main/resources/onsite/objectdesign/play");
         Path labs = engine.resolve("labs/src/main/resources/onsite/labs/program");
         Path assisted = engine.resolve("codebase/src/main/resources/onsite/codebase/assisted");
         return switch (list) {
@@ -104,8 +104,8 @@ final class CodeNames {
             case "objects-python" -> python(PYTHON_FILE, objects.resolve("acts.py"));
             case "objects-go" -> found(objects.resolve("acts.go"), "(?:func|type) (onsite(?:Acts|Time|Number))\\b");
             case "katas-java" ->
-                ofPackage("onsite.explorer.inside.", "StandIns StaticStandIns FutureStandIns").stream()
-                        .map(name -> name.replace("onsite.explorer.inside.", ""))
+                ofPackage("onsite.concurrency.inside.", "StandIns StaticStandIns FutureStandIns").stream()
+                        .map(name -> name.replace("onsite.concurrency.inside.", ""))
                         .collect(Collectors.toCollection(TreeSet::new));
             case "katas-python" -> python(PYTHON, katas.resolve("python"));
             case "katas-go" -> ofGo(katas.resolve("go"));

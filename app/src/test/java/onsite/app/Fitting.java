@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import onsite.listening.questions.FeatureWeights;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.listening.questions.MatchDecision;
-import onsite.listening.questions.MatchFeature;
-import onsite.listening.questions.QuestionMatcher;
+import onsite.localmodels.questions.FeatureWeights;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.localmodels.questions.MatchDecision;
+import onsite.localmodels.questions.MatchFeature;
+import onsite.localmodels.questions.QuestionMatcher;
 
 /// Fits the weights of the clues to the questions in [Asked#SEEN], prints them for `weights.txt`,
 /// and shows how they do with the held-out questions. To run it, see bench/results/listening.md.

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 
 /// `onsite serve` in a process of its own.
 record ServerProcess(Process process, String address) implements AutoCloseable {

@@ -2,7 +2,7 @@ package onsite.app;
 
 import java.util.Collections;
 import java.util.Locale;
-import onsite.listening.questions.KeywordMatcher.Match;
+import onsite.localmodels.questions.KeywordMatcher.Match;
 
 /// What became of typed questions, in percent.
 final class Tally {

@@ -1,9 +1,9 @@
 package onsite.app;
 
 import java.nio.file.Path;
-import onsite.listening.models.ModelStore;
-import onsite.listening.models.PretrainedModel;
-import onsite.listening.questions.QuestionMatcher;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.models.PretrainedModel;
+import onsite.localmodels.questions.QuestionMatcher;
 
 /// The real models, which `./check install` fetches once.
 public final class TestModels {

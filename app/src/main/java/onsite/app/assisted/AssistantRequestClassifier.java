@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.ProposedEdit;
-import onsite.listening.models.Embedder;
+import onsite.localmodels.models.Embedder;
 
 /// Maps a free-text request to a task: by word overlap, and by embedding similarity if the model is installed. Only a
 /// sure match counts, because an unrelated proposal is worse than none. It never chooses among a task's proposals, so

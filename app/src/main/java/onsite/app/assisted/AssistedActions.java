@@ -32,8 +32,8 @@ import onsite.codebase.assisted.round.LlmProposalParser;
 import onsite.codebase.assisted.round.PresentedProposal;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
 
 /// The candidate's actions in one round, from the browser or a terminal. An invalid action throws [HttpErrorException]
 /// and changes nothing.

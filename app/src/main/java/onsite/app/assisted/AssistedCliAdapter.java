@@ -10,7 +10,7 @@ import onsite.app.terminal.BadInputException;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.workshop.sandbox.ShellQuoting;
+import onsite.runner.sandbox.ShellQuoting;
 
 /// Adapts an assisted exercise to the `start` and `judge` commands.
 /// `judge` treats the exercise as one stage; only `assistant` steps through the stages.

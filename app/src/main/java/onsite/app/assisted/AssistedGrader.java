@@ -17,9 +17,9 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.sandbox.HostFailure;
 
 /// Judges a program outside a round, against the tests of all stages. Only [TestScope.All] includes the hidden tests.
 record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {

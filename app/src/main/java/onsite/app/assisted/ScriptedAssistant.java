@@ -17,7 +17,7 @@ import onsite.codebase.assisted.MethodExplanation;
 import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.assisted.round.AssistedRound;
-import onsite.listening.models.Embedder;
+import onsite.localmodels.models.Embedder;
 
 /// The scripted assistant: picks a reply based on the current state of a round.
 record ScriptedAssistant(AssistedRound round) {

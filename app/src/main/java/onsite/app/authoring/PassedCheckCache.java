@@ -16,8 +16,8 @@ import onsite.app.practice.ContentCheckTask.Inputs;
 import onsite.catalog.file.Sha256Builder;
 import onsite.codebase.squash.SquashCatalog;
 import onsite.judge.tests.CpuLimitCalibrator;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.sandbox.CacheFile;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.sandbox.CacheFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -15,14 +15,14 @@ import onsite.app.session.SessionRunner;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.concurrency.Kata;
+import onsite.concurrency.KataCatalog;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
-import onsite.explorer.Kata;
-import onsite.explorer.KataCatalog;
 
 /// Registers code reviews as an exercise type.
 public final class CodeReviewFeature implements Feature {

@@ -32,11 +32,11 @@ import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ReviewEvent;
 import onsite.codebase.review.ReviewRound;
+import onsite.concurrency.Kata;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.explorer.Kata;
 
 /// Starts a code review round, and shows each program and the debrief.
 record CodeReviewSessionType(

@@ -21,10 +21,10 @@ import onsite.catalog.ProblemCatalog;
 import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewRound;
+import onsite.concurrency.Kata;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.explorer.Kata;
 
 /// The programs that rounds are drawn from.
 record ReviewProgramPool(List<ProgramUnderReview> programs) {

@@ -10,7 +10,7 @@ import onsite.app.command.CommandContext;
 import onsite.catalog.file.TextResource;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.workshop.sandbox.ShellQuoting;
+import onsite.runner.sandbox.ShellQuoting;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;

@@ -18,8 +18,8 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.judge.SubmissionRecorder;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.sandbox.HostFailure;
 
 /// The route that `debugger.js` asks for a recording. It takes the body of a run with one custom input, and stores
 /// nothing. It adds `input` and `expected` to the recording, and writes both and the `answer` like the examples.

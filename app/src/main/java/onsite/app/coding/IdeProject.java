@@ -27,10 +27,10 @@ import onsite.exercise.Signature;
 import onsite.exercise.Signature.Answer;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
-import onsite.workshop.cpp.CppSignatures;
-import onsite.workshop.language.Jars;
-import onsite.workshop.language.SignatureTypeCollector;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.cpp.CppSignatures;
+import onsite.runner.language.Jars;
+import onsite.runner.language.SignatureTypeCollector;
+import onsite.runner.language.StarterCode;
 
 /// The files with which VS Code and IntelliJ resolve a problem's given types, and run and debug its examples.
 ///

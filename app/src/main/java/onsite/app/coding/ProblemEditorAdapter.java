@@ -23,7 +23,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 
 /// Adapts coding problems to the shared editor.
 final class ProblemEditorAdapter implements EditorAdapter<Problem> {

@@ -10,7 +10,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 
 /// The JSON form of a problem, for `problems --json` and the API.
 public final class ProblemJson {

@@ -19,7 +19,7 @@ import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.workshop.sandbox.ShellQuoting;
+import onsite.runner.sandbox.ShellQuoting;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -35,10 +35,10 @@ import onsite.coach.memory.SchedulerSettings;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
-import onsite.listening.models.ModelStore;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.localmodels.models.ModelStore;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
+import onsite.runner.sandbox.HostFailure;
 
 /// The environment and services of a CLI command.
 ///

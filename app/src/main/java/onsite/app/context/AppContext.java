@@ -38,9 +38,9 @@ import onsite.catalog.interview.InterviewContent;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
-import onsite.listening.models.ModelStore;
-import onsite.listening.questions.QuestionMatcher;
-import onsite.workshop.language.Toolchain;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.runner.language.Toolchain;
 
 /// The services that all users share: content, the database, submissions and templates. Routes keep it, and get a
 /// [UserContext] from it for each request.

@@ -12,10 +12,10 @@ import onsite.app.drawing.LayeredGraphLayout.Edge;
 import onsite.app.drawing.LayeredGraphLayout.Node;
 import onsite.app.drawing.LayeredGraphLayout.Spacing;
 import onsite.app.text.TextLayout;
-import onsite.design.DiagramShapeExtractor;
-import onsite.design.DiagramShapeExtractor.Arrow;
-import onsite.design.DiagramShapeExtractor.Shape;
-import onsite.design.MetricFormat;
+import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.DiagramShapeExtractor.Arrow;
+import onsite.systemdesign.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.MetricFormat;
 
 /// A system design as boxes and lines.
 ///

@@ -2,8 +2,8 @@ package onsite.app.drawing;
 
 import java.util.List;
 import onsite.app.web.PlotArea;
-import onsite.design.Quantity;
-import onsite.design.SimulationOutcome;
+import onsite.systemdesign.Quantity;
+import onsite.systemdesign.SimulationOutcome;
 
 /// A line chart of successful requests per second during a simulation.
 ///

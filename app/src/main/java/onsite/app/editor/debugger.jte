@@ -1,7 +1,7 @@
 <%-- The debugger's controls. debugger.js shows them in the place of the editor's buttons. --%>
 @import onsite.app.web.Icons
 @import onsite.exercise.Language
-@import onsite.workshop.language.LanguageRegistry
+@import onsite.runner.language.LanguageRegistry
 <div class="actions" id="step-bar" role="group" aria-label="Steps" data-languages="@for(var each : Language.PROGRAMMING)@if(LanguageRegistry.of(each).hasRecorder())${each.id()} @endif@endfor" hidden>
   <button type="button" class="square" data-move="back" aria-label="Step back" title="Step back (←)">${Icons.of("arrow-left")}</button>
   <button type="button" class="square primary" data-move="forward" aria-label="Step forward" title="Step forward (→)">${Icons.of("arrow-right")}</button>

@@ -1,7 +1,7 @@
 @import onsite.app.editor.SubmissionView
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.workshop.language.LanguageRegistry
+@import onsite.runner.language.LanguageRegistry
 @param PageLayout chrome
 @param SubmissionView view
 @template.web.layout(chrome = chrome, script = "submission.js", content = @`

@@ -13,7 +13,7 @@ import onsite.exercise.CheckDepth;
 import onsite.incident.drill.Drill;
 import onsite.incident.live.ShopLauncher;
 import onsite.incident.proof.DrillVerifier;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 
 /// Verifies drills for `content check`. Verification mostly waits, so the first call verifies all selected drills
 /// concurrently. Thread-safe.

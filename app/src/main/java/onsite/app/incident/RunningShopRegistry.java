@@ -22,7 +22,7 @@ import onsite.exercise.ExerciseId;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopLauncher;
 import onsite.incident.shift.ShiftEvent;
-import onsite.workshop.sandbox.BuildFolder;
+import onsite.runner.sandbox.BuildFolder;
 import org.jspecify.annotations.Nullable;
 
 /// The registry of running shops: at most one per user. Thread-safe.

@@ -21,9 +21,9 @@ import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 import onsite.incident.shift.ShiftFacts;
-import onsite.reader.Answer;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
+import onsite.rubrics.Answer;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
 
 /// Offers the words of a finished drill to a reader: a shift's postmortem and status updates, or the answers to a
 /// conversation's follow-up questions. Their vote appears next to the measured result, and never changes it.

@@ -13,7 +13,7 @@ import onsite.exercise.Slug;
 import onsite.labs.Lab;
 import onsite.labs.LabCatalog;
 import onsite.labs.LabCheck;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

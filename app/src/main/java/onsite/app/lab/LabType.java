@@ -30,7 +30,7 @@ import onsite.labs.LabChapter;
 import onsite.labs.LabCheck;
 import onsite.labs.LabGrader;
 import onsite.labs.LabStage;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 
 /// Labs: a class that runs as several servers in a simulator.
 public final class LabType implements ExerciseType<Lab> {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import onsite.app.coding.Editorial;
 import onsite.app.drawing.DiagramSequence;
 import onsite.app.web.Html;
-import onsite.design.WalkthroughQuiz.Wrong;
+import onsite.systemdesign.WalkthroughQuiz.Wrong;
 
 /// One part of a lesson's page.
 public sealed interface LessonBlock {

@@ -6,14 +6,14 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.design.MetricFormat;
-import onsite.design.Quantity;
-import onsite.design.UnitCalculator;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.RequestKind;
 import onsite.simulation.run.ComponentStats;
 import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.ResponseStats;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.Quantity;
+import onsite.systemdesign.UnitCalculator;
 
 /// One entry of a simulation's `expect`, such as `p99 of pay: under 2 s`.
 ///

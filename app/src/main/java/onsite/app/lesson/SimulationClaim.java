@@ -13,8 +13,6 @@ import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlValue;
-import onsite.design.DiagramEditor;
-import onsite.design.UnitCalculator;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.design.OfferedLoad;
@@ -22,6 +20,8 @@ import onsite.simulation.design.ScheduledChange;
 import onsite.simulation.run.PhaseReport;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.DiagramEditor;
+import onsite.systemdesign.UnitCalculator;
 
 /// A `simulate` block: a design, and what the lesson says about its run.
 ///

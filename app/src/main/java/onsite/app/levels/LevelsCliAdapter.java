@@ -8,7 +8,7 @@ import onsite.app.context.StagedCliAdapter;
 import onsite.catalog.LevelTask;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 
 /// Adapts a task with levels to the terminal commands.
 record LevelsCliAdapter(ExerciseId id, String name, String stageNoun, List<String> stageTitles, LevelTask task)

@@ -22,7 +22,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 
 /// Adapts tasks with levels to the shared editor.
 final class LevelsEditorAdapter implements EditorAdapter<LevelTask> {

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import onsite.catalog.LevelTask;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 
 /// Adds a level's missing methods to the candidate's class. Without them, the judge couldn't test half a level.
 ///

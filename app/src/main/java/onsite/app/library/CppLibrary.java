@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.workshop.sandbox.ExecutableFinder;
+import onsite.runner.sandbox.ExecutableFinder;
 
 /// Lists the methods of C++'s containers from their preprocessed headers. The standard libraries start every name of
 /// their own with an underscore, so the other names are public.

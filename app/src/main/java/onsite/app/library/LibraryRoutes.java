@@ -15,8 +15,8 @@ import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
 import onsite.catalog.file.TextResource;
 import onsite.exercise.Language;
-import onsite.workshop.language.Toolchain;
-import onsite.workshop.sandbox.ExecutableFinder;
+import onsite.runner.language.Toolchain;
+import onsite.runner.sandbox.ExecutableFinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

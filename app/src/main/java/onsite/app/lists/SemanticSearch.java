@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.exercise.ExerciseInfo;
-import onsite.listening.models.Embedder;
-import onsite.listening.models.ModelStore;
-import onsite.listening.models.PretrainedModel;
+import onsite.localmodels.models.Embedder;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.models.PretrainedModel;
 
 /// Semantic search: finds exercises by embedding similarity.
 ///

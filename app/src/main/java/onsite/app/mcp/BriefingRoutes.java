@@ -17,8 +17,8 @@ import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
-import onsite.reader.Reader;
-import onsite.reader.Reading;
+import onsite.rubrics.Reader;
+import onsite.rubrics.Reading;
 
 /// The routes that `onsite mcp` reads from. They're private to it.
 public final class BriefingRoutes implements Routes {

@@ -17,7 +17,7 @@ import onsite.app.terminal.BadInputException;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
-import onsite.reader.TurnRequest;
+import onsite.rubrics.TurnRequest;
 
 /// The tools and the prompt of `onsite mcp`.
 record InterviewTools(RemoteInterview interview, ToolCalls calls, RandomGenerator random) {

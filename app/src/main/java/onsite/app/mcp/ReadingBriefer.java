@@ -10,8 +10,8 @@ import onsite.app.reading.ReadingPageView;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.ReadingView;
 import onsite.app.rounds.RoundState;
-import onsite.reader.ChatReading;
-import onsite.reader.Reading;
+import onsite.rubrics.ChatReading;
+import onsite.rubrics.Reading;
 
 /// Tells an assistant the next step of a finished round's reading.
 ///

@@ -15,7 +15,7 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.DraftKey;
 import onsite.app.systemdesign.DesignRooms;
 import onsite.exercise.ComplexityClass;
-import onsite.reader.TurnRequest;
+import onsite.rubrics.TurnRequest;
 
 /// Describes a round for an assistant. It says no more than the round's page shows, apart from the prepared questions.
 ///

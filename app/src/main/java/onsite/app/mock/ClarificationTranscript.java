@@ -6,8 +6,8 @@ import java.util.Map;
 import onsite.app.mock.ConversationLine.Choice;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.exercise.InterviewerNotes.Question;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.listening.questions.StatementSentenceAnswers;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.localmodels.questions.StatementSentenceAnswers;
 
 /// Converts a clarifying question and the interviewer's reply to lines of an [InterviewConversation].
 final class ClarificationTranscript {

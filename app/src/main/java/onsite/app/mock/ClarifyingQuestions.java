@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.listening.questions.KeywordMatcher.Match;
-import onsite.listening.questions.QuestionMatcher;
-import onsite.listening.questions.StatementSentenceAnswers;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.localmodels.questions.KeywordMatcher.Match;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.localmodels.questions.StatementSentenceAnswers;
 
 /// A problem's clarifying questions in a mock round, keyed by the number that its events store.
 ///

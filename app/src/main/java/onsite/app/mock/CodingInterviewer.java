@@ -16,10 +16,10 @@ import onsite.app.rounds.RoundExerciseState.Costs;
 import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
-import onsite.listening.questions.KeywordMatcher.Match;
-import onsite.reader.AnswerType;
-import onsite.reader.Prober;
-import onsite.reader.Turn;
+import onsite.localmodels.questions.KeywordMatcher.Match;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Prober;
+import onsite.rubrics.Turn;
 
 /// Decides how the interviewer replies to a message about a coding problem, and stores both. The candidate or a model
 /// says whether it's a question; what an explanation is about follows from the state of the round.

@@ -15,7 +15,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
-import onsite.reader.Answer;
+import onsite.rubrics.Answer;
 
 /// The lines of an [InterviewConversation] about a coding problem.
 ///

@@ -29,8 +29,8 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundType;
-import onsite.listening.questions.StatementSentenceAnswers;
-import onsite.workshop.language.StarterCode;
+import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.runner.language.StarterCode;
 
 /// The view model of a coding problem in a mock round.
 ///

@@ -13,8 +13,8 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.exercise.interview.RoundType;
-import onsite.reader.Exchange;
-import onsite.reader.Turn;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Turn;
 
 /// The dialogue between the candidate and the interviewer about one exercise.
 ///

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundState;
 import onsite.app.submissions.InitialEditorCode;
-import onsite.reader.TurnRequest;
+import onsite.rubrics.TurnRequest;
 
 /// The current exercise of a round as plain text, for an app that holds the interview.
 ///

@@ -12,16 +12,16 @@ import onsite.app.context.AppContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
 import onsite.app.web.HttpErrorException;
-import onsite.design.DesignInterview;
-import onsite.design.DesignInterviewCatalog;
-import onsite.design.Estimate;
-import onsite.design.ScaleParameters;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Level;
-import onsite.listening.questions.KeywordMatcher;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.Estimate;
+import onsite.systemdesign.ScaleParameters;
 
 /// Builds the interviewer's brief, which a friend needs to ask a coding problem or a system design question.
 final class InterviewerBriefBuilder {

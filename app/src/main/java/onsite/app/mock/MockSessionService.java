@@ -28,7 +28,7 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.RoundResult;
 import onsite.exercise.interview.RoundType;
-import onsite.reader.Reading;
+import onsite.rubrics.Reading;
 
 /// Starts, updates and loads one user's mock rounds and loops. Thread-safe.
 ///

@@ -19,12 +19,12 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
-import onsite.reader.Prober;
-import onsite.reader.Retelling;
-import onsite.reader.Rubric;
-import onsite.reader.StoryCues;
-import onsite.reader.Turn;
-import onsite.reader.Turn.Probe;
+import onsite.rubrics.Prober;
+import onsite.rubrics.Retelling;
+import onsite.rubrics.Rubric;
+import onsite.rubrics.StoryCues;
+import onsite.rubrics.Turn;
+import onsite.rubrics.Turn.Probe;
 
 /// Picks the next question after an answer in a question round, and stores both.
 record QuestionInterviewer(RoundExerciseRequest request, Question question) {

@@ -13,7 +13,7 @@ import onsite.career.story.Story;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
 import onsite.exercise.text.HumanFormat;
-import onsite.reader.Retelling;
+import onsite.rubrics.Retelling;
 
 /// Finds the stories that a loop's interviewers heard more than once, as they would when they compare notes.
 record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {

@@ -13,9 +13,9 @@ import onsite.app.rounds.RoundState;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
 import onsite.exercise.text.HumanFormat;
-import onsite.reader.Answer;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
+import onsite.rubrics.Answer;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
 
 /// Turns the conversation about a question or a coding problem into an [Answer].
 record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExerciseState item) {

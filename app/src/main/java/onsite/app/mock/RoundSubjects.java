@@ -11,8 +11,8 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
 import onsite.exercise.interview.Level;
-import onsite.reader.Answer;
-import onsite.reader.Retelling;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Retelling;
 
 /// Collects the words of a finished round for a reader.
 ///

@@ -19,8 +19,8 @@ import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.reader.Turn;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.rubrics.Turn;
 
 /// The scripted interviewer's replies to an approach, a failed submission or a stated complexity, in Markdown. It never
 /// calls an approach correct, because only the judge can tell.

@@ -15,10 +15,10 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.Templates;
-import onsite.design.DiagramEditor;
-import onsite.design.DiagramShapeExtractor;
-import onsite.design.PaletteComponent;
 import onsite.exercise.KebabCaseEnum;
+import onsite.systemdesign.DiagramEditor;
+import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.PaletteComponent;
 
 /// Stateless routes for a system design round's diagram, which is a shared text. They render the text, or return it as
 /// edited by a click, for the browser to apply.

@@ -26,7 +26,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 
 /// Routes for both participants' actions in a round with a friend, other than typing. Each is a form, and stores the
 /// same event as in any other round.

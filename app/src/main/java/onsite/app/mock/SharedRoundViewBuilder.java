@@ -21,7 +21,6 @@ import onsite.app.web.Markdown;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.session.ScoreRow;
-import onsite.design.DiagramShapeExtractor;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
@@ -30,6 +29,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.text.HumanFormat;
+import onsite.systemdesign.DiagramShapeExtractor;
 
 /// Builds each participant's view of a round with a friend.
 record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder briefs) {

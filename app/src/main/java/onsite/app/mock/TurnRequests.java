@@ -12,10 +12,10 @@ import onsite.app.rounds.RoundState;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Question;
 import onsite.exercise.text.HumanFormat;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
-import onsite.reader.TurnRequest;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.TurnRequest;
 
 /// Builds what a model sees of an exercise: only what the candidate has seen or written, the prepared questions without
 /// their answers, and the rubric's topics.

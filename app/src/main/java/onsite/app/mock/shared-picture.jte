@@ -1,4 +1,4 @@
-@import onsite.design.MetricFormat
+@import onsite.systemdesign.MetricFormat
 @param onsite.app.mock.SharedDiagramRoutes.View view
 <div id="picture">@if(view.canvas().isPresent())@template.drawing.canvas(canvas = view.canvas().get())@else<div class="drawn"><p class="muted">Add a part to begin.</p></div>@endif</div>
 <div id="mistakes" role="status" data-broken="${!view.complaint().isEmpty()}">@if(!view.complaint().isEmpty())<p class="hint-line">${view.complaint()}</p>@endif</div>

@@ -1,6 +1,6 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.design.PaletteComponent
+@import onsite.systemdesign.PaletteComponent
 @import onsite.exercise.interview.Grade
 @param PageLayout chrome
 @param onsite.app.mock.SharedRoundView view

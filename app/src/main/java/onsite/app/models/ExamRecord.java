@@ -14,8 +14,8 @@ import onsite.app.models.LanguageModelClient.Unavailable;
 import onsite.app.store.StoreException;
 import onsite.app.terminal.AtomicFile;
 import onsite.app.text.RecordJson;
-import onsite.reader.Exam;
-import onsite.reader.Finding;
+import onsite.rubrics.Exam;
+import onsite.rubrics.Finding;
 
 /// Remembers that the model in Setup passed the readers' exam. A pass belongs to the address, the model's name and the
 /// version of the exam. It expires, because a name can hide a new model.

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.outbound.OutboundHttp;
-import onsite.reader.ServerReading;
+import onsite.rubrics.ServerReading;
 
 /// A client for OpenAI-compatible chat completions. It never follows a redirect, so the key only goes to the address
 /// that the candidate entered. Thread-safe.

@@ -10,12 +10,12 @@ import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
 import onsite.exercise.interview.Level;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
-import onsite.reader.Prober;
-import onsite.reader.Rubric;
-import onsite.reader.Turn;
-import onsite.reader.TurnRequest;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Prober;
+import onsite.rubrics.Rubric;
+import onsite.rubrics.Turn;
+import onsite.rubrics.TurnRequest;
 
 /// Route for a model's follow-up question about any spoken or written answer. It isn't stored.
 public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) implements Routes {

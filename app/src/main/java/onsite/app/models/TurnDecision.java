@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 import onsite.app.models.LanguageModelClient.Message;
 import onsite.app.web.FormParams;
 import onsite.exercise.interview.Level;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
-import onsite.reader.Turn;
-import onsite.reader.TurnRequest;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Turn;
+import onsite.rubrics.TurnRequest;
 
 /// A model's decision about a candidate's message, if there is a model. It comes with the message from an app that
 /// holds the interview, or from the model in Setup.

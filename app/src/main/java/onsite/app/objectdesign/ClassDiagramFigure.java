@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.report.ReportBlock;
 import onsite.app.report.TerminalWriter;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
 
 /// The class diagram of some code at one stage.
 ///

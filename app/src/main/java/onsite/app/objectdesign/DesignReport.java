@@ -12,10 +12,10 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
-import onsite.objects.DesignReviewComment;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
-import onsite.objects.Scenario;
+import onsite.objectdesign.DesignReviewComment;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
+import onsite.objectdesign.Scenario;
 
 /// Describes a design's judgement: the failing scenario, regressions, the design review, and the rework.
 final class DesignReport {

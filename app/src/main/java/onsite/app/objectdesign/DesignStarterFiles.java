@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
 
 /// Generates a design's starter files. For a refactoring, that's working code. Otherwise, it's a stub for each method
 /// of the given interface, and an empty class for each type left to the candidate. For Python and Go, the author

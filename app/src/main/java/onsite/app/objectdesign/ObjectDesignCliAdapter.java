@@ -9,8 +9,8 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
 
 /// Adapts an object design to the terminal commands.
 record ObjectDesignCliAdapter(ExerciseId id, String name, List<String> stageTitles, Layout layout, ObjectDesign design)

@@ -13,8 +13,8 @@ import onsite.app.submissions.InitialEditorCode;
 import onsite.app.web.Html;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
 
 /// Adapts object designs to the shared editor.
 final class ObjectDesignEditorAdapter implements EditorAdapter<ObjectDesign> {

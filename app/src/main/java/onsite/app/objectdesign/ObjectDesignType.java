@@ -27,13 +27,13 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
-import onsite.objects.ObjectDesignCatalog;
-import onsite.objects.ObjectDesignCheck;
-import onsite.objects.StageGrader;
-import onsite.objects.StageScenarioRunner;
-import onsite.workshop.ExecutionSlot;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
+import onsite.objectdesign.ObjectDesignCatalog;
+import onsite.objectdesign.ObjectDesignCheck;
+import onsite.objectdesign.StageGrader;
+import onsite.objectdesign.StageScenarioRunner;
+import onsite.runner.ExecutionSlot;
 
 /// Object-oriented designs whose requirements change from stage to stage.
 public final class ObjectDesignType implements ExerciseType<ObjectDesign> {

@@ -12,8 +12,8 @@ import onsite.app.web.StatementSection;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.text.HumanFormat;
-import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesign;
+import onsite.objectdesign.DesignStage;
+import onsite.objectdesign.ObjectDesign;
 
 /// The view model of one stage of an object design in the editor.
 public record ObjectDesignView(EditorRequest<ObjectDesign> request, DesignStage stage) {

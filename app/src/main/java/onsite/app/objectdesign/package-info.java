@@ -5,7 +5,7 @@
 /// how much existing code the stage changed ([CodeChurnMetric]). [ObjectDesignCliAdapter] adapts a design to the
 /// terminal commands.
 ///
-/// `onsite.objects` runs the scenarios, and `onsite.objects.review` finds design flaws.
+/// `onsite.objectdesign` runs the scenarios, and `onsite.objectdesign.review` finds design flaws.
 @NullMarked
 package onsite.app.objectdesign;
 

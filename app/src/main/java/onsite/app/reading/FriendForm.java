@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 import onsite.app.rounds.ReadingView;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
-import onsite.reader.Answer;
-import onsite.reader.Finding;
-import onsite.reader.Quotes;
-import onsite.reader.Reader;
-import onsite.reader.Reading;
-import onsite.reader.Rubric;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Finding;
+import onsite.rubrics.Quotes;
+import onsite.rubrics.Reader;
+import onsite.rubrics.Reading;
+import onsite.rubrics.Rubric;
 
 /// The form on which a friend answers a rubric's questions. A yes is a click on the sentence that shows it.
 public record FriendForm(Subject subject, Reading reading) {

@@ -6,10 +6,10 @@ import onsite.career.story.Story;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
-import onsite.reader.Answer;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
-import onsite.reader.Rubrics;
+import onsite.rubrics.Answer;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Rubrics;
 
 /// Chooses the rubric and the notes for a question of the question bank.
 public final class QuestionAnswers {

@@ -6,10 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.app.models.LlmEndpoint;
 import onsite.app.rounds.ReadingView;
-import onsite.reader.Answer;
-import onsite.reader.ChatReading;
-import onsite.reader.Reading;
-import onsite.reader.ServerReading;
+import onsite.rubrics.Answer;
+import onsite.rubrics.ChatReading;
+import onsite.rubrics.Reading;
+import onsite.rubrics.ServerReading;
 
 /// The view model of the pages on which a reading is under way.
 ///

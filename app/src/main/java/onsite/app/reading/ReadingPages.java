@@ -15,8 +15,8 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
-import onsite.reader.Reader;
-import onsite.reader.Reading;
+import onsite.rubrics.Reader;
+import onsite.rubrics.Reading;
 
 /// Routes that lead a subject from its first request to its vote, and then back to its own page.
 public final class ReadingPages implements Routes {

@@ -7,9 +7,9 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.Journal;
 import onsite.app.web.HttpErrors;
-import onsite.reader.ChatReading;
-import onsite.reader.Reader;
-import onsite.reader.Reading;
+import onsite.rubrics.ChatReading;
+import onsite.rubrics.Reader;
+import onsite.rubrics.Reading;
 
 /// Finds subjects, and stores each step of their readings. Thread-safe.
 public record ReadingService(AppContext app, List<SubjectSource> sources) {

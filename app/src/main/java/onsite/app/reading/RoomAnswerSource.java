@@ -5,7 +5,7 @@ import java.util.Optional;
 import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundExerciseState;
 import onsite.exercise.interview.Level;
-import onsite.reader.Answer;
+import onsite.rubrics.Answer;
 
 /// Collects the answers of an interview that ran on its own page, for the reading of its mock round.
 public interface RoomAnswerSource {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import onsite.app.context.UserContext;
 import onsite.app.models.LanguageModelClient;
 import onsite.app.models.LanguageModelClient.Unavailable;
-import onsite.reader.Reading;
+import onsite.rubrics.Reading;
 
 /// Has the model in Setup read, in the background, because its exam alone can take minutes. Thread-safe.
 final class ServerReader {

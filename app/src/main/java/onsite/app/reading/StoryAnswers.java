@@ -9,10 +9,10 @@ import onsite.career.story.Story;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
-import onsite.reader.Answer;
-import onsite.reader.AnswerType;
-import onsite.reader.Exchange;
-import onsite.reader.Rubrics;
+import onsite.rubrics.Answer;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Rubrics;
 
 /// Words the rubric's notes for one of the candidate's own stories, written or told aloud.
 public final class StoryAnswers {

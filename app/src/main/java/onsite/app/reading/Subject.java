@@ -7,8 +7,8 @@ import onsite.app.rounds.ReadingView;
 import onsite.app.store.Journal;
 import onsite.app.store.StoredInterviewTarget;
 import onsite.exercise.interview.Level;
-import onsite.reader.Answer;
-import onsite.reader.Reading;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Reading;
 
 /// Answers that get one vote together.
 ///

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 import java.util.Optional;
-import onsite.reader.Turn;
+import onsite.rubrics.Turn;
 
 /// The interviewer's decision about a candidate's message, stored with the message so that a replay needs no model. The
 /// components are the stored fields.

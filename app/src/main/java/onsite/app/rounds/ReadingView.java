@@ -9,13 +9,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.coach.mock.WordsVote;
 import onsite.exercise.interview.Grade;
-import onsite.reader.AnswerType;
-import onsite.reader.Assessment;
-import onsite.reader.Exchange;
-import onsite.reader.Quotes;
-import onsite.reader.Reading;
-import onsite.reader.Rubric;
-import onsite.reader.Rubric.Criterion;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Assessment;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Quotes;
+import onsite.rubrics.Reading;
+import onsite.rubrics.Rubric;
+import onsite.rubrics.Rubric.Criterion;
 
 /// The view model of `findings.jte`: what a reader made of the candidate's words, or how to get one. Only the remarks
 /// come from the reader. Everything else is prepared, so advice is the same whoever reads.

@@ -12,7 +12,7 @@ import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
-import onsite.reader.Turn;
+import onsite.rubrics.Turn;
 
 /// The state of one exercise in a round.
 ///

@@ -41,9 +41,9 @@ import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
-import onsite.reader.Reading;
+import onsite.rubrics.Reading;
+import onsite.runner.sandbox.HostFailure;
 import onsite.sql.SqlExercise;
-import onsite.workshop.sandbox.HostFailure;
 
 /// Collects the evidence of one user's rounds from their journal, for the rules in `onsite.coach.mock`. Their own
 /// grades and guesses don't count as evidence. Thread-safe.

@@ -94,7 +94,7 @@ public record RoundState(
         return "/interview/session/" + id;
     }
 
-    /// The key of its [onsite.reader.Reading].
+    /// The key of its [onsite.rubrics.Reading].
     public String subject() {
         return SUBJECT + "/" + id;
     }

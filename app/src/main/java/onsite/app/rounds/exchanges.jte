@@ -1,4 +1,4 @@
-@param java.util.List<onsite.reader.Exchange> exchanges
+@param java.util.List<onsite.rubrics.Exchange> exchanges
 @param String speaker = "You"
 <div class="lines">@for(var each : exchanges)
   @if(!each.interviewer().isBlank())<div><b>Interviewer</b><p class="asks">${each.interviewer()}</p></div>@endif

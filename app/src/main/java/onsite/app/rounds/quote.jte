@@ -1,2 +1,2 @@
-@param onsite.reader.Quotes.Passage passage
+@param onsite.rubrics.Quotes.Passage passage
 <blockquote>${passage.before()}<mark>${passage.quote()}</mark>${passage.after()}</blockquote>

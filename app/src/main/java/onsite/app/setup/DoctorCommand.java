@@ -7,10 +7,10 @@ import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
 import onsite.exercise.Language;
-import onsite.workshop.Checkup;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.language.Toolchain;
-import onsite.workshop.selftest.Capability;
+import onsite.runner.Checkup;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.language.Toolchain;
+import onsite.runner.selftest.Capability;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")

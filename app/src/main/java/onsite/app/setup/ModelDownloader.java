@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.app.outbound.EnvironmentProxySelector;
 import onsite.app.outbound.OutboundHttp;
-import onsite.listening.models.ModelException;
-import onsite.listening.models.ModelStore;
-import onsite.listening.models.PretrainedModel;
+import onsite.localmodels.models.ModelException;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.models.PretrainedModel;
 
 /// Downloads model files from Hugging Face or a mirror. Requests contain nothing about the candidate.
 ///

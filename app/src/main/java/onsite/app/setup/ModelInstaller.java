@@ -3,9 +3,9 @@ package onsite.app.setup;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import onsite.listening.models.ModelException;
-import onsite.listening.models.ModelStore;
-import onsite.listening.models.PretrainedModel;
+import onsite.localmodels.models.ModelException;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.models.PretrainedModel;
 
 /// Installs the models in the background, so that no page waits for a download. Thread-safe.
 final class ModelInstaller {

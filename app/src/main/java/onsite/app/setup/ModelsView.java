@@ -1,8 +1,8 @@
 package onsite.app.setup;
 
 import java.util.List;
-import onsite.listening.models.ModelStore;
-import onsite.listening.models.PretrainedModel;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.models.PretrainedModel;
 
 /// The local models, and their installation progress.
 ///

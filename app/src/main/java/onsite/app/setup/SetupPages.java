@@ -19,9 +19,9 @@ import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
-import onsite.listening.models.ModelException;
-import onsite.listening.models.ModelStore;
-import onsite.workshop.JudgeEnvironment;
+import onsite.localmodels.models.ModelException;
+import onsite.localmodels.models.ModelStore;
+import onsite.runner.JudgeEnvironment;
 
 /// Routes for the Setup page: installed toolchains, the sandbox, and models.
 public final class SetupPages implements Routes {

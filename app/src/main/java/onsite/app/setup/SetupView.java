@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import onsite.app.web.Form;
 import onsite.catalog.Diagnostic;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.language.Toolchain;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.language.Toolchain;
 
 /// @param broken errors in the content folder
 /// @param home the data folder

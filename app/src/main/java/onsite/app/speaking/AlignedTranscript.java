@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.speaking.RecordedSession.Part;
 import onsite.app.store.Transcript;
-import onsite.listening.hearing.TimeRange;
-import onsite.listening.hearing.Utterance;
+import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.hearing.Utterance;
 
 /// A session's transcripts, aligned with its timeline.
 ///

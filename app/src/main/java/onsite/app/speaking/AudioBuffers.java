@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import onsite.app.store.Journal;
 import onsite.app.store.PersonId;
 import onsite.app.store.Transcript;
-import onsite.listening.hearing.AudioBuffer;
-import onsite.listening.hearing.SpeechToText;
-import onsite.listening.hearing.SpeechTranscript;
-import onsite.listening.hearing.TimeRange;
+import onsite.localmodels.hearing.AudioBuffer;
+import onsite.localmodels.hearing.SpeechToText;
+import onsite.localmodels.hearing.SpeechTranscript;
+import onsite.localmodels.hearing.TimeRange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -31,12 +31,12 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.Transcript;
 import onsite.career.story.Story;
-import onsite.design.DesignPhase;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
-import onsite.listening.hearing.TimeRange;
+import onsite.localmodels.hearing.TimeRange;
+import onsite.systemdesign.DesignPhase;
 
 /// Reads an [RecordedSession] from a person's journal. A subject is the id of a round, or of a story or a
 /// question, such as `question:led-a-project`.
@@ -190,7 +190,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
                 .map(step -> new Event(onClock(step.at(), legs), words(step.event()), ""));
     }
 
-    /// The parts of [onsite.design.DesignEvent] that a recording shows.
+    /// The parts of [onsite.systemdesign.DesignEvent] that a recording shows.
     private sealed interface DesignStep {
         record Run() implements DesignStep {}
 

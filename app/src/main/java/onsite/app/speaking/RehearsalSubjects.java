@@ -11,9 +11,9 @@ import onsite.app.reading.Subject;
 import onsite.app.reading.SubjectSource;
 import onsite.app.store.Transcript;
 import onsite.exercise.ExerciseId;
-import onsite.listening.hearing.Utterance;
-import onsite.reader.Answer;
-import onsite.reader.Exchange;
+import onsite.localmodels.hearing.Utterance;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Exchange;
 
 /// Offers the transcript of a rehearsed story or question to a reader. Each try has its own reading, under an id such
 /// as `question:led-a-project:1798761600000`.

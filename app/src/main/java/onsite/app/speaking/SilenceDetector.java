@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import onsite.app.speaking.RecordedSession.Event;
 import onsite.app.speaking.RecordedSession.Part;
 import onsite.app.speaking.SpeechFeedback.Tone;
-import onsite.listening.hearing.TimeRange;
+import onsite.localmodels.hearing.TimeRange;
 
 /// Finds long silences. Only recorded time counts.
 record SilenceDetector(AlignedTranscript heard) {

@@ -19,9 +19,9 @@ import onsite.app.web.HttpErrorException;
 import onsite.app.web.HttpErrors;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
-import onsite.listening.hearing.AudioBuffer;
-import onsite.listening.hearing.SpeechToText;
-import onsite.listening.models.PretrainedModel;
+import onsite.localmodels.hearing.AudioBuffer;
+import onsite.localmodels.hearing.SpeechToText;
+import onsite.localmodels.models.PretrainedModel;
 
 /// Receives audio from the browser, and registers the transcript pages.
 public record SpeakingPages(AppContext app, AudioBuffers recordings) implements Routes {

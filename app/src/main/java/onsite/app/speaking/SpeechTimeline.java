@@ -3,7 +3,7 @@ package onsite.app.speaking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import onsite.listening.hearing.TimeRange;
+import onsite.localmodels.hearing.TimeRange;
 
 /// A timeline of speaking and typing. Positions are percentages of the width, so it fits every screen.
 ///

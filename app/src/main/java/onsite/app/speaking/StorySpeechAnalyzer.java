@@ -3,7 +3,7 @@ package onsite.app.speaking;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.speaking.SpeechFeedback.Tone;
-import onsite.listening.hearing.Utterance;
+import onsite.localmodels.hearing.Utterance;
 
 /// Measures an answer's length.
 record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part) {

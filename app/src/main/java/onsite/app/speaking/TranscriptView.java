@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.rounds.ReadingView;
 import onsite.app.web.FormattedTime;
-import onsite.listening.hearing.TimeRange;
-import onsite.listening.hearing.Utterance;
+import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.hearing.Utterance;
 
 /// View model of a transcript and its feedback.
 ///

@@ -21,11 +21,11 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
+import onsite.runner.language.Toolchain;
 import onsite.sql.SqlCatalog;
 import onsite.sql.SqlCheck;
 import onsite.sql.SqlExercise;
 import onsite.sql.SqlGrader;
-import onsite.workshop.language.Toolchain;
 
 /// SQL exercises: queries, indexes, schemas and transactions, on a real PostgreSQL.
 public final class SqlType implements ExerciseType<SqlExercise> {

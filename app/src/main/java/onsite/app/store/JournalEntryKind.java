@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.text.RecordJson;
 import onsite.career.story.Story;
-import onsite.reader.Reading;
+import onsite.rubrics.Reading;
 import org.jspecify.annotations.Nullable;
 
 /// The type of a journal entry.

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.reader.Reading;
+import onsite.rubrics.Reading;
 
 /// The readings of one person's answers, by subject, such as `round/ID`. A reading may hold a copy of a
 /// transcript, so only its newest row stays, as in [TranscriptStore].

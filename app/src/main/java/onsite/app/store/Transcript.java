@@ -3,8 +3,8 @@ package onsite.app.store;
 import java.time.Instant;
 import java.util.List;
 import onsite.exercise.KebabCaseEnum;
-import onsite.listening.hearing.SpeechTranscript;
-import onsite.listening.hearing.TimeRange;
+import onsite.localmodels.hearing.SpeechTranscript;
+import onsite.localmodels.hearing.TimeRange;
 
 /// A recording's transcript. All times are milliseconds since it began.
 ///

@@ -14,7 +14,7 @@ import onsite.app.store.JournalEntry;
 import onsite.app.store.JournalEntryKind;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Level;
-import onsite.reader.Answer;
+import onsite.rubrics.Answer;
 
 /// Offers each written story to a reader. Changing its words or its topics discards the reading.
 public record StorySubjects(AppContext app) implements SubjectSource {

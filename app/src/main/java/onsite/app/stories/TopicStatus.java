@@ -1,7 +1,7 @@
 package onsite.app.stories;
 
 import onsite.exercise.text.HumanFormat;
-import onsite.reader.Reading;
+import onsite.rubrics.Reading;
 
 /// How well the candidate's stories serve a topic, best first.
 public enum TopicStatus {

@@ -9,7 +9,7 @@ import onsite.exercise.Grader;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

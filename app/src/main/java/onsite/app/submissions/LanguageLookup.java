@@ -9,7 +9,7 @@ import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.language.Toolchain;
+import onsite.runner.language.Toolchain;
 
 /// Finds languages and complexities by the names that people type.
 ///

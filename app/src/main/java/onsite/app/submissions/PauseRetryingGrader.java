@@ -12,7 +12,7 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.sandbox.HostFailure;
 
 /// A grader that retries if the program or its compiler may have timed out because this computer stalled. See
 /// [ProcessPauseDetector]. Other [HostFailure] gets one retry.

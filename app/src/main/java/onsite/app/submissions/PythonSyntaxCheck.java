@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import onsite.catalog.file.TextResource;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
 
 /// Finds the first syntax error of each Python file, in the sandbox, for any type of exercise.
 final class PythonSyntaxCheck {

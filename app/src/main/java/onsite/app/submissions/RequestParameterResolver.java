@@ -22,7 +22,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.language.Toolchain;
+import onsite.runner.language.Toolchain;
 
 /// Resolves a request's parameters to problems, exercises and submissions, or rejects the request.
 ///

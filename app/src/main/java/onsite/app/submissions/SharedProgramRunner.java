@@ -18,11 +18,11 @@ import onsite.app.web.HttpErrors;
 import onsite.app.web.SandboxStatus;
 import onsite.exercise.Language;
 import onsite.judge.Judge;
-import onsite.workshop.Checkup;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Toolchain;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.Checkup;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Toolchain;
+import onsite.runner.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -19,21 +19,21 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.session.Session;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
-import onsite.design.DeepDiveQuestion;
-import onsite.design.DesignEvent;
-import onsite.design.DesignInterview;
-import onsite.design.DesignScorecard;
-import onsite.design.DesignScorecard.Flaw;
-import onsite.design.DesignScorecard.Topic;
-import onsite.design.DesignSession;
-import onsite.design.MetricFormat;
-import onsite.design.ReferenceDesign;
-import onsite.design.SimulationOutcome;
-import onsite.design.WalkthroughQuiz;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignScorecard;
+import onsite.systemdesign.DesignScorecard.Flaw;
+import onsite.systemdesign.DesignScorecard.Topic;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.ReferenceDesign;
+import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.WalkthroughQuiz;
 
 /// The view model of a design interview's debrief.
 ///

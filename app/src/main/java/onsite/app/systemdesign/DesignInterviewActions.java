@@ -22,19 +22,19 @@ import onsite.app.store.SerialTaskRunner;
 import onsite.app.systemdesign.DiagramFormEdits.Edited;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
-import onsite.design.CandidateDesign;
-import onsite.design.DeepDiveQuestion;
-import onsite.design.DesignEvent;
-import onsite.design.DesignEvent.Intent;
-import onsite.design.DesignEvent.ModelTurn;
-import onsite.design.DesignPhase;
-import onsite.design.DesignSession;
-import onsite.design.DesignSimulator;
-import onsite.design.DesignTurns;
-import onsite.design.ScaleRandomizer;
-import onsite.design.SimulationOutcome;
-import onsite.design.WalkthroughQuiz;
 import onsite.exercise.KebabCaseEnum;
+import onsite.systemdesign.CandidateDesign;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignEvent.ModelTurn;
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignSimulator;
+import onsite.systemdesign.DesignTurns;
+import onsite.systemdesign.ScaleRandomizer;
+import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.WalkthroughQuiz;
 
 /// POST routes for the candidate's actions in a design interview.
 record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {

@@ -12,17 +12,17 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.design.DeepDiveQuestion;
-import onsite.design.DesignEvent;
-import onsite.design.DesignEvent.Intent;
-import onsite.design.DesignEvent.ModelTurn;
-import onsite.design.DesignPhase;
-import onsite.design.DesignSession;
-import onsite.design.HiddenRequirement;
 import onsite.exercise.InterviewerNotes.Question;
-import onsite.listening.questions.KeywordMatcher;
-import onsite.listening.questions.QuestionMatcher;
-import onsite.listening.questions.StatementSentenceAnswers;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignEvent.ModelTurn;
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.HiddenRequirement;
 
 /// Matches a candidate's free-text message to the interview's facts and scripted replies.
 public final class DesignMessageMatcher {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.design.CalculationStep;
-import onsite.design.DeepDiveQuestion;
-import onsite.design.DesignAnswers;
-import onsite.design.DesignSession;
-import onsite.design.WalkthroughQuiz;
 import onsite.simulation.design.ComponentKind;
+import onsite.systemdesign.CalculationStep;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignAnswers;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.WalkthroughQuiz;
 
 /// Describes the room in plain text, for an app that holds the interview. It says no more than `room.jte` shows.
 record DesignRoomText(DesignRoomView room) {

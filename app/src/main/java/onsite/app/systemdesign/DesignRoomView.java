@@ -9,16 +9,16 @@ import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.models.StoredRemark;
 import onsite.app.session.Session;
-import onsite.design.CalculationStep;
-import onsite.design.DeepDiveQuestion;
-import onsite.design.DesignEvent;
-import onsite.design.DesignEvent.Intent;
-import onsite.design.DesignPhase;
-import onsite.design.DesignSession;
-import onsite.design.Estimate;
-import onsite.design.Quantity;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
+import onsite.systemdesign.CalculationStep;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.Estimate;
+import onsite.systemdesign.Quantity;
 
 /// The view model of a design interview in progress.
 ///

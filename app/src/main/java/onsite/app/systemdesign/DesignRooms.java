@@ -12,16 +12,16 @@ import onsite.app.rounds.RoundExerciseState;
 import onsite.app.session.Session;
 import onsite.app.session.SessionStore;
 import onsite.app.store.SubmissionId;
-import onsite.design.DesignAnswers;
-import onsite.design.DesignEvent;
-import onsite.design.DesignInterviewCatalog;
-import onsite.design.DesignSession;
-import onsite.design.DesignTurns;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
-import onsite.reader.Answer;
-import onsite.reader.TurnRequest;
+import onsite.rubrics.Answer;
+import onsite.rubrics.TurnRequest;
+import onsite.systemdesign.DesignAnswers;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignTurns;
 
 /// Opens design interviews by their address, for a reader and for an app that holds the interview. Thread-safe. Keep
 /// one instance, because it reads the designs on first use.

@@ -25,18 +25,18 @@ import onsite.app.web.FormParams;
 import onsite.app.web.PageLayout.Section;
 import onsite.app.web.RequestGuard;
 import onsite.coach.mock.Scorecard;
-import onsite.design.DesignEvent;
-import onsite.design.DesignEvent.Begin;
-import onsite.design.DesignInterview;
-import onsite.design.DesignSession;
-import onsite.design.ScaleParameters;
-import onsite.design.ScaleRandomizer;
-import onsite.design.SimulationOutcome;
-import onsite.design.WalkthroughQuiz;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Begin;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.ScaleParameters;
+import onsite.systemdesign.ScaleRandomizer;
+import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.WalkthroughQuiz;
 
 /// Starts a system design interview, and shows its room and its debrief.
 record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialTaskRunner simulations)

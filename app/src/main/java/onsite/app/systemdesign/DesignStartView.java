@@ -1,9 +1,9 @@
 package onsite.app.systemdesign;
 
 import onsite.app.session.SessionStartView;
-import onsite.design.DesignInterview;
-import onsite.design.DesignSession;
 import onsite.exercise.interview.Level;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignSession;
 
 /// The view model of a design interview's start page.
 public record DesignStartView(DesignInterview interview, SessionStartView<DesignSession> start) {

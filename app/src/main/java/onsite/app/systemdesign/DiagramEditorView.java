@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
-import onsite.design.CandidateDesign;
-import onsite.design.ComponentServiceTimes;
-import onsite.design.DesignSession;
-import onsite.design.DiagramShapeExtractor;
-import onsite.design.DiagramShapeExtractor.Arrow;
-import onsite.design.DiagramShapeExtractor.Shape;
-import onsite.design.HiddenRequirement;
-import onsite.design.MetricFormat;
-import onsite.design.RequestPathRequirement;
-import onsite.design.RequestType;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
+import onsite.systemdesign.CandidateDesign;
+import onsite.systemdesign.ComponentServiceTimes;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.DiagramShapeExtractor.Arrow;
+import onsite.systemdesign.DiagramShapeExtractor.Shape;
+import onsite.systemdesign.HiddenRequirement;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.RequestPathRequirement;
+import onsite.systemdesign.RequestType;
 
 /// The view model of the design editor: the diagram, its cost, and its unmet requirements.
 ///

@@ -6,10 +6,10 @@ import java.util.Optional;
 import onsite.app.drawing.DesignCanvas;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrors;
-import onsite.design.DiagramEditor;
-import onsite.design.DiagramShapeExtractor;
-import onsite.design.PaletteComponent;
 import onsite.exercise.KebabCaseEnum;
+import onsite.systemdesign.DiagramEditor;
+import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.PaletteComponent;
 
 /// Applies the diagram's form submissions to its YAML text.
 final class DiagramFormEdits {

@@ -4,7 +4,7 @@ import static onsite.app.systemdesign.SimulationUnitFormat.clock;
 import static onsite.app.systemdesign.SimulationUnitFormat.digits;
 import static onsite.app.systemdesign.SimulationUnitFormat.share;
 import static onsite.app.systemdesign.SimulationUnitFormat.time;
-import static onsite.design.MetricFormat.dollars;
+import static onsite.systemdesign.MetricFormat.dollars;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
 import onsite.app.drawing.ThroughputChart;
-import onsite.design.DeepDiveQuestion;
-import onsite.design.DesignSession;
-import onsite.design.DesignSession.DiveRun;
-import onsite.design.MetricFormat;
-import onsite.design.PredictionComparison;
-import onsite.design.ServiceObjective;
-import onsite.design.ServiceObjectives;
 import onsite.exercise.KebabCaseEnum;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignSession.DiveRun;
+import onsite.systemdesign.MetricFormat;
+import onsite.systemdesign.PredictionComparison;
+import onsite.systemdesign.ServiceObjective;
+import onsite.systemdesign.ServiceObjectives;
 
 /// The view model of a design's result in one simulation.
 public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSession now) {

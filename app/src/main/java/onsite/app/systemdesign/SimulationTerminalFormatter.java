@@ -4,7 +4,7 @@ import static onsite.app.systemdesign.SimulationUnitFormat.clock;
 import static onsite.app.systemdesign.SimulationUnitFormat.rate;
 import static onsite.app.systemdesign.SimulationUnitFormat.share;
 import static onsite.app.systemdesign.SimulationUnitFormat.time;
-import static onsite.design.MetricFormat.dollars;
+import static onsite.systemdesign.MetricFormat.dollars;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
 import onsite.app.text.TextLayout;
-import onsite.design.MetricFormat;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.Architecture;
@@ -27,6 +26,7 @@ import onsite.simulation.run.ResponseStats;
 import onsite.simulation.run.SimulationResult;
 import onsite.simulation.theory.QueueingNetworkAnalyzer;
 import onsite.simulation.theory.QueueingPrediction;
+import onsite.systemdesign.MetricFormat;
 
 /// Formats a simulation's result for the terminal: the verdict, the bottleneck, and then the numbers.
 final class SimulationTerminalFormatter {

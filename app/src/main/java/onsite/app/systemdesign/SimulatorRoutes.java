@@ -13,7 +13,6 @@ import onsite.app.web.PageLayout.Section;
 import onsite.app.web.Routes;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
-import onsite.design.DiagramEditor;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
@@ -21,6 +20,7 @@ import onsite.simulation.design.Component;
 import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.DiagramEditor;
 
 /// The simulator without an interview. It stores nothing: each form sends the whole design.
 record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements Routes {

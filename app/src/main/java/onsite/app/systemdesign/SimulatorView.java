@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.drawing.DesignCanvas;
-import onsite.design.DiagramShapeExtractor;
-import onsite.design.MetricFormat;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.run.ResponseStats;
 import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.MetricFormat;
 
 /// The view model of the simulator page.
 ///

@@ -19,15 +19,15 @@ import onsite.app.web.Routes;
 import onsite.app.web.Tab;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
-import onsite.design.DesignInterview;
-import onsite.design.DesignInterviewCatalog;
-import onsite.design.SampleDesignVerifier;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.SampleDesignVerifier;
 
 /// System design interviews, which simulate the candidate's drawing.
 public final class SystemDesignType implements ExerciseType<DesignInterview> {

@@ -1,7 +1,7 @@
 @import onsite.app.web.Icons
 @import onsite.app.systemdesign.DiagramEditorView
-@import onsite.design.MetricFormat
-@import onsite.design.PaletteComponent
+@import onsite.systemdesign.MetricFormat
+@import onsite.systemdesign.PaletteComponent
 @param DiagramEditorView board
 @param String address
 <div id="canvas">

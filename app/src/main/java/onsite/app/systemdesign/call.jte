@@ -1,6 +1,6 @@
 @import onsite.app.systemdesign.DiagramEditorView
 @import onsite.app.web.Icons
-@import onsite.design.MetricFormat
+@import onsite.systemdesign.MetricFormat
 @param DiagramEditorView board
 @param String address
 !{String from = board.selectedCall().get().from(); var call = board.selectedCall().get().arrow(); String retries = call.setting("retries"); var order = board.callees(from);}

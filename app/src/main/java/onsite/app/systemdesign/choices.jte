@@ -1,4 +1,4 @@
-@import onsite.design.WalkthroughQuiz
+@import onsite.systemdesign.WalkthroughQuiz
 @param String address
 @param WalkthroughQuiz quiz
 @param WalkthroughQuiz.Question question

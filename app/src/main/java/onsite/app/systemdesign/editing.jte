@@ -1,6 +1,6 @@
 @import onsite.app.systemdesign.DiagramEditorView
 @import onsite.app.web.Icons
-@import onsite.design.MetricFormat
+@import onsite.systemdesign.MetricFormat
 @param DiagramEditorView board
 @param String address
 !{var shape = board.selected().get();}

@@ -1,5 +1,5 @@
-@import onsite.design.DesignAnswers
-@param onsite.design.DesignSession now
+@import onsite.systemdesign.DesignAnswers
+@param onsite.systemdesign.DesignSession now
 @param String address
 <form method="post" action="${address}/note" data-parts="noted" data-live="true" class="stack">
   <div class="field"><label for="api">API</label><p class="hint-line" id="api-hint">${DesignAnswers.API_QUESTION}</p>

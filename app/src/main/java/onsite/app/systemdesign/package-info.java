@@ -3,7 +3,7 @@
 ///
 /// [DesignInterviewActions] stores the candidate's actions, and [DesignMessageMatcher] interprets their messages,
 /// unless a language model does. All
-/// page state is derived from those by [onsite.design.DesignSession]. Each interview counts as a mock round:
+/// page state is derived from those by [onsite.systemdesign.DesignSession]. Each interview counts as a mock round:
 /// [onsite.app.rounds.MockRoundLinker] gets its points, and [DesignRooms] gives its words to a reader, who decides the
 /// vote with them. [DesignRoomText] describes the room for an app that holds the interview.
 @NullMarked

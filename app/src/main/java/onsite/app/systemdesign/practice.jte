@@ -1,5 +1,5 @@
 @param String address
-@param onsite.design.WalkthroughQuiz quiz
+@param onsite.systemdesign.WalkthroughQuiz quiz
 <p class="hint-line">These are practice. They don't change your points or your vote.</p>
 @for(var answer : quiz.answers())
 <h3>${answer.question().ask()}</h3>

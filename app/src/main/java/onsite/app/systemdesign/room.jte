@@ -1,10 +1,10 @@
-@import onsite.design.DesignEvent
+@import onsite.systemdesign.DesignEvent
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.systemdesign.DesignRoomView
-@import onsite.design.DeepDiveQuestion
-@import onsite.design.MetricFormat
-@import onsite.design.DesignPhase
+@import onsite.systemdesign.DeepDiveQuestion
+@import onsite.systemdesign.MetricFormat
+@import onsite.systemdesign.DesignPhase
 @param PageLayout chrome
 @param DesignRoomView view
 !{var now = view.now(); String heading = view.dive().filter(it -> now.step() == DesignPhase.DEEP_DIVE && it.dive().event().isPresent() && it.result().isEmpty()).map(it -> it.ask()).or(() -> now.walkthrough().open().map(it -> it.ask())).orElse("");}

@@ -1,7 +1,7 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.systemdesign.SimulatorView
-@import onsite.design.MetricFormat
-@import onsite.design.PaletteComponent
+@import onsite.systemdesign.MetricFormat
+@import onsite.systemdesign.PaletteComponent
 @param PageLayout chrome
 @param SimulatorView view
 @template.web.layout(chrome = chrome, script = "interview.js", content = @`

@@ -1,5 +1,5 @@
 @import onsite.app.systemdesign.DesignRoomView
-@import onsite.design.WalkthroughQuiz
+@import onsite.systemdesign.WalkthroughQuiz
 @param DesignRoomView view
 @param WalkthroughQuiz.Question question
 !{var walk = view.now().walkthrough();}

@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.report.ReportBlock;
 import onsite.app.report.TerminalWriter;
+import onsite.concurrency.Interleaving;
+import onsite.concurrency.Interleaving.Account;
 import onsite.exercise.Judgement.Failure;
-import onsite.explorer.Interleaving;
-import onsite.explorer.Interleaving.Account;
 
 /// A failing interleaving in a kata's report: a table on the page, and a list of calls and steps in the terminal.
 public record InterleavingFigure(Interleaving order, InterleavingTable table) implements ReportBlock.Figure {

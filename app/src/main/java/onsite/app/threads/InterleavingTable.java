@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import onsite.concurrency.Interleaving;
+import onsite.concurrency.Interleaving.Account;
+import onsite.concurrency.Interleaving.Step;
+import onsite.concurrency.Interleaving.Stuck;
+import onsite.concurrency.Kata;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.text.HumanFormat;
-import onsite.explorer.Interleaving;
-import onsite.explorer.Interleaving.Account;
-import onsite.explorer.Interleaving.Step;
-import onsite.explorer.Interleaving.Stuck;
-import onsite.explorer.Kata;
 
 /// A thread interleaving as a table: a column for each thread, and a row for each turn in which one of them runs. The
 /// last row is the failure.

@@ -14,12 +14,12 @@ import onsite.app.text.DisplaySanitizer;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
+import onsite.concurrency.Kata;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.explorer.Kata;
-import onsite.listening.models.PretrainedModel;
+import onsite.localmodels.models.PretrainedModel;
 
 /// Adapts threading katas to the shared editor.
 final class KataEditorAdapter implements EditorAdapter<Kata> {

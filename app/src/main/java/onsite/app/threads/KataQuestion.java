@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
+import onsite.concurrency.Kata;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes.Question;
-import onsite.explorer.Kata;
-import onsite.listening.questions.KeywordMatcher.Match;
-import onsite.listening.questions.QuestionMatcher;
-import onsite.listening.questions.StatementSentenceAnswers;
+import onsite.localmodels.questions.KeywordMatcher.Match;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.localmodels.questions.StatementSentenceAnswers;
 
 /// A candidate's question about a kata, answered with a quote from its statement. Katas have no prepared answers.
 ///

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.app.web.StatementSection;
-import onsite.explorer.Kata;
+import onsite.concurrency.Kata;
 
 /// The parts of a kata's `statement.md`.
 public final class KataStatement {

@@ -13,6 +13,10 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.concurrency.Kata;
+import onsite.concurrency.KataCatalog;
+import onsite.concurrency.KataCheck;
+import onsite.concurrency.KataGrader;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
@@ -20,11 +24,7 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
-import onsite.explorer.Kata;
-import onsite.explorer.KataCatalog;
-import onsite.explorer.KataCheck;
-import onsite.explorer.KataGrader;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 
 /// Threading katas: a class that several threads use at once.
 public final class KataType implements ExerciseType<Kata> {

@@ -3,7 +3,7 @@ package onsite.app.threads;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.web.StatementSection;
-import onsite.explorer.Kata;
+import onsite.concurrency.Kata;
 
 /// The view model of a kata in the editor, in one language.
 public record KataView(Kata kata, List<StatementSection> statement, Optional<KataQuestion> question) {

@@ -3,8 +3,8 @@ package onsite.app.threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.explorer.Interleaving.Step;
-import onsite.explorer.Interleaving.Stuck;
+import onsite.concurrency.Interleaving.Step;
+import onsite.concurrency.Interleaving.Stuck;
 
 /// A thread's state that persists while others run: it has a stale value that it will write back, holds a lock, or
 /// waits.

@@ -31,8 +31,8 @@ import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.language.Toolchain;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.language.Toolchain;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

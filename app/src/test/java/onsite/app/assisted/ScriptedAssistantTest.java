@@ -18,7 +18,7 @@ import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.Slug;
-import onsite.listening.models.Embedder;
+import onsite.localmodels.models.Embedder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,8 +11,8 @@ import onsite.app.lab.LabType;
 import onsite.app.practice.ContentCheckTask.Inputs;
 import onsite.app.systemdesign.SystemDesignType;
 import onsite.exercise.Language;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.language.Toolchain;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.language.Toolchain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

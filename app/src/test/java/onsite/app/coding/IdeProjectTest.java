@@ -28,7 +28,7 @@ import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
-import onsite.workshop.language.SignatureTypeCollector;
+import onsite.runner.language.SignatureTypeCollector;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
-import onsite.workshop.language.StarterCode;
+import onsite.runner.language.StarterCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;

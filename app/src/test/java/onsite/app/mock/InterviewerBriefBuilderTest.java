@@ -3,7 +3,7 @@ package onsite.app.mock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import onsite.design.DesignInterviewCatalog;
+import onsite.systemdesign.DesignInterviewCatalog;
 import org.junit.jupiter.api.Test;
 
 class InterviewerBriefBuilderTest {

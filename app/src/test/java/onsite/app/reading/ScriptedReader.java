@@ -14,8 +14,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.KebabCaseEnum;
-import onsite.reader.AnswerType;
-import onsite.reader.Exam;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exam;
 
 /// Replies to a reading request like a model that knows the exam. A test decides what it finds in other answers.
 ///

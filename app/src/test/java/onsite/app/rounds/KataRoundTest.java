@@ -29,7 +29,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.sandbox.HostFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

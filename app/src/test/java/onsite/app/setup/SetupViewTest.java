@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import onsite.exercise.Language;
-import onsite.workshop.JudgeEnvironment;
-import onsite.workshop.language.Toolchain;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.language.Toolchain;
 import org.junit.jupiter.api.Test;
 
 class SetupViewTest {

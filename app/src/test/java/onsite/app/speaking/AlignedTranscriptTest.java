@@ -9,9 +9,9 @@ import onsite.app.speaking.RecordedSession.Event;
 import onsite.app.speaking.RecordedSession.Leg;
 import onsite.app.speaking.SpeechFeedback.Tone;
 import onsite.app.store.Transcript;
-import onsite.listening.hearing.SpeechTranscript;
-import onsite.listening.hearing.TimeRange;
-import onsite.listening.hearing.Utterance;
+import onsite.localmodels.hearing.SpeechTranscript;
+import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.hearing.Utterance;
 import org.junit.jupiter.api.Test;
 
 /// What the debrief makes of a transcript. Times are seconds here.

@@ -20,7 +20,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.sandbox.HostFailure;
 import org.junit.jupiter.api.Test;
 
 class PauseRetryingGraderTest {

@@ -3,8 +3,8 @@ package onsite.app.threads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import onsite.explorer.Interleaving;
-import onsite.explorer.Interleaving.Step;
+import onsite.concurrency.Interleaving;
+import onsite.concurrency.Interleaving.Step;
 import org.junit.jupiter.api.Test;
 
 class InterleavingTableTest {

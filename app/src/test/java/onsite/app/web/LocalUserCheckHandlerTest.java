@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import onsite.app.store.DataFolder;
-import onsite.workshop.sandbox.ExecutableFinder;
+import onsite.runner.sandbox.ExecutableFinder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -9,12 +9,12 @@ import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.StdioRun;
 
 /// A compiled [Codebase]. Each test gets a fresh process in the sandbox, which never sees the
 /// expected output.

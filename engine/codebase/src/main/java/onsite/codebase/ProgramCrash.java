@@ -8,8 +8,8 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.StdioRun;
 
 /// An abnormal end of a run: an exception, a nonzero exit status or an exceeded limit.
 ///

@@ -9,7 +9,7 @@ import java.util.List;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes one test's values from the columnar binary format that `onsite.workshop.wire` describes.
+/// Decodes one test's values from the columnar binary format that `onsite.runner.wire` describes.
 ///
 /// A fresh JVM interprets this code, so it copies in bulk wherever it can.
 @SuppressWarnings("IfChainToSwitch") // see the package's documentation

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// One request to a harness, in any language. `onsite.workshop.wire` describes the format.
+/// One request to a harness, in any language. `onsite.runner.wire` describes the format.
 ///
 /// @param kind [#TEST], [#PROGRAM], [#RECORD], or [#WEIGH] plus the number of live heap samples to take
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -19,7 +19,7 @@ public record RequestFrame(int kind, byte[] body) {
     /// Replace the Java program by the classes in the lines that follow.
     public static final int PROGRAM = -1;
 
-    /// Run a test, and report each of its steps before the answer. See `onsite.workshop.recording`.
+    /// Run a test, and report each of its steps before the answer. See `onsite.runner.recording`.
     public static final int RECORD = -2;
 
     static final int HEAD_BYTES = 8;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// | kind    | payload |
 /// |---------|---------|
 /// | `entry` | a message: the required class or method is missing; nothing follows |
-/// | `ok`    | the answer; see `onsite.workshop.wire` |
+/// | `ok`    | the answer; see `onsite.runner.wire` |
 /// | `wrong` | a message: the answer doesn't fit its type |
 /// | `error` | JSON with the exception's `type`, `message` and `line`; `onsite.Deadlock` is the type of a deadlock |
 /// | `step`  | a snapshot, while a test is being recorded |

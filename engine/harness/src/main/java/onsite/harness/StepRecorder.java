@@ -41,7 +41,7 @@ import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a snapshot of a Java submission's stack and objects whenever its instrumented code calls [#at].
-/// `onsite.workshop.recording` describes the format. Never calls the submission's `toString`, `equals` or `hashCode`.
+/// `onsite.runner.recording` describes the format. Never calls the submission's `toString`, `equals` or `hashCode`.
 public final class StepRecorder {
     private static final int OBJECTS_MAX = 200;
     private static final int ITEMS_MAX = 100;

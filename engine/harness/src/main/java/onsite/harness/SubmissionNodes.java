@@ -160,7 +160,7 @@ final class SubmissionNodes implements NodeRepresentation {
         given = Collections.newSetFromMap(new IdentityHashMap<>());
     }
 
-    /// Builds the nodes of a table; see `onsite.workshop.wire.NodeTable`.
+    /// Builds the nodes of a table; see `onsite.runner.wire.NodeTable`.
     ///
     /// @return the first one, if there is any
     @Nullable

@@ -23,7 +23,7 @@ import onsite.integration.IntegrationExercise.Part;
 import onsite.integration.IntegrationExercise.Version;
 import onsite.integration.rules.IntegrationRules;
 import onsite.integration.scenario.RulesFactory;
-import onsite.workshop.language.Jars;
+import onsite.runner.language.Jars;
 
 /// Loads integration exercises from a content folder.
 public final class IntegrationCatalog {

@@ -16,7 +16,7 @@ import onsite.integration.IntegrationExercise.Version;
 import onsite.integration.IntegrationGrader.Evidence;
 import onsite.integration.IntegrationGrader.Seeded;
 import onsite.integration.scenario.Transcript;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 
 /// Content check: verifies that an integration exercise is fair by grading its own programs. Each method returns
 /// sentences that tell the author what to fix.

@@ -10,7 +10,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.integration.scenario.RulesFactory;
-import onsite.workshop.language.Jars;
+import onsite.runner.language.Jars;
 
 /// An exercise in several parts, each of which has to keep the earlier ones working. All texts are Markdown.
 ///

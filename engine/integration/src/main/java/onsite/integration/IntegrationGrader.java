@@ -27,11 +27,11 @@ import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program.Outcome;
 import onsite.integration.scenario.Transcript;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.sandbox.HostFailure;
 
 /// Grades programs for one part of an integration exercise.
 ///

@@ -15,7 +15,7 @@ import onsite.integration.IntegrationExercise.Version;
 import onsite.integration.IntegrationGrader.Evidence;
 import onsite.integration.IntegrationGrader.Seeded;
 import onsite.integration.scenario.Transcript;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

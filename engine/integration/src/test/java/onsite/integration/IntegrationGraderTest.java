@@ -26,7 +26,7 @@ import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
 import onsite.integration.scenario.RulesFactory;
 import onsite.integration.scenario.Thing;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

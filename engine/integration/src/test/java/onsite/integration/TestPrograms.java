@@ -12,8 +12,8 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
 
 /// What the tests of this module share.
 final class TestPrograms {

@@ -17,7 +17,7 @@ import onsite.judge.source.BannedCodeScanner;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
+import onsite.runner.language.Program;
 
 /// Rejects correct answers that use a technique the statement forbids, and names the line. Breaking a ban that the
 /// problem's standard version doesn't have only triggers a follow-up.

@@ -7,9 +7,9 @@ import java.util.Optional;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.ExceptionMessages;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Program;
+import onsite.runner.run.ExceptionMessages;
+import onsite.runner.run.RunLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

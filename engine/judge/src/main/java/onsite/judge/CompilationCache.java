@@ -10,9 +10,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Program;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.LanguageSupport;
+import onsite.runner.language.Program;
 import org.jspecify.annotations.Nullable;
 
 /// Caches each user's latest compiled program, so that code that was saved or run before isn't compiled again. Users

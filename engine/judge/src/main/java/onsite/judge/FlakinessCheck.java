@@ -6,9 +6,9 @@ import java.util.List;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
 
 /// Tells state leaks from flakiness by rerunning the tests up to a failing one in fresh processes. Leaked state fails
 /// at the same test every time, and randomness doesn't.

@@ -18,8 +18,8 @@ import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
 
 /// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
 /// version that breaks it, or else a ban that it violates, or else a better time complexity.

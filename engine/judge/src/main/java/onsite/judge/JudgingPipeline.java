@@ -26,13 +26,13 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
-import onsite.workshop.sandbox.BrokenToolchainException;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.LanguageSupport;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
+import onsite.runner.sandbox.BrokenToolchainException;
 
 /// The judging pipeline for one submission: compile, run, check, and decide the verdict.
 final class JudgingPipeline {

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
-import onsite.workshop.language.Program;
-import onsite.workshop.sandbox.SandboxedProcess;
+import onsite.runner.language.Program;
+import onsite.runner.sandbox.SandboxedProcess;
 
 /// Wraps a program that runs only for measurements. It's killed when the result is no longer wanted, and has the lowest
 /// priority unless someone is waiting for it. Closing it does nothing.

@@ -13,8 +13,8 @@ import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuitePool;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.runner.ProgramRunner;
+import onsite.runner.run.FunctionSubmissionRunner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

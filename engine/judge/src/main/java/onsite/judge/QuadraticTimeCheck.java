@@ -13,7 +13,7 @@ import onsite.exercise.Verdict;
 import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.source.SourceText;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.run.RunLog;
+import onsite.runner.run.RunLog;
 
 /// Rejects code that stays within the CPU limit even though its time clearly grows like n² where n
 /// or n log n is expected. Compiled code is so fast that the limit alone would need inputs that

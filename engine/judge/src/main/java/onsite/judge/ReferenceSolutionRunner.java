@@ -22,11 +22,11 @@ import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.LanguageSupport;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the accepted solutions of a package. `Solution.java`, `solution.py` and `solution.go` are its reference

@@ -17,7 +17,7 @@ import onsite.exercise.Submission;
 import onsite.harness.NameMatcher;
 import onsite.judge.source.SourceText;
 import onsite.judge.source.SourceText.Function;
-import onsite.workshop.language.LanguageRegistry;
+import onsite.runner.language.LanguageRegistry;
 
 /// Adapts solutions written for the signature of a well-known problem when this one asks for something slightly
 /// different: the positions of many targets instead of one, or nodes that are numbered from 0 instead of 1.

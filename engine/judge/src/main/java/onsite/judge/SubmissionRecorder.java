@@ -10,16 +10,16 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Program;
-import onsite.workshop.recording.RecordingBuilder;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.language.LanguageSupport;
+import onsite.runner.language.Program;
+import onsite.runner.recording.RecordingBuilder;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
 
-/// Records a submission's run on one input, for the debugger. [onsite.workshop.recording] describes the result.
+/// Records a submission's run on one input, for the debugger. [onsite.runner.recording] describes the result.
 ///
 /// @param cpu how much processor time a run may take
 public record SubmissionRecorder(ProgramRunner programRunner, Duration cpu) {

@@ -15,7 +15,7 @@ import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.run.RunLog;
+import onsite.runner.run.RunLog;
 
 /// Reconsiders a submission that exceeded a test's CPU limit.
 ///

@@ -9,10 +9,10 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.JavaProgram;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.JavaProgram;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
 
 /// Runs Java without the optimizing JIT compiler, which uses more CPU time than most submissions. The result counts
 /// only if a normal run would reach the same verdict; otherwise the caller reruns the tests.

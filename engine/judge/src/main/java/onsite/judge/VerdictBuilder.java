@@ -17,10 +17,10 @@ import onsite.exercise.text.HumanFormat;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.LanguageDefinition.Crash;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.run.ExceptionMessages;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.LanguageDefinition.Crash;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.run.ExceptionMessages;
+import onsite.runner.run.RunLog;
 
 /// Builds the verdict from a run's log. The first failing test decides.
 final class VerdictBuilder {

@@ -24,8 +24,8 @@ import onsite.judge.explain.TimeComplexityMeter;
 import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Program;
+import onsite.runner.run.RunLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

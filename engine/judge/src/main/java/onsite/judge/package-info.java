@@ -9,7 +9,7 @@
 /// smallest failing input, and how time and memory grow. The `app` module formats that as a sentence.
 ///
 /// [ProblemWarmup] generates tests and measures time limits as soon as somebody opens a problem.
-/// [onsite.workshop.ProgramRunner] schedules the submissions.
+/// [onsite.runner.ProgramRunner] schedules the submissions.
 ///
 /// Runs on platform threads: reading from a process blocks the carrier of a virtual thread, and a few such reads would
 /// stop every other virtual thread.

@@ -16,9 +16,9 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.language.LanguageSupport;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
+import onsite.runner.language.LanguageSupport;
 
 /// One judge for all tests of this module, on the project's own packages. Its cache lies under
 /// `target`.

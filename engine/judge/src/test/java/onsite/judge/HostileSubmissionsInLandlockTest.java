@@ -3,9 +3,9 @@ package onsite.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.sandbox.SandboxSelector;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
+import onsite.runner.sandbox.SandboxSelector;
 import org.junit.jupiter.api.Tag;
 
 /// The same attacks on a machine like a container: no namespaces, and no cgroups.

@@ -3,9 +3,9 @@ package onsite.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import onsite.workshop.language.JavacProcessPool;
-import onsite.workshop.language.JavacProcessPool.Mode;
-import onsite.workshop.language.JavacProcessPool.Outcome;
+import onsite.runner.language.JavacProcessPool;
+import onsite.runner.language.JavacProcessPool.Mode;
+import onsite.runner.language.JavacProcessPool.Outcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package onsite.judge;
 import java.io.IOException;
 import onsite.exercise.Language;
 import onsite.judge.tests.TestSuitePool;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.LanguageSupport;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.LanguageSupport;
 
 /// Compiles and starts submissions as the judge does, for tests that need no verdict. The judge
 /// would generate every test and measure the limits of each problem first.

@@ -16,7 +16,7 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
-import onsite.workshop.language.LanguageRegistry;
+import onsite.runner.language.LanguageRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package onsite.judge;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.exercise.Language;
-import onsite.workshop.ProgramRunnerSettings;
+import onsite.runner.ProgramRunnerSettings;
 
 /// The Go that these tests are about: the one that the system property `onsite.go` names, or the
 /// newest on the machine.

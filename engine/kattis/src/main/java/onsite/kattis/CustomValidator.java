@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioLanguage;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.StdinSource;
-import onsite.workshop.run.StdioRun;
-import onsite.workshop.sandbox.SandboxSpec.Mount;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioLanguage;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.StdinSource;
+import onsite.runner.run.StdioRun;
+import onsite.runner.sandbox.SandboxSpec.Mount;
 
 /// A package's custom validator, compiled and ready to run.
 record CustomValidator(String name, StdioProgram program, KattisLimits limits, ExecutionSlot slot)

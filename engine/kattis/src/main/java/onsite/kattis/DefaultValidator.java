@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.run.CapturedOutput;
+import onsite.runner.run.CapturedOutput;
 
 /// The format's default output validator, which compares token by token.
 ///

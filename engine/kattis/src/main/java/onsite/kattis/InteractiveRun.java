@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntConsumer;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.ProgramGroup;
-import onsite.workshop.run.RunningProgram;
-import onsite.workshop.run.StdioRun;
-import onsite.workshop.run.StdioRunner;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.ProgramGroup;
+import onsite.runner.run.RunningProgram;
+import onsite.runner.run.StdioRun;
+import onsite.runner.run.StdioRunner;
 
 /// The result of an interactive run between a submission and a validator.
 ///

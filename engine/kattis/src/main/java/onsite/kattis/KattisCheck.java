@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.run.CapturedOutput;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.run.CapturedOutput;
 
 /// Checks a package by running all that is in it: its input validators on the inputs, its output
 /// validator on the answers, and every submission on every test.

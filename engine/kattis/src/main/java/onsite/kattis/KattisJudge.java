@@ -19,10 +19,10 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.sandbox.HostFailure;
 
 /// Judges a submission with a package.
 record KattisJudge(ExecutionSlot slot) {

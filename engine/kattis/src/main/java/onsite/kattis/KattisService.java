@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
 
 /// Judges with packages in the Kattis format, and checks them. Thread-safe.
 public record KattisService(ProgramRunner runner) {

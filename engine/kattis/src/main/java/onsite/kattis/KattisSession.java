@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import onsite.exercise.Language;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioLanguage;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.RunLimits;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioLanguage;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.RunLimits;
 
 /// A package with its validators compiled, ready to run submissions.
 final class KattisSession implements AutoCloseable {

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.StdioRun;
 
 /// An abnormal end of a run: an exceeded limit or a crash.
 ///

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.sandbox.BuildFolder;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.sandbox.BuildFolder;
 
 /// Temporary copies of a test's input and answer that the sandbox user can read, deleted on close. A validator sees
 /// nothing else of the package.

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.CapturedOutput;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.RunLog;
-import onsite.workshop.run.StdinSource;
-import onsite.workshop.run.StdioRun;
-import onsite.workshop.run.StdioRunner;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.CapturedOutput;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.RunLog;
+import onsite.runner.run.StdinSource;
+import onsite.runner.run.StdioRun;
+import onsite.runner.run.StdioRunner;
 
 /// Runs a submission on one test at a time, and validates each output.
 record TestCaseRunner(

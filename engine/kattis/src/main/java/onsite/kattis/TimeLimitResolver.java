@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
 
 /// Determines a package's CPU time limit: the stated one, or a multiple of the time that its slowest must-pass
 /// submission takes on this machine. Cached per package version.

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.language.Compilation;
+import onsite.runner.language.Compilation;
 
 /// Checks the safety margins of a package's stated time limit: a multiple above the slowest accepted submission, and a
 /// multiple below the fastest too-slow one (2025-09, Problem timing; the draft says the same). `legacy` states no

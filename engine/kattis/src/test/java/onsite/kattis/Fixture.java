@@ -3,8 +3,8 @@ package onsite.kattis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
 
 /// One workshop for all tests of this module.
 final class Fixture {

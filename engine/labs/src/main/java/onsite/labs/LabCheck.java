@@ -16,7 +16,7 @@ import onsite.labs.program.CodeRejectedException;
 import onsite.labs.program.LabSource;
 import onsite.labs.search.FailureSearch;
 import onsite.labs.world.JsonValues;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 
 /// Content check: verifies a lab's solutions and broken versions, and generates their recorded files.
 public record LabCheck(ExecutionSlot slot, Lab lab) {

@@ -23,9 +23,9 @@ import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 import onsite.labs.world.Story;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.sandbox.HostFailure;
 
 /// Grades submissions for one stage, and converts a [LabResult] to a judgement and [back][#read].
 ///

@@ -18,7 +18,7 @@ import onsite.labs.world.Replay;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 
 /// Judges one compiled program at one stage. Reusable for several searches and replays.
 public final class LabJudge implements AutoCloseable {

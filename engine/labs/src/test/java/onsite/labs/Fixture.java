@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
 
 /// The labs of the content folder, and one workshop for all tests.
 public final class Fixture {

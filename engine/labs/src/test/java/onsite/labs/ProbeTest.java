@@ -14,7 +14,7 @@ import onsite.exercise.Slug;
 import onsite.labs.program.LabSource;
 import onsite.labs.search.FailureSearch;
 import onsite.labs.world.Story;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

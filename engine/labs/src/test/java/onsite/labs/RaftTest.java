@@ -22,7 +22,7 @@ import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 import org.junit.jupiter.api.Test;
 
 /// What the lab's own solutions and broken versions don't show about its rules.

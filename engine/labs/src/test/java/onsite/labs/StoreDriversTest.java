@@ -14,7 +14,7 @@ import onsite.labs.world.DiskEvent;
 import onsite.labs.world.Fault;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.ExecutionSlot;
+import onsite.runner.ExecutionSlot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;

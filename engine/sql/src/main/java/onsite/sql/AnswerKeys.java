@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import onsite.catalog.file.Sha256Builder;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.sandbox.CacheFile;
+import onsite.runner.ProgramRunner;
+import onsite.runner.sandbox.CacheFile;
 
 /// Runs an exercise's reference, and keeps its answers in the cache, which no sandbox can see.
 record AnswerKeys(SqlExercise exercise, ProgramRunner runner) {

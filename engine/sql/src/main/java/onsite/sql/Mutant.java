@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.workshop.language.Jars;
+import onsite.runner.language.Jars;
 
 /// A reference with one small mistake from `mutations.txt`.
 ///

@@ -3,7 +3,7 @@ package onsite.sql;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.workshop.language.Jars;
+import onsite.runner.language.Jars;
 
 /// Advice for people who learned MySQL. `mysql.sql` supplies its everyday functions, and nothing rewrites a query.
 final class MySqlHabits {

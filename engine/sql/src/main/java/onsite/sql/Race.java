@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.postgres.PostgresProcess;
-import onsite.workshop.postgres.PostgresRecipe;
+import onsite.runner.postgres.PostgresProcess;
+import onsite.runner.postgres.PostgresRecipe;
 
 /// Two clients of a real server, which run the same script on one case. `race.sql` drives them.
 final class Race {

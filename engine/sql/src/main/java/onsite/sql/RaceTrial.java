@@ -12,9 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import onsite.runner.postgres.PostgresLimitException;
+import onsite.runner.postgres.PostgresPool;
 import onsite.sql.Session.Call;
-import onsite.workshop.postgres.PostgresLimitException;
-import onsite.workshop.postgres.PostgresPool;
 
 /// Runs two copies of a transaction in every order of their statements. The tables must end as if the reference had run
 /// for one client, and then for the other.

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import onsite.exercise.Verdict;
-import onsite.workshop.language.Jars;
-import onsite.workshop.postgres.PostgresLimitException;
-import onsite.workshop.postgres.PostgresPool;
-import onsite.workshop.postgres.PostgresProcess;
-import onsite.workshop.postgres.PostgresRecipe;
+import onsite.runner.language.Jars;
+import onsite.runner.postgres.PostgresLimitException;
+import onsite.runner.postgres.PostgresPool;
+import onsite.runner.postgres.PostgresProcess;
+import onsite.runner.postgres.PostgresRecipe;
 
 /// A fresh database with an exercise's empty tables, and the functions of `judge.sql`.
 record Session(PostgresProcess postgres) implements AutoCloseable {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import onsite.workshop.postgres.PostgresLimitException;
+import onsite.runner.postgres.PostgresLimitException;
 
 /// Takes any step that makes a failing case lighter and still fails, until there is none: a local minimum.
 ///

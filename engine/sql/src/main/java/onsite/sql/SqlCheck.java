@@ -7,7 +7,7 @@ import java.util.Map;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 
 /// Proves an exercise: every submission earns its folder's verdict, the starter doesn't pass, and no mutant of the
 /// reference survives.

@@ -16,11 +16,11 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.postgres.PostgresLimitException;
-import onsite.workshop.postgres.PostgresRecipe;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.postgres.PostgresLimitException;
+import onsite.runner.postgres.PostgresRecipe;
+import onsite.runner.sandbox.HostFailure;
 
 /// Grades SQL, each submission in a database of its own.
 ///

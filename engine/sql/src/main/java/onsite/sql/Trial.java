@@ -2,7 +2,7 @@ package onsite.sql;
 
 import java.io.IOException;
 import java.util.List;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 
 /// Judges one submission for one kind of exercise.
 interface Trial {

@@ -18,8 +18,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.ProgramRunnerSettings;
+import onsite.runner.ProgramRunner;
+import onsite.runner.ProgramRunnerSettings;
 
 /// Judges SQL for the tests of this module.
 record TestJudge(ProgramRunner runner) implements AutoCloseable {

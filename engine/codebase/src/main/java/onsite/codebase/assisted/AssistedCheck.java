@@ -13,8 +13,8 @@ import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.JudgingListener;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
 
 /// Content check: verifies an assisted exercise's stages, proposals and questions by running its tests.
 public final class AssistedCheck {

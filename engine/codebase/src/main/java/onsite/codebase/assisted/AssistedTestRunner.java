@@ -15,13 +15,13 @@ import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.RunLog.Ending;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.RunLog.Ending;
+import onsite.runner.run.StdioRun;
 
 /// Runs tests on a candidate's files, with the exercise's own copies of the runner and the tests.
 ///

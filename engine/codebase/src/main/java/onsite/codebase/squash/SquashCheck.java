@@ -11,7 +11,7 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.ProgramRunner;
+import onsite.runner.ProgramRunner;
 
 /// Content check: verifies that a bug squash is fair by grading its program and its sample fixes as submissions.
 public record SquashCheck(BugSquash squash, Supplier<ProgramRunner> workshop) {

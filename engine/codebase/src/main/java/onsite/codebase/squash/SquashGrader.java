@@ -20,10 +20,10 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.sandbox.HostFailure;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.sandbox.HostFailure;
 
 /// Grades fixes for one bug squash.
 ///

@@ -31,7 +31,7 @@ import onsite.incident.drill.ReleaseSources;
 import onsite.incident.drill.ScriptedEvent;
 import onsite.incident.drill.ShopConfiguration;
 import onsite.incident.drill.ShopScenario;
-import onsite.workshop.sandbox.BuildFolder;
+import onsite.runner.sandbox.BuildFolder;
 
 /// A running shop with simulated customers. [ShopLauncher#start] starts one. Thread-safe.
 ///

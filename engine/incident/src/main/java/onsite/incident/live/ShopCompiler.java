@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 import onsite.catalog.file.Sha256Builder;
 import onsite.exercise.JudgingListener;
 import onsite.incident.drill.ReleaseSources;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Jars;
-import onsite.workshop.language.JavacProcessPool;
-import onsite.workshop.sandbox.BuildFolder;
-import onsite.workshop.sandbox.CacheFile;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Jars;
+import onsite.runner.language.JavacProcessPool;
+import onsite.runner.sandbox.BuildFolder;
+import onsite.runner.sandbox.CacheFile;
 
 /// Compiles the shop's releases and the supervisor in the sandbox, and caches their jars by a hash of the source.
 /// Thread-safe.

@@ -25,14 +25,14 @@ import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.ReleaseSources;
 import onsite.incident.drill.ShopScenario;
 import onsite.incident.drill.ShopService;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.StdioRunner;
-import onsite.workshop.sandbox.SandboxSpec;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.StdioRunner;
+import onsite.runner.sandbox.SandboxSpec;
 
 /// Starts shops, each in a sandbox with its own network. Keep one instance per program runner. Thread-safe.
 public final class ShopLauncher {

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.workshop.run.ProgramGroup;
-import onsite.workshop.run.RunningProgram;
+import onsite.runner.run.ProgramGroup;
+import onsite.runner.run.RunningProgram;
 
 /// The client for the supervisor process in the sandbox. A command is a line with an id and URL-encoded arguments; all
 /// output is JSON lines. Thread-safe.

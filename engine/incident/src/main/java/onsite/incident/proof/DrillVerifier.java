@@ -28,7 +28,7 @@ import onsite.incident.drill.Drill;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopException;
 import onsite.incident.live.ShopLauncher;
-import onsite.workshop.sandbox.BuildFolder;
+import onsite.runner.sandbox.BuildFolder;
 
 /// Content check: runs each drill with every action that its author lists, and verifies that the alert fires and that
 /// every clue appears.

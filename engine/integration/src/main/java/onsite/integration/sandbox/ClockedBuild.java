@@ -8,11 +8,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import onsite.codebase.Codebase;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.Jars;
-import onsite.workshop.language.StdioLanguage;
-import onsite.workshop.language.StdioProgram;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.Jars;
+import onsite.runner.language.StdioLanguage;
+import onsite.runner.language.StdioProgram;
 
 /// Builds a program whose usual ways to sleep and to tell the time use Onsite's clock. The libraries' own timeouts
 /// keep the real one.

@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import onsite.workshop.language.Jars;
+import onsite.runner.language.Jars;
 
 /// Redirects a Java program's calls that sleep or tell the time to the methods of the same name in its clock.
 final class JavaClockWeaver {

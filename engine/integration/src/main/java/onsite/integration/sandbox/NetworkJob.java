@@ -16,17 +16,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Jars;
-import onsite.workshop.language.JavaToolchain;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.ProgramGroup;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.RunningProgram;
-import onsite.workshop.sandbox.BuildFolder;
-import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.SandboxSpec.Mount;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Jars;
+import onsite.runner.language.JavaToolchain;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.ProgramGroup;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.RunningProgram;
+import onsite.runner.sandbox.BuildFolder;
+import onsite.runner.sandbox.CacheFile;
+import onsite.runner.sandbox.SandboxSpec.Mount;
 
 /// A private network with the [Gateway] in it, in which one program is started again and again. Not thread-safe.
 public final class NetworkJob implements AutoCloseable {

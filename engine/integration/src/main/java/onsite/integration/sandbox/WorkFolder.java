@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.workshop.sandbox.BuildFolder;
+import onsite.runner.sandbox.BuildFolder;
 
 /// The folder that a candidate's program runs in, and can write to. Use its files only while the program isn't running.
 public record WorkFolder(Path path) {

@@ -21,9 +21,9 @@ import onsite.integration.sandbox.Frame;
 import onsite.integration.sandbox.HttpMessage;
 import onsite.integration.sandbox.NetworkJob;
 import onsite.integration.sandbox.WorkFolder;
-import onsite.workshop.run.RunLog;
-import onsite.workshop.run.RunningProgram;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.run.RunLog;
+import onsite.runner.run.RunningProgram;
+import onsite.runner.run.StdioRun;
 
 /// The candidate's program during one scenario, as [Rules#play] drives it.
 ///

@@ -18,13 +18,13 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSuitePool;
 import onsite.judge.tests.TestSuiteProcess;
-import onsite.workshop.language.LanguageDefinition.Crash;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.ExceptionMessages;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.HarnessSession;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.LanguageDefinition.Crash;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.language.Program;
+import onsite.runner.run.ExceptionMessages;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.HarnessSession;
+import onsite.runner.run.RunLog;
 
 /// Finds the smallest input on which a submission fails. Thread-safe.
 ///

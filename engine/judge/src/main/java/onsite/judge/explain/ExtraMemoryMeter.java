@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import onsite.exercise.Problem;
 import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
 
 /// Measures the bytes that a submission allocates beyond an in-place reference solution. Neither count includes reading
 /// the input, which varies between languages and processes. Thread-safe.

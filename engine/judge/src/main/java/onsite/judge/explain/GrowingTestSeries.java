@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.run.RunLog;
+import onsite.runner.run.RunLog;
 
 /// The tests of one scale family (one generator at growing sizes), with their times in a run.
 ///

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.run.HarnessSession;
-import onsite.workshop.run.RunLog;
+import onsite.runner.run.HarnessSession;
+import onsite.runner.run.RunLog;
 
 /// A process of a submission that measures each test's heap usage instead of returning answers, within a CPU budget.
 final class HeapMeasurementSession implements AutoCloseable {

@@ -1,7 +1,7 @@
 package onsite.judge.explain;
 
 import java.time.Duration;
-import onsite.workshop.run.HarnessSession;
+import onsite.runner.run.HarnessSession;
 
 /// Tracks a measurement's use of its budget. Counts CPU time, so that a busy machine measures as well as an idle one,
 /// just more slowly.

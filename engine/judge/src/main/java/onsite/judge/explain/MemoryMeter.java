@@ -16,8 +16,8 @@ import onsite.exercise.Problem;
 import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
 
 /// Measures how a submission's heap usage grows over the scale families: in total, and without the input, which is the
 /// extra space that interviewers ask about. Thread-safe.

@@ -13,10 +13,10 @@ import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.HarnessSession;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.HarnessSession;
+import onsite.runner.run.RunLog;
 
 /// Measures the time complexity of an accepted submission on the scale families. Thread-safe.
 ///

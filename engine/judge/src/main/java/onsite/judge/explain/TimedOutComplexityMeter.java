@@ -14,10 +14,10 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.HarnessSession;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.HarnessSession;
+import onsite.runner.run.RunLog;
 
 /// Measures the time complexity of a submission that was too slow, at the sizes that it completed and at smaller ones
 /// generated on demand. Thread-safe.

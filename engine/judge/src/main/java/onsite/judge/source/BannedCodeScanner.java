@@ -7,8 +7,8 @@ import onsite.exercise.BannedTechnique;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.language.SourceSyntax;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.language.SourceSyntax;
 
 /// Finds where code uses what a [BannedTechnique] forbids. When in doubt, it reports nothing: rejecting honest code is
 /// worse than missing a workaround.

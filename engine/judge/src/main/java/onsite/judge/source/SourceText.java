@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
-import onsite.workshop.language.LanguageRegistry;
-import onsite.workshop.language.SourceSyntax;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.language.SourceSyntax;
 
 /// A submission's code with comments and literals blanked out, and its functions.
 ///

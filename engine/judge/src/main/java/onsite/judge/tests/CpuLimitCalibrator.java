@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
-import onsite.workshop.sandbox.CacheFile;
+import onsite.runner.sandbox.CacheFile;
 
 /// Calibrates the CPU limit per test on the judging machine: a multiple of the reference solution's slowest test in
 /// that language, so that slow and fast machines reach the same verdict. Cached per package version, toolchain and

@@ -27,7 +27,7 @@ import java.util.zip.GZIPOutputStream;
 import onsite.exercise.Example;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.workshop.sandbox.CacheFile;
+import onsite.runner.sandbox.CacheFile;
 import org.jspecify.annotations.Nullable;
 
 /// Generates each package version's tests on first use, and caches them on disk and in soft references.

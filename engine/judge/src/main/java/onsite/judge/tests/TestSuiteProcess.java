@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Problem;
-import onsite.workshop.language.JavaProgram;
-import onsite.workshop.language.JavaToolchain;
-import onsite.workshop.language.JavacProcessPool;
-import onsite.workshop.language.SignatureWireFormat;
-import onsite.workshop.sandbox.ProcessDeadline;
-import onsite.workshop.sandbox.SandboxedProcess;
+import onsite.runner.language.JavaProgram;
+import onsite.runner.language.JavaToolchain;
+import onsite.runner.language.JavacProcessPool;
+import onsite.runner.language.SignatureWireFormat;
+import onsite.runner.sandbox.ProcessDeadline;
+import onsite.runner.sandbox.SandboxedProcess;
 import org.jspecify.annotations.Nullable;
 
 /// A client for the sandboxed process that runs a package's `Tests.java`. Handles one request at a time.

@@ -10,9 +10,9 @@ import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.RunLog;
 
 /// Differential testing on thousands of random inputs that aren't part of any verdict. Looks for a difference between
 /// the reference and a program that should be equivalent: the brute force, or a mutant that was declared equivalent. An

@@ -13,14 +13,14 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioLanguage;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioLanguage;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.StdioRun;
 
 /// Runs the code on flashcards, and reports any whose output differs from what the card claims. Thread-safe.
 public record FlashcardCodeCheck(ProgramRunner runner) {

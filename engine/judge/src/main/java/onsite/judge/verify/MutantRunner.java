@@ -11,10 +11,10 @@ import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSuiteProcess;
-import onsite.workshop.language.JavaProgram;
-import onsite.workshop.run.FunctionSubmissionRunner;
-import onsite.workshop.run.HarnessSession;
-import onsite.workshop.run.RunLog;
+import onsite.runner.language.JavaProgram;
+import onsite.runner.run.FunctionSubmissionRunner;
+import onsite.runner.run.HarnessSession;
+import onsite.runner.run.RunLog;
 
 /// Runs mutants on the small tests in one shared process, each with its own class loader and static state. Restarts the
 /// process when a mutant exits, times out, exhausts the stack or the heap, or leaves a thread running.

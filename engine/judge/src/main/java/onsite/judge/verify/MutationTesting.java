@@ -17,10 +17,10 @@ import onsite.judge.Judge;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.JavaProgram;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.JavaProgram;
+import onsite.runner.language.LanguageSupport;
+import onsite.runner.run.FunctionSubmissionRunner;
 
 /// Mutation testing for a package: every mutant of the reference solution has to fail a test.
 ///

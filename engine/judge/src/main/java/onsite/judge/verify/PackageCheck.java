@@ -32,9 +32,9 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.workshop.language.LanguageSupport;
-import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.runner.language.LanguageSupport;
+import onsite.runner.language.Program;
+import onsite.runner.run.FunctionSubmissionRunner;
 
 /// Verifies a problem package by running everything in it.
 public final class PackageCheck {

@@ -10,10 +10,10 @@ import java.util.Optional;
 import onsite.catalog.ProblemCatalog;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
-import onsite.workshop.language.JavaToolchain;
-import onsite.workshop.language.JavacProcessPool;
-import onsite.workshop.sandbox.SandboxSelector;
-import onsite.workshop.sandbox.SharedLibraries;
+import onsite.runner.language.JavaToolchain;
+import onsite.runner.language.JavacProcessPool;
+import onsite.runner.sandbox.SandboxSelector;
+import onsite.runner.sandbox.SharedLibraries;
 import org.junit.jupiter.api.Test;
 
 class TestSuiteProcessTest {

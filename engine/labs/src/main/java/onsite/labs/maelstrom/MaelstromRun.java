@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.linearizability.SearchBudget;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.ProgramGroup;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.ProgramGroup;
 
 /// One run: initializes the nodes, sends requests until the time is up, heals the network, and
 /// checks what the clients saw.

@@ -3,10 +3,10 @@ package onsite.labs.maelstrom;
 import java.io.IOException;
 import java.util.Random;
 import onsite.exercise.JudgingListener;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.ProgramGroup;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.ProgramGroup;
 
 /// Runs a workload against a candidate's nodes.
 public final class MaelstromRunner {

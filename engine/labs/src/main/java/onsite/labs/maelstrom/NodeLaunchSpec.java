@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.workshop.sandbox.ExecutableFinder;
+import onsite.runner.sandbox.ExecutableFinder;
 
 /// The command that starts a node.
 ///

@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import onsite.labs.program.BoundedLineReader;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.ProgramGroup;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.RunLog;
-import onsite.workshop.run.RunningProgram;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.ProgramGroup;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.RunLog;
+import onsite.runner.run.RunningProgram;
+import onsite.runner.run.StdioRun;
 
 /// A node's process. One thread writes its input and another reads its output, so it never blocks the event loop.
 final class NodeProcess {

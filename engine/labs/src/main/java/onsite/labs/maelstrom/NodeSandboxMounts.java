@@ -17,11 +17,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
-import onsite.workshop.ProgramRunner;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.sandbox.ExecutableFinder;
-import onsite.workshop.sandbox.SandboxSpec.Mount;
-import onsite.workshop.sandbox.SharedLibraries;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.sandbox.ExecutableFinder;
+import onsite.runner.sandbox.SandboxSpec.Mount;
+import onsite.runner.sandbox.SharedLibraries;
 
 /// Chooses a node's read-only sandbox mounts: the system's programs, its interpreter, and the folders of the files on
 /// its command line.

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import onsite.catalog.file.TextResource;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StdioLanguage;
-import onsite.workshop.language.StdioProgram;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioLanguage;
+import onsite.runner.language.StdioProgram;
 
 /// Compiles a candidate's class with the driver for its language. Anything added to their file goes on its first line,
 /// which preserves line numbers.

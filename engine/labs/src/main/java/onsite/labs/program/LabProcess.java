@@ -17,13 +17,13 @@ import onsite.labs.world.HandlerCall;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.ServerAction;
 import onsite.labs.world.SimulatedRun;
-import onsite.workshop.ExecutionSlot;
-import onsite.workshop.language.StdioProgram;
-import onsite.workshop.run.LaunchSpec;
-import onsite.workshop.run.ProgramGroup;
-import onsite.workshop.run.RunLimits;
-import onsite.workshop.run.RunningProgram;
-import onsite.workshop.run.StdioRun;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.run.LaunchSpec;
+import onsite.runner.run.ProgramGroup;
+import onsite.runner.run.RunLimits;
+import onsite.runner.run.RunningProgram;
+import onsite.runner.run.StdioRun;
 import org.jspecify.annotations.Nullable;
 
 /// The candidate's code, running in its sandbox. One process hosts the servers of many runs, and gets the next call of

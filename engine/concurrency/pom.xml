@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>onsite</groupId>
+    <artifactId>onsite</artifactId>
+    <version>1</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>concurrency</artifactId>
+  <properties>
+    <test.lazyLanguages>true</test.lazyLanguages>
+    <test.processes>2</test.processes>
+  </properties>
+  <dependencies>
+    <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>runner</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>objectdesign</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,4 +1,0 @@
-package onsite.listening.hearing;
-
-/// Transcribed text with its time range.
-public record Utterance(TimeRange time, String text) {}

@@ -1,5 +1,0 @@
-/// Local speech-to-text, and semantic matching of candidates' questions.
-@NullMarked
-package onsite.listening;
-
-import org.jspecify.annotations.NullMarked;

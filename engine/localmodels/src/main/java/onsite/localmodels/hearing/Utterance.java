@@ -1,0 +1,4 @@
+package onsite.localmodels.hearing;
+
+/// Transcribed text with its time range.
+public record Utterance(TimeRange time, String text) {}

@@ -1,0 +1,12 @@
+/// Transcribes recorded speech into timestamped sentences, on this computer.
+///
+/// In: an [AudioBuffer], which is an unlinked file, so that no crash can leave it behind. Out: [SpeechTranscript], with
+/// the voiced intervals and the sentences. [SpeechToText] runs the transcription in a low-priority subprocess
+/// ([TranscriptionProcess]). There, [VoiceActivityDetector] detects speech by its pitch, [Transcriber] passes only
+/// those parts to [Whisper], and [SentenceSegmenter] timestamps each sentence.
+///
+/// All times are milliseconds since the start of the recording. Supports only English, and doesn't tell speakers apart.
+@NullMarked
+package onsite.localmodels.hearing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Local speech-to-text, and semantic matching of candidates' questions.
+@NullMarked
+package onsite.localmodels;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,227 @@
+package onsite.objectdesign;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.exercise.Grader;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Judgement.Timings;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+import onsite.objectdesign.StageResult.Failure;
+import onsite.objectdesign.review.DesignFlaw;
+import onsite.runner.ExecutionSlot;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.StdioProgram;
+import onsite.runner.sandbox.HostFailure;
+
+/// Grades a submission by running a stage's scenarios.
+///
+/// The judgement has a case for each scenario that ran. Its failure is the shortest failing scenario: the input is a
+/// list of the setup and the steps before the last. Its warnings are the design review's comments, for Java only.
+///
+/// @param stage in any language: each submission is judged in its own
+public record StageGrader(
+        ObjectDesign design, DesignStage stage, StageScenarioRunner check, Supplier<ProgramRunner> workshop)
+        implements Grader {
+    private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
+    private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
+
+    @Override
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
+        Optional<ObjectDesign> spoken = design.in(submission.language());
+        if (spoken.isEmpty()) {
+            return unplayed(
+                    submission,
+                    Verdict.COMPILE_ERROR,
+                    "Write your classes in "
+                            + design.languages().stream().map(Language::label).collect(Collectors.joining(" or ")));
+        }
+        return new StageGrader(spoken.get(), spoken.get().stages().get(stage.number() - 1), check, workshop)
+                .grade(submission, progress);
+    }
+
+    @Override
+    public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
+            throws IOException, InterruptedException {
+        Optional<DesignStage> spoken =
+                design.in(draft.language()).map(each -> each.stages().get(stage.number() - 1));
+        if (spoken.isEmpty()) {
+            return Optional.empty();
+        }
+        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+            return switch (StageCompiler.build(slot, spoken.get(), draft.files())) {
+                case Compilation.Rejected(List<CompilerMessage> messages) ->
+                    Optional.of(messages.stream()
+                            .map(message -> StageCompiler.forPeople(spoken.get(), message))
+                            .toList());
+                case Compilation.Done(StdioProgram program) -> {
+                    program.close();
+                    yield Optional.of(List.of());
+                }
+            };
+        }
+    }
+
+    private Judgement grade(Submission submission, JudgingListener progress) throws InterruptedException {
+        Optional<String> taken = taken(submission);
+        if (taken.isPresent()) {
+            return unplayed(
+                    submission,
+                    Verdict.COMPILE_ERROR,
+                    "%s belongs to the interviewer. Give your %s another name, and don't change theirs."
+                            .formatted(taken.get(), stage.language() == Language.JAVA ? "class" : "file"));
+        }
+        if (isUnchanged(submission)) {
+            return unchanged(submission);
+        }
+        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+            slot.moveToUntimedPool();
+            long start = System.nanoTime();
+            BackgroundDesignReview reviewing = BackgroundDesignReview.start(submission.files(), stage);
+            StageResult result = check.check(
+                    slot,
+                    stage,
+                    submission.files(),
+                    known -> slot.explain(judgement(submission, known, List.of(), start)),
+                    progress);
+            if (!result.messages().isEmpty()) {
+                return judgement(submission, result, List.of(), start);
+            }
+            if (!reviewing.isDone()) {
+                slot.explain(judgement(submission, result, List.of(), start));
+            }
+            return judgement(submission, result, reviewing.findings(), start);
+        } catch (IOException e) {
+            return unplayed(submission, Verdict.JUDGE_ERROR, HostFailure.explain(e, submission));
+        }
+    }
+
+    /// Whether a refactoring exercise still has its starting code, which already passes the first stage.
+    private boolean isUnchanged(Submission submission) {
+        return design.refactoring().isPresent()
+                && code(submission.files())
+                        .equals(code(design.stages().getFirst().tangled()));
+    }
+
+    /// Normalizes code for comparison: strips comments and whitespace, and numbers the identifiers, because
+    /// renaming doesn't change the structure.
+    private String code(Map<String, String> files) {
+        var own = new TreeMap<>(files);
+        own.keySet().removeAll(stage.given().keySet());
+        String code = COMMENT.matcher(String.join("\n", own.values())).replaceAll("");
+        var numbers = new HashMap<String, String>();
+        return NAME.matcher(code)
+                .replaceAll(name -> numbers.computeIfAbsent(name.group(), _ -> "#" + numbers.size()))
+                .replaceAll("\\s", "");
+    }
+
+    private Judgement unchanged(Submission submission) {
+        var failure = new Judgement.Failure(
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(json("The structure hasn't changed yet")),
+                Optional.empty(),
+                "This has the same structure as the code that you started with."
+                        + " Restructure it, and keep every scenario passing.",
+                Optional.empty());
+        return Judgement.withoutCases(
+                submission, Verdict.WRONG_ANSWER, stage.scenarios().size() + 1, failure, Timings.NONE, "");
+    }
+
+    /// Finds a submitted file with a reserved name, unless it's an unchanged copy from any stage. The interviewer's
+    /// file would replace it, causing confusing errors.
+    private Optional<String> taken(Submission submission) {
+        for (var file : submission.files().entrySet()) {
+            boolean copied = design.stages().stream()
+                    .anyMatch(stage -> file.getValue().equals(stage.given().get(file.getKey())));
+            boolean theirs = stage.language() == Language.JAVA
+                    ? stage.given().containsKey(file.getKey())
+                    : stage.reserved().contains(file.getKey());
+            if (theirs && !copied) {
+                return Optional.of(file.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Judgement judgement(Submission submission, StageResult result, List<DesignFlaw> findings, long start) {
+        Verdict verdict = result.isPassed()
+                ? Verdict.ACCEPTED
+                : result.failure().map(Failure::verdict).orElse(Verdict.COMPILE_ERROR);
+        Optional<Judgement.Failure> failure = result.failure()
+                .map(this::failure)
+                .or(() -> result.messages().stream().findFirst().map(Judgement.Failure::of));
+        List<CompilerMessage> messages = Stream.concat(
+                        result.messages().stream(), findings.stream().map(DesignReviewComment::warning))
+                .toList();
+        Timings timings = Timings.since(start);
+        return Judgement.of(
+                submission, verdict, result.passed(), result.total(), failure, cases(result), messages, timings, "");
+    }
+
+    private Judgement.Failure failure(Failure failure) {
+        return new Judgement.Failure(
+                failure.scenario().name(),
+                Optional.of(input(failure.scenario())),
+                Optional.of(json(failure.expected())),
+                Optional.of(json(failure.actual())),
+                Optional.empty(),
+                (failure.sentence() + "\n" + failure.caveat()).strip(),
+                Optional.empty());
+    }
+
+    private String input(Scenario scenario) {
+        ArrayNode input =
+                JsonNodeFactory.instance.arrayNode().add(design.legend().say(scenario.setup()));
+        scenario.steps().subList(0, scenario.steps().size() - 1).forEach(input::add);
+        return input.toString();
+    }
+
+    private static String json(String text) {
+        return TextNode.valueOf(text).toString();
+    }
+
+    private List<CaseResult> cases(StageResult result) {
+        var cases = new ArrayList<CaseResult>();
+        stage.scenarios().stream()
+                .limit(result.passed() + result.failed().size())
+                .map(scenario -> played(
+                        scenario.name(),
+                        result.failed().contains(scenario.name()) ? Verdict.WRONG_ANSWER : Verdict.ACCEPTED,
+                        ""))
+                .forEach(cases::add);
+        result.failure()
+                .map(shortest -> played("Shortest that fails", shortest.verdict(), shortest.printed()))
+                .ifPresent(cases::add);
+        return cases;
+    }
+
+    private static CaseResult played(String name, Verdict verdict, String printed) {
+        return new CaseResult(name, verdict, 0, Optional.empty(), Optional.empty(), Optional.empty(), printed, "");
+    }
+
+    private Judgement unplayed(Submission submission, Verdict verdict, String why) {
+        var failure = Judgement.Failure.of(why, Optional.empty());
+        return Judgement.withoutCases(submission, verdict, stage.scenarios().size() + 1, failure, Timings.NONE, "");
+    }
+}

@@ -1,0 +1,27 @@
+package onsite.objectdesign.review;
+
+/// The design principle that a finding violates, in order of priority.
+public enum DesignPrinciple {
+    STATIC_STATE("Keep state in objects"),
+    BEHAVIOR("Put code next to its data"),
+    ENCAPSULATION("Encapsulation"),
+    SIMPLICITY("Keep it simple"),
+    INJECTED_INPUTS("Pass in time and randomness"),
+    EXACT_MONEY("Count money in whole numbers"),
+    LISKOV("Liskov substitution"),
+    OPEN_CLOSED("Open–closed principle"),
+    SINGLE_RESPONSIBILITY("Single responsibility"),
+    REPETITION("Don't repeat yourself"),
+    INTERFACE_SEGREGATION("Interface segregation"),
+    DEPENDENCY_INVERSION("Dependency inversion");
+
+    private final String label;
+
+    DesignPrinciple(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+}

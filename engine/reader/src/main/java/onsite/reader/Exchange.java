@@ -1,4 +1,0 @@
-package onsite.reader;
-
-/// A question, and the candidate's reply. Either may be empty.
-public record Exchange(String interviewer, String candidate) {}

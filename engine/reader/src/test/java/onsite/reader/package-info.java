@@ -1,4 +1,0 @@
-@NullMarked
-package onsite.reader;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,21 @@
+package onsite.rubrics;
+
+import onsite.exercise.KebabCaseEnum;
+
+/// What an answer is about. Each type has its own [Rubric]. The constants are part of the data format.
+public enum AnswerType implements KebabCaseEnum {
+    STORY,
+    PROJECT,
+    /// The answer to any other question.
+    ANSWER,
+    APPROACH,
+    DESIGN_API,
+    DESIGN_DATA,
+    DESIGN_DIVE,
+    POSTMORTEM,
+    STATUS_UPDATE;
+
+    public Rubric rubric() {
+        return Rubrics.of(this);
+    }
+}

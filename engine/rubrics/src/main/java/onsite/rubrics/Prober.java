@@ -1,0 +1,67 @@
+package onsite.rubrics;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Rubric.Criterion;
+import onsite.rubrics.Turn.Probe;
+
+/// Picks the interviewer's next question about an answer. It follows a model's claim for up to three levels, and falls
+/// back on the rubric's prepared probes, needed criteria first.
+///
+/// @param limit the most questions about one answer
+/// @param ownWords whether the model may word a question; in a coding round, a good one would be a free hint
+public record Prober(Rubric rubric, Level level, int limit, boolean ownWords) {
+    private static final int DEPTH_MAX = 3;
+
+    /// @param asked the earlier questions about this answer, in order
+    /// @param covered the topics that the candidate has dealt with, as of this turn
+    /// @param proposed the model's question, if there is a model
+    /// @return empty if nothing is left to ask
+    public Optional<Probe> next(List<Probe> asked, Set<String> covered, Optional<Probe> proposed) {
+        if (asked.size() >= limit) {
+            return Optional.empty();
+        }
+        Predicate<Probe> isNew =
+                probe -> asked.stream().noneMatch(each -> each.question().equals(probe.question()));
+        return proposed.filter(probe -> depth(asked, probe.topic()) < DEPTH_MAX)
+                .flatMap(probe -> wordings(probe, asked, covered).filter(isNew).findFirst())
+                .or(() -> rubric.criteria().stream()
+                        .filter(each ->
+                                each.countsAt(level) && !covered.contains(each.id()) && depth(asked, each.id()) == 0)
+                        .min(Comparator.comparing(each -> !each.isNeededAt(level)))
+                        .map(each -> new Probe(each.id(), each.probe())));
+    }
+
+    /// The prepared probes that [#next] would still ask, in order. Questions on other topics don't use up the limit.
+    public List<Probe> remaining(List<Probe> asked, Set<String> covered) {
+        List<Probe> all = new ArrayList<>(asked);
+        all.removeIf(each -> rubric.criterion(each.topic()).isEmpty());
+        int before = all.size();
+        for (int i = before; i < limit; i++) {
+            next(all, covered, Optional.empty()).ifPresent(all::add);
+        }
+        return all.subList(before, all.size());
+    }
+
+    /// The model's own question, and then the prepared ones for this level.
+    private Stream<Probe> wordings(Probe proposed, List<Probe> asked, Set<String> covered) {
+        String topic = proposed.topic();
+        boolean fresh = depth(asked, topic) == 0 && !covered.contains(topic);
+        return Stream.of(
+                        Stream.of(proposed.question()).filter(question -> ownWords && !question.isEmpty()),
+                        rubric.criterion(topic).filter(_ -> fresh).map(Criterion::probe).stream(),
+                        rubric.deeper().stream())
+                .flatMap(questions -> questions)
+                .map(question -> new Probe(topic, question));
+    }
+
+    private static long depth(List<Probe> asked, String topic) {
+        return asked.stream().filter(each -> each.topic().equals(topic)).count();
+    }
+}

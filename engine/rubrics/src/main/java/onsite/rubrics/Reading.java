@@ -1,0 +1,271 @@
+package onsite.rubrics;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Reader.Delivery;
+
+/// The state of reading some answers, from the first request to the vote. Immutable. The components are part of the
+/// data format.
+///
+/// @param confirmed whether the candidate has confirmed that an app passed their words on unchanged
+/// @param vote stored, so that it survives a change of the rubrics; empty unless the status is [Status#VOTED]
+public record Reading(Level level, List<Part> parts, Attempt attempt, boolean confirmed, Optional<Grade> vote) {
+    /// Stands in for a deleted transcript that a vote rests on.
+    private static final String ERASED = "[deleted]";
+
+    public enum Status {
+        /// Some words wait for a reader.
+        UNREAD,
+        /// The candidate has follow-up questions to answer.
+        PROBING,
+        /// An answer tells the reader how to grade it, so there's no vote.
+        STEERED,
+        UNCONFIRMED,
+        VOTED
+    }
+
+    /// @param followUps what the candidate was asked after the round
+    /// @param reader empty until somebody has read all of its words
+    public record Part(
+            Answer answer, List<Exchange> followUps, Map<String, Finding> findings, Optional<Reader> reader) {
+        public Part {
+            followUps = List.copyOf(followUps);
+            findings = Map.copyOf(findings);
+        }
+
+        /// The answer with its follow-ups.
+        public Answer whole() {
+            return answer.followedBy(followUps);
+        }
+
+        /// A friend may overrule a model, but not another friend, and not without the transcript.
+        public boolean isOpenToFriend() {
+            return !whole().isBlank()
+                    && !answer.spoken().equals(ERASED)
+                    && reader.filter(each -> each.delivery() == Delivery.FRIEND).isEmpty();
+        }
+
+        /// Remarks go, too, because they may repeat what was said.
+        private Part withoutSpoken(boolean counted) {
+            if (answer.spoken().isBlank()) {
+                return this;
+            }
+            if (!counted) {
+                return new Part(answer.withSpoken(""), followUps, Map.of(), Optional.empty());
+            }
+            List<String> typed = whole().withSpoken("").words();
+            Map<String, Finding> kept = new HashMap<>();
+            findings.forEach((question, found) -> kept.put(
+                    question,
+                    new Finding(found.yes(), Quotes.find(found.quote(), typed).isPresent() ? found.quote() : "", "")));
+            return new Part(answer.withSpoken(ERASED), followUps, kept, reader);
+        }
+
+        boolean isUnread() {
+            return reader.isEmpty() && !whole().isBlank();
+        }
+    }
+
+    /// @param number of failed readers so far; each gets other exam answers
+    /// @param correction what the reader was asked to correct; empty at first
+    /// @param failure why the last reader failed, as sentences; may be empty
+    public record Attempt(int number, String correction, String failure) {}
+
+    /// @param part an index into the parts
+    public record Probe(int part, String question) {}
+
+    public Reading {
+        parts = List.copyOf(parts);
+        if (parts.isEmpty()) {
+            throw new IllegalArgumentException("a reading needs an answer");
+        }
+    }
+
+    public static Reading of(List<Answer> answers, Level level) {
+        List<Part> parts = answers.stream()
+                .map(answer -> new Part(answer, List.of(), Map.of(), Optional.empty()))
+                .toList();
+        return settled(level, parts, new Attempt(0, "", ""), false);
+    }
+
+    public boolean isAbout(List<Answer> answers) {
+        return parts.stream().map(Part::answer).toList().equals(answers);
+    }
+
+    public List<Assessment> assessments() {
+        return parts.stream()
+                .map(part -> new Assessment(part.whole(), part.findings(), level))
+                .toList();
+    }
+
+    public Status status() {
+        if (vote.isPresent()) {
+            return Status.VOTED;
+        }
+        if (assessments().stream().anyMatch(Assessment::steers)) {
+            return Status.STEERED;
+        }
+        if (!probes().isEmpty()) {
+            return Status.PROBING;
+        }
+        if (parts.stream().anyMatch(Part::isUnread)) {
+            return Status.UNREAD;
+        }
+        return !confirmed && readers().stream().anyMatch(each -> each.delivery() == Delivery.MCP)
+                ? Status.UNCONFIRMED
+                : Status.VOTED;
+    }
+
+    /// The open follow-up questions. Blank answers come before any reading, which saves one. After a red flag or an
+    /// instruction to the reader, no reply could change the outcome.
+    public List<Probe> probes() {
+        List<Assessment> all = assessments();
+        if (vote.isPresent()
+                || all.stream().anyMatch(each -> each.steers() || !each.flags().isEmpty())) {
+            return List.of();
+        }
+        boolean unread = parts.stream().anyMatch(Part::isUnread);
+        return IntStream.range(0, all.size())
+                .filter(i -> !unread || all.get(i).answer().isBlank())
+                .boxed()
+                .flatMap(i -> all.get(i).probes().stream().map(question -> new Probe(i, question)))
+                .toList();
+    }
+
+    /// The indexes of the parts that wait for a reader.
+    public List<Integer> unread() {
+        return IntStream.range(0, parts.size())
+                .filter(i -> parts.get(i).isUnread())
+                .boxed()
+                .toList();
+    }
+
+    /// The answers at these indexes, with their follow-ups.
+    List<Answer> answers(List<Integer> indexes) {
+        return indexes.stream().map(i -> parts.get(i).whole()).toList();
+    }
+
+    public List<Reader> readers() {
+        return parts.stream().flatMap(part -> part.reader().stream()).distinct().toList();
+    }
+
+    /// Whether anything has happened that later changes to the answers must not undo.
+    public boolean hasBegun() {
+        return parts.stream()
+                .anyMatch(part -> part.reader().isPresent() || !part.followUps().isEmpty());
+    }
+
+    public boolean isOpenToFriend() {
+        return parts.stream().anyMatch(Part::isOpenToFriend);
+    }
+
+    /// @param findings by the index of their part
+    public Reading read(Map<Integer, Map<String, Finding>> findings, Reader reader) {
+        List<Part> next = new ArrayList<>(parts);
+        findings.forEach((i, found) ->
+                next.set(i, new Part(parts.get(i).answer(), parts.get(i).followUps(), found, Optional.of(reader))));
+        return settled(level, next, new Attempt(attempt.number(), "", ""), confirmed);
+    }
+
+    /// Adds the candidate's replies. An answer that gained words has to be read again, and confirmed again.
+    ///
+    /// @param replies one for each of [#probes]; a blank or retold one leaves its criterion missing
+    public Reading answered(List<String> replies) {
+        List<Probe> probes = probes();
+        if (replies.size() != probes.size()) {
+            throw new IllegalArgumentException(probes.size() + " questions got " + replies.size() + " replies");
+        }
+        List<Part> next = new ArrayList<>(parts);
+        for (int i = 0; i < probes.size(); i++) {
+            Part part = next.get(probes.get(i).part());
+            List<Exchange> followUps = new ArrayList<>(part.followUps());
+            String reply = retells(next, probes.get(i).part(), replies.get(i))
+                    ? ""
+                    : replies.get(i).strip();
+            followUps.add(new Exchange(probes.get(i).question(), reply));
+            next.set(
+                    probes.get(i).part(),
+                    reply.isBlank()
+                            ? new Part(part.answer(), followUps, part.findings(), part.reader())
+                            : new Part(part.answer(), followUps, Map.of(), Optional.empty()));
+        }
+        return settled(level, next, attempt, confirmed && replies.stream().allMatch(String::isBlank));
+    }
+
+    private static boolean retells(List<Part> parts, int part, String reply) {
+        return parts.get(part).answer().type() == AnswerType.STORY
+                && IntStream.range(0, parts.size())
+                        .filter(i -> i != part && parts.get(i).answer().type() == AnswerType.STORY)
+                        .anyMatch(i ->
+                                Retelling.repeats(reply, parts.get(i).whole().words()));
+    }
+
+    public Reading confirm() {
+        return settled(level, parts, attempt, true);
+    }
+
+    /// Erases transcripts, and the quotes from them. A vote stays. Without one, those answers have to be read again.
+    public Reading withoutSpoken() {
+        List<Part> next =
+                parts.stream().map(part -> part.withoutSpoken(vote.isPresent())).toList();
+        return vote.isPresent()
+                ? new Reading(level, next, attempt, confirmed, vote)
+                : settled(level, next, attempt, confirmed);
+    }
+
+    /// The same findings, for a candidate of another level.
+    public Reading at(Level other) {
+        return other == level ? this : settled(other, parts, attempt, confirmed);
+    }
+
+    Reading correcting(String correction) {
+        return new Reading(level, parts, new Attempt(attempt.number(), correction, ""), confirmed, vote);
+    }
+
+    public Reading failed(String why) {
+        return new Reading(level, parts, new Attempt(attempt.number() + 1, "", why), confirmed, vote);
+    }
+
+    private static Reading settled(Level level, List<Part> parts, Attempt attempt, boolean confirmed) {
+        var open = new Reading(level, parts, attempt, confirmed, Optional.empty());
+        return open.status() == Status.VOTED
+                ? new Reading(level, parts, attempt, confirmed, Optional.of(open.count()))
+                : open;
+    }
+
+    /// Answers of one type count as their middle vote, rounded down, unless one has a red flag. The lowest type
+    /// decides.
+    private Grade count() {
+        return assessments().stream()
+                .collect(Collectors.groupingBy(each -> each.answer().type()))
+                .values()
+                .stream()
+                .map(same -> same.stream().map(Assessment::vote).sorted().toList())
+                .map(votes -> votes.getFirst() == Grade.STRONG_NO ? Grade.STRONG_NO : middle(votes))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /// The level that the scope of the stories and projects fits, by their middle one, rounded down.
+    public Level fits() {
+        List<Level> levels = assessments().stream()
+                .filter(each -> each.vote().isForHiring())
+                .filter(each -> each.counted().stream().anyMatch(Rubric.Criterion::scope))
+                .map(Assessment::fits)
+                .sorted()
+                .toList();
+        return levels.isEmpty() ? level : middle(levels);
+    }
+
+    private static <T> T middle(List<T> sorted) {
+        return sorted.get((sorted.size() - 1) / 2);
+    }
+}

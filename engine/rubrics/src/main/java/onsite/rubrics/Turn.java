@@ -1,0 +1,35 @@
+package onsite.rubrics;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What a model decided after the candidate's message, as far as [TurnRequest#check] could verify it.
+///
+/// @param facts the ids of the prepared questions that the message asks
+/// @param unknown whether it asks something that isn't prepared
+/// @param hint whether it asks for help
+/// @param covered the topics that the candidate has already dealt with
+public record Turn(List<String> facts, boolean unknown, boolean hint, Set<String> covered, Optional<Probe> probe) {
+    /// The turn without a model.
+    public static final Turn NONE = new Turn(List.of(), false, false, Set.of(), Optional.empty());
+
+    /// What the interviewer says to a question that has no prepared answer.
+    public static final String UNSPECIFIED = "I haven't specified that. What would you assume?";
+
+    /// The same, after it has answered a part of the question.
+    public static final String REST_UNSPECIFIED = "If that leaves anything open, tell me what you'd assume.";
+
+    /// @param question empty if the model's own wasn't usable
+    public record Probe(String topic, String question) {}
+
+    public Turn {
+        facts = List.copyOf(facts);
+        covered = Set.copyOf(covered);
+    }
+
+    /// Whether the message asked the interviewer something.
+    public boolean isQuestion() {
+        return !facts.isEmpty() || unknown || hint;
+    }
+}

@@ -1,0 +1,116 @@
+package onsite.rubrics;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import onsite.exercise.interview.Level;
+
+/// A request that asks a model what the interviewer does next, and the check of its reply. The model never writes a
+/// fact: it picks prepared questions, and Onsite gives their answers.
+///
+/// @param statement the exercise, without solutions, hidden facts or notes
+/// @param facts the prepared questions, by id, without their answers
+/// @param topics what the interviewer wants to find out, by id
+/// @param work the candidate's code or drawing, and its results; may be empty
+/// @param conversation ends with the message to react to
+public record TurnRequest(
+        String statement,
+        SequencedMap<String, String> facts,
+        SequencedMap<String, String> topics,
+        String work,
+        List<Exchange> conversation) {
+    private static final String UNKNOWN = "unknown";
+    private static final String HINT = "hint";
+    private static final int QUESTION_WORDS_MAX = 30;
+    private static final int QUESTION_CHARACTERS_MAX = 300;
+
+    /// One sentence, so that no verdict or fact can come before the question.
+    private static final Pattern ONE_QUESTION = Pattern.compile("(?:(?![.?!]\\s)\\V)+\\?");
+
+    /// In digits or in words. "One" and "two" are too common in questions to count.
+    private static final Pattern NUMBER =
+            Pattern.compile("\\d+(?:[.,]\\d+)*|\\b(?:three|four|five|six|seven|eight|nine|ten|eleven|twelve|dozen"
+                    + "|(?:thir|fou?r|fif|six|seven|eigh|nine|twen)(?:teen|ty)|hundred|thousand|[mb]illion)(?=s?\\b)");
+
+    /// A rubric's criteria as topics.
+    public static SequencedMap<String, String> topics(Rubric rubric, Level level) {
+        var topics = new LinkedHashMap<String, String>();
+        rubric.criteria().stream()
+                .filter(each -> each.countsAt(level))
+                .forEach(each -> topics.put(each.id(), each.probe()));
+        return topics;
+    }
+
+    /// The instructions without a round, for an app that keeps the conversation itself.
+    public static String rules() {
+        String prompt = Resources.text("turn.md");
+        return prompt.substring(0, prompt.lastIndexOf("```json")).strip();
+    }
+
+    public String text() {
+        ObjectNode round = Resources.JSON.createObjectNode().put("statement", statement);
+        round.set("facts", Resources.JSON.valueToTree(facts));
+        round.set("topics", Resources.JSON.valueToTree(topics));
+        if (!work.isBlank()) {
+            round.set("work", Resources.JSON.valueToTree(work.lines().toList()));
+        }
+        round.set("conversation", Resources.JSON.valueToTree(conversation));
+        return Resources.prompt("turn.md", Map.of("round", round.toPrettyString()));
+    }
+
+    /// Drops unknown ids, and whatever rests on words that the candidate didn't say.
+    ///
+    /// @return empty if the reply isn't a turn at all
+    public Optional<Turn> check(String reply) {
+        Map<String, JsonNode> given = JsonReplies.values(reply, List.of("facts", "covered", "probe"));
+        if (given.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode none = MissingNode.getInstance();
+        List<String> asked = Resources.texts(given.getOrDefault("facts", none));
+        List<String> words = conversation.stream().map(Exchange::candidate).toList();
+        Set<String> covered = given.getOrDefault("covered", none)
+                .propertyStream()
+                .filter(each -> topics.containsKey(each.getKey())
+                        && Quotes.isQuote(each.getValue().asText(), words))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        List<String> known =
+                asked.stream().filter(facts::containsKey).distinct().toList();
+        return Optional.of(new Turn(
+                known,
+                asked.contains(UNKNOWN),
+                asked.contains(HINT),
+                covered,
+                probe(given.getOrDefault("probe", none), words)));
+    }
+
+    private Optional<Turn.Probe> probe(JsonNode probe, List<String> words) {
+        String question = probe.path("ask").asText("").strip();
+        boolean usable = Quotes.isQuote(probe.path("quote").asText(""), words)
+                && question.length() <= QUESTION_CHARACTERS_MAX
+                && question.split("\\s+", -1).length <= QUESTION_WORDS_MAX
+                && ONE_QUESTION.matcher(question).matches()
+                && numbers(statement + "\n" + work + "\n" + conversation).containsAll(numbers(question));
+        return Optional.of(probe.path("topic").asText(""))
+                .filter(topics::containsKey)
+                .map(topic -> new Turn.Probe(topic, usable ? question : ""));
+    }
+
+    private static Set<String> numbers(String text) {
+        return NUMBER.matcher(text.toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package onsite.rubrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package onsite.runner;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import onsite.exercise.Language;
+import onsite.runner.language.Toolchain;
+import onsite.runner.postgres.PostgresProcess;
+import onsite.runner.postgres.PostgresRecipe;
+import onsite.runner.selftest.Capability;
+
+/// Runs all self-tests afresh, with the languages side by side.
+public final class Checkup implements AutoCloseable {
+    private final ProgramRunner runner;
+    private final Map<Language, CompletableFuture<Result>> results = new EnumMap<>(Language.class);
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("checkup-", 1).factory());
+
+    /// @param remarks the toolchain's, with the cause of each failure
+    public record Result(Toolchain toolchain, List<Capability> passed, List<Capability> failed, List<String> remarks) {}
+
+    public Checkup(ProgramRunner runner) {
+        this.runner = runner;
+        for (Language language : Language.values()) {
+            results.put(language, CompletableFuture.supplyAsync(() -> check(language), threads));
+        }
+    }
+
+    public Result await(Language language) {
+        return Objects.requireNonNull(results.get(language)).join();
+    }
+
+    private Result check(Language language) {
+        var passed = new ArrayList<Capability>();
+        var failed = new ArrayList<Capability>();
+        var remarks = new LinkedHashSet<String>();
+        for (Capability capability : capabilitiesOf(language)) {
+            try {
+                if (passes(language, capability)) {
+                    passed.add(capability);
+                } else {
+                    failed.add(capability);
+                }
+            } catch (IOException | UncheckedIOException e) {
+                failed.add(capability);
+                remarks.add(String.valueOf(e.getMessage()));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        hiddenDamage(language).ifPresent(remarks::add);
+        Toolchain toolchain = runner.toolchain(language);
+        remarks.addAll(toolchain.remarks());
+        return new Result(toolchain, passed, failed, List.copyOf(remarks));
+    }
+
+    private Optional<String> hiddenDamage(Language language) {
+        try {
+            return language == Language.SQL
+                    ? Optional.empty()
+                    : runner.support(language).hiddenDamage();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private List<Capability> capabilitiesOf(Language language) {
+        if (!runner.toolchain(language).isPresent()) {
+            return List.of();
+        }
+        return language == Language.SQL ? List.of(Capability.SOLUTIONS) : Capability.of(language);
+    }
+
+    private boolean passes(Language language, Capability capability) throws IOException, InterruptedException {
+        if (language != Language.SQL) {
+            return runner.support(language).retest(capability);
+        }
+        try (PostgresProcess database = runner.postgres().take(new PostgresRecipe("SELECT 1;", List.of(), false))) {
+            database.execute("SELECT 1");
+            return true;
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,241 @@
+package onsite.runner.cpp;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Signature;
+import onsite.exercise.Submission;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.Installation;
+import onsite.runner.language.LanguageHost;
+import onsite.runner.language.NativeProgram;
+import onsite.runner.language.Program;
+import onsite.runner.language.SandboxedCompiler;
+import onsite.runner.language.SetupProcess;
+import onsite.runner.language.Toolchain;
+import onsite.runner.sandbox.ProcessDeadline;
+import onsite.runner.sandbox.SandboxSpec.Mount;
+import onsite.runner.sandbox.SandboxedProcess;
+import org.jspecify.annotations.Nullable;
+
+/// Compiles and starts C++ submissions in the sandbox, with one compiler and one linker.
+final class CppSupport implements Installation {
+    private static final long RUNTIME_BYTES = 32L << 20;
+    private static final long COMPILER_BYTES = 1L << 30;
+    private static final int COMPILER_SECONDS_MAX = 30;
+    private static final int SANITIZER_START_SECONDS_MAX = 5;
+
+    private final LanguageHost host;
+    private final CppCompiler compiler;
+    private final String linker;
+    private final SetupProcess setup = new SetupProcess(Language.CPP);
+    private final CppBuild verdictBuild;
+    private @Nullable CppBuild checkedBuild;
+
+    /// @param linker see [CppCompiler#linkers]
+    CppSupport(LanguageHost host, CppCompiler compiler, String linker) {
+        this.host = host;
+        this.compiler = compiler;
+        this.linker = linker;
+        this.verdictBuild = build(CppBuild.Mode.VERDICT);
+    }
+
+    private CppBuild build(CppBuild.Mode mode) {
+        return new CppBuild(compiler, linker, mode, host.toolchains().toAbsolutePath());
+    }
+
+    @Override
+    public Language language() {
+        return Language.CPP;
+    }
+
+    @Override
+    public Toolchain toolchain() {
+        return Toolchain.found(Language.CPP, compiler.label(), compiler.program());
+    }
+
+    @Override
+    public String name() {
+        return compiler.label() + " at " + compiler.program() + " with " + linkerProgram();
+    }
+
+    private String linkerProgram() {
+        return linker.isEmpty() ? "ld" : "ld." + linker;
+    }
+
+    @Override
+    public List<Path> files() throws IOException {
+        var files = new ArrayList<>(verdictBuild.inputs());
+        files.addAll(verdictBuild.linkerInputs());
+        compiler.tool("as").ifPresent(files::add);
+        compiler.tool(linkerProgram()).ifPresent(files::add);
+        files.add(verdictBuild.empty());
+        if (Files.exists(verdictBuild.empty())) {
+            libraries(verdictBuild).forEach(library -> files.add(library.source()));
+        }
+        return files;
+    }
+
+    private List<Mount> libraries(CppBuild build) {
+        return host.libraries().mounts(List.of(build.empty()));
+    }
+
+    @Override
+    public void warmUp() throws IOException, InterruptedException {
+        verdictBuild.prepare(setup);
+    }
+
+    @Override
+    public Compilation<Program> compile(Submission submission, Signature signature)
+            throws IOException, InterruptedException {
+        SandboxedCompiler.Outcome outcome = compile(submission, signature, verdictBuild);
+        if (outcome.folder().isPresent()) {
+            return new Compilation.Done<>(new Compiled(submission, signature, outcome, List.of()));
+        }
+        var source = CppOutline.of(submission);
+        List<String> changes = new CppCall(signature, submission.files().keySet(), source).changes;
+        List<CompilerMessage> errors = CppFeature.explain(
+                CppCompilerMessages.of(outcome, compiler.isClang(), source, changes), submission, compiler);
+        if (ClangHabits.REFUSAL.matcher(outcome.said()).find()) {
+            for (ClangHabits.Rewrite rewrite : ClangHabits.rewritesOf(submission)) {
+                SandboxedCompiler.Outcome retry = compile(rewrite.code(), signature, verdictBuild);
+                if (retry.folder().isPresent()) {
+                    return new Compilation.Done<>(
+                            new Compiled(rewrite.code(), signature, retry, rewrite.isExact() ? List.of() : errors));
+                }
+            }
+        }
+        return new Compilation.Rejected<>(errors);
+    }
+
+    private SandboxedCompiler.Outcome compile(Submission submission, Signature signature, CppBuild build)
+            throws IOException, InterruptedException {
+        build.prepare(setup);
+        var call = new CppCall(signature, submission.files().keySet(), CppOutline.of(submission));
+        var files = new TreeMap<>(submission.files());
+        files.put(CppCall.FILE, call.code.toString());
+        var mounts = new ArrayList<>(compiler.mounts());
+        mounts.add(Mount.same(build.folder()));
+        return runCompiler(files, build.command("src/" + CppCall.FILE, "out/program"), mounts);
+    }
+
+    private SandboxedCompiler.Outcome runCompiler(Map<String, String> files, String command, List<Mount> mounts)
+            throws IOException, InterruptedException {
+        return host.compiler()
+                .compile(new SandboxedCompiler.Call(
+                        files,
+                        command + " 1>&2",
+                        mounts,
+                        compiler.environment(),
+                        COMPILER_BYTES,
+                        COMPILER_SECONDS_MAX));
+    }
+
+    private NativeProgram program(SandboxedCompiler.Outcome outcome, Signature signature, List<Mount> mounts) {
+        return new NativeProgram(
+                host.sandbox(),
+                outcome.folder().orElseThrow(),
+                signature,
+                mounts,
+                RUNTIME_BYTES,
+                _ -> Map.of("PATH", compiler.searchPath()));
+    }
+
+    private synchronized CppBuild checkedBuild(Signature signature) throws InterruptedException {
+        if (checkedBuild == null) {
+            CppBuild sanitized = build(CppBuild.Mode.SANITIZED);
+            checkedBuild = startsPrograms(sanitized, signature) ? sanitized : build(CppBuild.Mode.LINES);
+        }
+        return checkedBuild;
+    }
+
+    /// Fedora's g++ comes without the sanitizers' libraries, and Apple's can hang before `main`.
+    private boolean startsPrograms(CppBuild build, Signature signature) throws InterruptedException {
+        var files = Map.of("probe.cpp", "#include <unistd.h>\nint main() { _exit(0); }");
+        try {
+            SandboxedCompiler.Outcome outcome =
+                    runCompiler(files, build.standaloneCommand("src/probe.cpp", "out/program"), compiler.mounts());
+            if (outcome.folder().isEmpty()) {
+                return false;
+            }
+            try (NativeProgram probe = program(outcome, signature, compiler.mounts());
+                    SandboxedProcess process = probe.start(Limits.DEFAULT);
+                    var _ = new ProcessDeadline(process, SANITIZER_START_SECONDS_MAX)) {
+                return process.await().status() == 0;
+            }
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        setup.close();
+    }
+
+    /// The verdict's build of a submission, which can make the checked one.
+    private final class Compiled implements Program {
+        private final Submission code;
+        private final NativeProgram executable;
+        private final List<CompilerMessage> errorsAsWritten;
+
+        Compiled(
+                Submission code,
+                Signature signature,
+                SandboxedCompiler.Outcome outcome,
+                List<CompilerMessage> errorsAsWritten) {
+            this.code = code;
+            this.executable = program(outcome, signature, libraries(verdictBuild));
+            this.errorsAsWritten = errorsAsWritten;
+        }
+
+        @Override
+        public SandboxedProcess start(Limits limits) throws IOException {
+            return executable.start(limits);
+        }
+
+        @Override
+        public Signature signature() {
+            return executable.signature();
+        }
+
+        @Override
+        public String header(String nonce) {
+            return executable.header(nonce);
+        }
+
+        @Override
+        public Optional<Compilation<Program>> asWritten() {
+            return errorsAsWritten.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Compilation.Rejected<>(errorsAsWritten));
+        }
+
+        @Override
+        public Optional<Program> checked() throws IOException, InterruptedException {
+            CppBuild build = checkedBuild(signature());
+            SandboxedCompiler.Outcome outcome = compile(code, signature(), build);
+            if (outcome.folder().isEmpty()) {
+                return Optional.empty();
+            }
+            // To find a line, it runs addr2line or atos. On macOS, the debug information is beside the program.
+            var mounts = new ArrayList<>(compiler.mounts());
+            mounts.add(Mount.same(outcome.folder().get().resolve("out")));
+            mounts.addAll(libraries(build));
+            return Optional.of(program(outcome, signature(), mounts));
+        }
+
+        @Override
+        public void close() {
+            executable.close();
+        }
+    }
+}

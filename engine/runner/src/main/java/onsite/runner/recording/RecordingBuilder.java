@@ -1,0 +1,135 @@
+package onsite.runner.recording;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.exercise.Limits;
+import onsite.exercise.text.HumanFormat;
+import onsite.runner.run.ExceptionMessages;
+import onsite.runner.run.RunLog;
+
+/// Turns a harness's snapshots into a recording, within its bounds. A submission can forge snapshots, but that only
+/// changes what its own author sees.
+public final class RecordingBuilder {
+    public static final int STEPS_MAX = 2_000;
+    private static final int DEPTH_MAX = 100;
+    private static final int CHARACTERS_MAX = 1_000_000;
+
+    /// Bounds the time, too: each snapshot has every object, even if few have changed.
+    private static final int SNAPSHOT_CHARACTERS_MAX = 6_000_000;
+
+    private static final int PRINTED_CHARACTERS_MAX = 200;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final long lines;
+    private final ArrayNode steps = JSON.createArrayNode();
+
+    /// For each step, how many snapshots had arrived with it.
+    private final List<Integer> arrivals = new ArrayList<>();
+
+    private final Map<String, JsonNode> heap = new HashMap<>();
+    private List<JsonNode> frames = List.of();
+    private int snapshots;
+    private long snapshotCharacters;
+    private long characters;
+    private Optional<String> cut = Optional.empty();
+
+    /// @param lines of the candidate's code. Later lines are an adapter's, and aren't shown
+    public RecordingBuilder(long lines) {
+        this.lines = lines;
+    }
+
+    /// @return false once a bound is reached
+    public boolean add(String snapshot) {
+        snapshots++;
+        snapshotCharacters += snapshot.length();
+        if (snapshots > STEPS_MAX) {
+            cut = Optional.of("steps");
+        } else if (snapshotCharacters > SNAPSHOT_CHARACTERS_MAX || characters > CHARACTERS_MAX) {
+            cut = Optional.of("size");
+        } else {
+            try {
+                add(JSON.readTree(snapshot));
+            } catch (JsonProcessingException _) {
+                cut = Optional.of("crash");
+            }
+        }
+        return cut.isEmpty();
+    }
+
+    private void add(JsonNode snapshot) {
+        List<JsonNode> stack = snapshot.path("frames").valueStream().toList();
+        if (snapshot.has("full")) {
+            cut = Optional.of("steps");
+        } else if (stack.size() > DEPTH_MAX) {
+            cut = Optional.of("depth");
+        } else if (!stack.isEmpty() && isShown(stack.getLast())) {
+            List<JsonNode> before = frames;
+            frames = stack.stream().filter(this::isShown).toList();
+            ObjectNode step = step(snapshot.path("event").asText().equals("return") ? "return" : "line");
+            snapshot.optional("value").ifPresent(value -> step.set("value", value));
+            for (int i = 0; i < frames.size(); i++) {
+                if (i >= before.size() || !frames.get(i).equals(before.get(i))) {
+                    step.withObjectProperty("frames").set(String.valueOf(i), frames.get(i));
+                }
+            }
+            snapshot.path("heap").forEachEntry((id, object) -> {
+                if (!object.equals(heap.put(id, object))) {
+                    step.withObjectProperty("heap").set(id, object);
+                }
+            });
+            characters += step.toString().length();
+        }
+    }
+
+    private boolean isShown(JsonNode frame) {
+        return frame.path("line").asInt() <= lines;
+    }
+
+    private ObjectNode step(String event) {
+        arrivals.add(snapshots);
+        ObjectNode step = steps.addObject()
+                .put("event", event)
+                .put("line", frames.getLast().path("line").asInt())
+                .put("depth", frames.size());
+        step.putObject("frames");
+        step.putObject("heap");
+        return step;
+    }
+
+    /// @param log of the run that sent the snapshots
+    public ObjectNode build(RunLog log, Limits limits) {
+        ObjectNode recording = JSON.createObjectNode().put("version", 1);
+        Optional<RunLog.Outcome> outcome = log.outcomes().stream().findFirst();
+        if (outcome.orElse(null) instanceof RunLog.Answered answered) {
+            recording.put("answer", HumanFormat.truncate(answered.json(), CHARACTERS_MAX / 100));
+        } else if (outcome.orElse(null) instanceof RunLog.Threw threw && !frames.isEmpty()) {
+            snapshots++;
+            step("throw").putObject("value").put("text", ExceptionMessages.sentence(threw, limits));
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            var printed = new StringBuilder();
+            for (int part = i == 0 ? 0 : arrivals.get(i - 1); part < arrivals.get(i); part++) {
+                printed.append(log.printedDuring(part));
+            }
+            if (!printed.isEmpty()) {
+                ((ObjectNode) steps.get(i))
+                        .put("printed", HumanFormat.truncate(printed.toString(), PRINTED_CHARACTERS_MAX));
+            }
+        }
+        String ending = switch (log.ending()) {
+            case CPU, WALL -> "time";
+            case OUTPUT, ANSWERS, MEMORY -> "size";
+            case COMPLETE, FAILED, DIED -> "crash";
+        };
+        recording.put("cut", outcome.isPresent() ? null : cut.orElse(ending));
+        return recording.set("steps", steps);
+    }
+}

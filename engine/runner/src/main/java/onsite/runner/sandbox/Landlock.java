@@ -1,0 +1,168 @@
+package onsite.runner.sandbox;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// Sandboxes a process with Landlock and a seccomp filter, which need no package, privilege or namespace.
+///
+/// The process runs under the server's account, in a session of its own. It can open only its mounts, under their host
+/// paths, and nothing in `/proc`. A [SeccompSupervisor] enforces the limits that namespaces would give it.
+final class Landlock implements Sandbox {
+    private static final Path SHELL = Path.of("/bin/sh");
+
+    private static final List<Path> DEVICES = Stream.of("null", "zero", "full", "random", "urandom")
+            .map(Path.of("/dev")::resolve)
+            .toList();
+
+    /// Settings without secrets. Programs do without them if they're missing, but complain if they're forbidden.
+    private static final List<Path> SETTINGS = Stream.of(
+                    "/etc/ld.so.cache", "/etc/localtime", "/etc/ssl/openssl.cnf", "/usr/lib/locale")
+            .map(Path::of)
+            .toList();
+
+    private static final List<Path> NETWORK_SETTINGS = List.of(Path.of("/etc/hosts"), Path.of("/etc/nsswitch.conf"));
+
+    private static final List<Path> ACCOUNTS = List.of(Path.of("/etc/passwd"), Path.of("/etc/nsswitch.conf"));
+
+    private final Architecture architecture;
+    private final int abi;
+    private final Path cache;
+    private final SharedLibraries libraries;
+    private final Optional<ResourceGroupFactory> cgroups = ResourceGroupFactory.cgroups();
+    private final RunningProcesses running = new RunningProcesses();
+    private final OrphanKiller orphans = new OrphanKiller();
+
+    private Landlock(Architecture architecture, int abi, Path cache, SharedLibraries libraries) throws IOException {
+        this.architecture = architecture;
+        this.abi = abi;
+        this.cache = cache;
+        this.libraries = libraries;
+    }
+
+    /// @param abiMax uses no more of Landlock than this version has
+    /// @return empty if it doesn't work here; the reason goes to `complaints`
+    static Optional<Sandbox> open(Path cache, SharedLibraries libraries, int abiMax, List<String> complaints) {
+        Optional<Architecture> architecture = Architecture.current();
+        if (architecture.isEmpty()) {
+            complaints.add("Onsite's Landlock sandbox needs an x86-64 or ARM64 processor");
+            return Optional.empty();
+        }
+        int abi = Math.min(abiMax, LandlockRuleset.abi());
+        if (abi < 1) {
+            complaints.add("this kernel has no Landlock: it needs Linux 5.13 or newer, with landlock in its lsm= list");
+            return Optional.empty();
+        }
+        try {
+            var sandbox = new Landlock(architecture.get(), abi, cache, libraries);
+            SandboxProbe.FOR_LINUX.requireConfining(sandbox, cache, libraries);
+            if (abi < LandlockRuleset.PORTS_ABI) {
+                complaints.add("before Linux 6.7, Landlock can't keep a drill's shop to its own ports."
+                        + " Submissions have no network either way");
+            }
+            return Optional.of(sandbox);
+        } catch (IOException e) {
+            complaints.add("Landlock doesn't work here: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public SandboxedProcess start(SandboxSpec spec, Optional<PrivateNetwork> network) throws IOException {
+        Optional<PortRange> ports = PortRange.of(network);
+        var listener = new CompletableFuture<Long>();
+        try (LandlockRuleset ruleset = new LandlockRuleset(abi)) {
+            allow(ruleset, spec, ports);
+            ScratchFolder scratch = ScratchFolder.create(cache, spec.scratchBytes());
+            var supervisor = new SeccompSupervisor(architecture, listener, spec.processes(), scratch);
+            Thread.ofPlatform().daemon().name("supervisor").start(supervisor);
+            ResourceGroup resources = cgroups.isPresent()
+                    ? cgroups.get().create(spec.memoryBytes(), spec.processes())
+                    : new PolledResourceGroup(spec.memoryBytes(), supervisor::members, ProcessUsage.OF_THIS_MACHINE);
+            return running.start(resources, scratch::delete, group -> {
+                if (spec.scratchBytes() > 0) {
+                    ruleset.allowWriting(scratch.path());
+                }
+                byte[] filter = Seccomp.forLandlock(
+                        architecture,
+                        ports.isPresent(),
+                        abi >= LandlockRuleset.SIGNALS_ABI,
+                        supervisor.letsForkFreely(),
+                        spec.database());
+                var thread = new RestrictedThread(ruleset, filter, listener);
+                return start(HostCommand.of(spec, scratch, ports), thread, supervisor, group);
+            });
+        } finally {
+            listener.complete(-1L);
+        }
+    }
+
+    /// The shell waits for a line before it runs the command, so that every limit is in place by then.
+    private Process start(
+            HostCommand command, RestrictedThread thread, SeccompSupervisor supervisor, ResourceGroup group)
+            throws IOException {
+        List<String> shell = List.of(SHELL.toString(), "-c", "read -r go || exit; " + command.script());
+        SessionLeader process = SessionLeader.start(shell, command.environment(), thread);
+        try {
+            supervisor.enforceOn(process.toHandle());
+            orphans.cover(process);
+            for (Path membership : group.membership()) {
+                CgroupFile.write(membership, Long.toString(process.pid()));
+            }
+            process.getOutputStream().write('\n');
+            process.getOutputStream().flush();
+            return process;
+        } catch (IOException e) {
+            process.destroy();
+            throw e;
+        }
+    }
+
+    private void allow(LandlockRuleset ruleset, SandboxSpec spec, Optional<PortRange> ports) throws IOException {
+        List<Path> readable = Stream.of(
+                        Stream.of(SHELL),
+                        libraries.mounts(List.of(SHELL)).stream().map(SandboxSpec.Mount::source),
+                        spec.mounts().stream().map(SandboxSpec.Mount::source),
+                        SETTINGS.stream().filter(Files::exists),
+                        ACCOUNTS.stream().filter(file -> spec.database() && Files.exists(file)),
+                        NETWORK_SETTINGS.stream().filter(file -> ports.isPresent() && Files.exists(file)))
+                .flatMap(each -> each)
+                .toList();
+        for (Path path : readable) {
+            ruleset.allowReading(path);
+        }
+        for (Path path :
+                Stream.concat(DEVICES.stream(), spec.writable().stream()).toList()) {
+            ruleset.allowWriting(path);
+        }
+        if (ports.isPresent() && abi >= LandlockRuleset.PORTS_ABI) {
+            ruleset.allow(ports.get());
+        }
+    }
+
+    @Override
+    public PrivateNetwork network() throws IOException {
+        return PortRange.reserve();
+    }
+
+    @Override
+    public String description() {
+        return "landlock+" + cgroups.map(ResourceGroupFactory::name).orElse(RlimitResourceGroups.NAME);
+    }
+
+    @Override
+    public boolean isolates() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        running.close();
+        orphans.close();
+        cgroups.ifPresent(ResourceGroupFactory::close);
+    }
+}

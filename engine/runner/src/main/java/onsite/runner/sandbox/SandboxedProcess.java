@@ -1,0 +1,105 @@
+package onsite.runner.sandbox;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// A sandboxed process. Closing it kills it and all its descendants.
+public final class SandboxedProcess implements AutoCloseable {
+    private static final long STREAM_SECONDS_MAX = 2;
+
+    private final Process process;
+    private final ResourceGroup group;
+    private final Consumer<SandboxedProcess> whenClosed;
+
+    SandboxedProcess(Process process, ResourceGroup group, Consumer<SandboxedProcess> whenClosed) {
+        this.process = process;
+        this.group = group;
+        this.whenClosed = whenClosed;
+        var _ = process.onExit().thenRun(group::killMembers);
+    }
+
+    public OutputStream input() {
+        return process.getOutputStream();
+    }
+
+    public InputStream output() {
+        return process.getInputStream();
+    }
+
+    public InputStream errors() {
+        return process.getErrorStream();
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
+    /// CPU time used so far by all of its processes.
+    public long cpuNanos() {
+        return group.cpuNanos();
+    }
+
+    /// The total time that its threads were ready to run but waited for a CPU.
+    public long starvedNanos() {
+        return SchedulerStats.waitedNanos(group.pids());
+    }
+
+    /// Whether any of its threads is running, runnable, or in uninterruptible sleep.
+    public boolean isAwake() {
+        return SchedulerStats.isAnyAwake(group.pids());
+    }
+
+    /// Sets the baseline for [#memoryBytesMax].
+    public void beginMemoryMeasurement() {
+        group.beginMemoryMeasurement();
+    }
+
+    /// The peak memory above the baseline from [#beginMemoryMeasurement]; 0 if it can't be measured.
+    public long memoryBytesMax() {
+        return group.memoryBytesMax();
+    }
+
+    /// Gives it the lowest CPU priority.
+    public void lowerPriority() {
+        ProcessPriority.lower(process.toHandle());
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /// Asks it to end, with SIGTERM.
+    public void terminate() {
+        process.toHandle().destroy();
+    }
+
+    /// Kills it. Its earlier output can still be read.
+    public void kill() {
+        process.toHandle().destroyForcibly();
+        // its children should die with it; if one still holds the streams open, close them after a delay
+        var _ = process.onExit()
+                .thenRunAsync(
+                        process::destroyForcibly,
+                        CompletableFuture.delayedExecutor(STREAM_SECONDS_MAX, TimeUnit.SECONDS));
+    }
+
+    public CompletableFuture<Process> onExit() {
+        return process.onExit();
+    }
+
+    /// Waits for it to exit.
+    public ExitStatus await() throws InterruptedException {
+        int status = process.waitFor();
+        return new ExitStatus(status, group.outOfMemory());
+    }
+
+    @Override
+    public void close() {
+        kill();
+        group.close();
+        whenClosed.accept(this);
+    }
+}

@@ -1,0 +1,285 @@
+package onsite.systemdesign;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.simulation.design.Architecture;
+import onsite.simulation.design.ArchitectureFile;
+import onsite.simulation.design.CacheModel;
+import onsite.simulation.design.Call;
+import onsite.simulation.design.Component;
+import onsite.simulation.design.ComponentKind;
+import onsite.simulation.design.OfferedLoad;
+import onsite.simulation.design.RequestKind;
+import onsite.simulation.design.RetryPolicy;
+
+/// A candidate's design, normalized for simulation. The candidate chooses the components, machine counts and calls.
+/// Load, latencies, prices and cache hit rates are the same for everyone, whatever the YAML says.
+///
+/// @param unmet the requirements that the design misses
+public record CandidateDesign(Architecture architecture, List<RequestPathRequirement> unmet) {
+    /// The shortest client timeout. Without one, hanging requests wouldn't count as failed.
+    static final double CLIENT_TIMEOUT_SECONDS = 2;
+
+    /// An effectively unlimited server count.
+    private static final int PLENTY = 1_000_000;
+
+    private static final int PARTS_MAX = 40;
+    private static final int RETRIES_MAX = 2;
+    private static final int WAITING_MIN = 200;
+    private static final double CALLS_PER_SECOND_MAX = 3e6;
+    private static final Set<ComponentKind> PROGRAMS = RequestPathRequirement.kinds("service");
+
+    public CandidateDesign {
+        unmet = List.copyOf(unmet);
+    }
+
+    /// @return empty if the text is invalid
+    public static Optional<CandidateDesign> read(
+            String text, DesignInterview interview, ScaleParameters scale, ErrorSink mistakes) {
+        Map<String, Double> rates = interview.rates(scale);
+        Optional<Architecture> sketch = ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), mistakes);
+        if (sketch.filter(it -> it.components().size() > PARTS_MAX).isPresent()) {
+            mistakes.at(0, "there are more than " + PARTS_MAX + " parts: merge some");
+            return Optional.empty();
+        }
+        Optional<CandidateDesign> drawing = sketch.map(it -> of(it, interview, scale, rates));
+        if (drawing.filter(it -> OfferedLoad.of(it.architecture).total() > CALLS_PER_SECOND_MAX)
+                .isPresent()) {
+            mistakes.at(0, "this makes over 3 million calls a second: repeat calls less often");
+            return Optional.empty();
+        }
+        return drawing;
+    }
+
+    private static CandidateDesign of(
+            Architecture sketch, DesignInterview interview, ScaleParameters scale, Map<String, Double> rates) {
+        Optional<ServiceObjective> latency = interview.objectives().of(ServiceObjective.Measure.LATENCY);
+        double timeout = Math.max(
+                CLIENT_TIMEOUT_SECONDS, latency.map(it -> 2 * it.limit(scale)).orElse(0.0));
+        Architecture design = sketch.withRequests(
+                kind -> kind.times(rates.getOrDefault(kind.name(), 0.0)).with(RetryPolicy.ENDLESS.within(timeout)));
+        for (Component each : sketch.components().values()) {
+            design = design.with(standard(each, sketch, interview.speeds()));
+        }
+        // A second in-process cache holds the same hot values as the first, so it gets no hits.
+        for (String name : behind(design, Set.of(ComponentKind.MEMORY))) {
+            Component each = design.component(name);
+            if (kind(each) == ComponentKind.MEMORY && each.cache().isPresent()) {
+                design = design.with(each.with(new CacheModel.Hits(0)));
+            }
+        }
+        design = RepeatedEffects.assigned(CallsByRequestType.split(design, rates), interview);
+        List<RequestPathRequirement> unmet = new ArrayList<>();
+        for (int i = 0; i < interview.requests().size(); i++) {
+            RequestType type = interview.requests().get(i);
+            RequestKind request = design.requests().get(i);
+            for (RequestPathRequirement need : type.needs()) {
+                var reach = new RequestPathCheck(design, request, need);
+                double machines =
+                        need.machines().map(it -> interview.value(it, scale)).orElse(0.0);
+                if (!reach.isMet()
+                        || reach.machines() < machines
+                        || !new RequestPathCheck(inTime(design, need, interview, scale), request, need).isMet()) {
+                    unmet.add(need);
+                }
+                design = reach.enforced(type.writes());
+            }
+        }
+        RepeatedEffects.failover(design, interview).ifPresent(unmet::add);
+        return new CandidateDesign(design, unmet);
+    }
+
+    /// Keeps the calls that are early enough for a requirement. A run can't tell which background work a hang holds
+    /// up, so a path for that fault has to avoid it.
+    private static Architecture inTime(
+            Architecture whole, RequestPathRequirement need, DesignInterview interview, ScaleParameters scale) {
+        Architecture design = need.before()
+                .map(kinds -> StalledCalls.before(RequestPathRequirement.kinds(kinds), whole))
+                .orElse(whole);
+        return need.costs()
+                .filter(_ -> need.timing() == RequestPathRequirement.Timing.LATER)
+                .flatMap(interview::dive)
+                .flatMap(DeepDiveQuestion::event)
+                .filter(event -> event.lasts().isEmpty())
+                .map(event -> InjectedFault.of(event, design, interview, scale))
+                .filter(InjectedFault::hangs)
+                .map(StalledCalls::during)
+                .orElse(design);
+    }
+
+    private static Component standard(Component drawn, Architecture sketch, ComponentServiceTimes speeds) {
+        ComponentKind kind = kind(drawn, sketch);
+        boolean isCache = ComponentServiceTimes.isCache(kind);
+        // A cache's outgoing calls happen only on a miss.
+        Component part = isCache && drawn.misses().isEmpty()
+                ? drawn.withSteps(List.of(), drawn.calls())
+                : isCache
+                        ? drawn
+                        : drawn.withSteps(
+                                Stream.concat(drawn.calls().stream(), drawn.misses().stream())
+                                        .toList(),
+                                List.of());
+        part = part.withCalls(call -> standard(call, sketch));
+        int servers = kind == ComponentKind.MEMORY || kind == ComponentKind.EXTERNAL ? PLENTY : part.servers();
+        return new Component(
+                part.name(),
+                Optional.of(kind),
+                servers,
+                kind.slots(),
+                speeds.service(kind),
+                kind == ComponentKind.QUEUE || kind == ComponentKind.WORKER ? Component.UNLIMITED : waiting(servers),
+                part.blocking(),
+                Double.POSITIVE_INFINITY,
+                0,
+                Optional.<CacheModel>of(new CacheModel.Hits(speeds.hits(kind)))
+                        .filter(_ -> isCache && drawn.allCalls().findAny().isPresent()),
+                part.calls(),
+                part.misses(),
+                speeds.effect(kind).map(_ -> drawn.name()),
+                Optional.of(kind.dollars()));
+    }
+
+    /// Keeps only the calls whose failure fails a request or loses background work.
+    static Architecture withoutOptionalCalls(Architecture design) {
+        Architecture required = design;
+        for (Component each : design.components().values()) {
+            required = required.with(each.withCalls(call -> call.patience().required() ? call : call.withShare(0)));
+        }
+        return required;
+    }
+
+    /// This part, and those that a call to it can reach, callers first.
+    static List<Component> reachable(Architecture design, String name) {
+        Set<String> reached = new LinkedHashSet<>();
+        var open = new ArrayDeque<>(List.of(name));
+        while (!open.isEmpty()) {
+            String next = open.remove();
+            if (reached.add(next)) {
+                design.component(next).allCalls().forEach(call -> open.add(call.to()));
+            }
+        }
+        return reached.stream().map(design::component).toList();
+    }
+
+    /// Returns a component's queue capacity. Further requests are rejected.
+    static int waiting(int servers) {
+        return Math.max(WAITING_MIN, 10 * servers);
+    }
+
+    /// Caps retries, and calls an index only once: its latency covers the whole query, across all shards.
+    private static Call standard(Call call, Architecture sketch) {
+        RetryPolicy old = call.patience();
+        return (kind(sketch.component(call.to())) == ComponentKind.INDEX ? call.withTimes(1) : call)
+                .with(old.withRetries(Math.min(old.retries(), RETRIES_MAX)));
+    }
+
+    /// Treats a cache as in-process only if all its callers are services. Otherwise, it needs machines of its own.
+    private static ComponentKind kind(Component drawn, Architecture sketch) {
+        ComponentKind kind = kind(drawn);
+        boolean isFree = kind == ComponentKind.CACHE && drawn.dollars().equals(Optional.of(0.0));
+        if (kind != ComponentKind.MEMORY && !isFree) {
+            return kind;
+        }
+        boolean isInside = sketch.requests().stream()
+                        .noneMatch(each -> each.entry().equals(drawn.name()))
+                && sketch.components().values().stream()
+                        .filter(each -> each.allCalls().anyMatch(it -> it.to().equals(drawn.name())))
+                        .allMatch(each -> PROGRAMS.contains(kind(each)));
+        return isInside ? ComponentKind.MEMORY : ComponentKind.CACHE;
+    }
+
+    static ComponentKind kind(Component component) {
+        return component.kind().orElse(component.cache().isPresent() ? ComponentKind.CACHE : ComponentKind.SERVICE);
+    }
+
+    /// Returns the names of the components downstream of any component of these kinds.
+    static Set<String> behind(Architecture design, Set<ComponentKind> kinds) {
+        Set<String> behind = new HashSet<>();
+        for (Component each : OfferedLoad.of(design).callersFirst()) {
+            if (kinds.contains(kind(each)) || behind.contains(each.name())) {
+                each.allCalls().forEach(call -> behind.add(call.to()));
+            }
+        }
+        return behind;
+    }
+
+    /// Dollars per month.
+    public double cost() {
+        return architecture.cost().orElse(0.0);
+    }
+
+    /// Explains how a run's capacity follows from the bottleneck's speed. Empty if the bottleneck has changed since
+    /// then.
+    public Optional<String> limit(SimulationOutcome run) {
+        Component part = architecture.components().get(run.bottleneck());
+        if (part == null || part.cost().orElse(0.0) == 0) {
+            return Optional.empty();
+        }
+        String name = MetricFormat.label(part.name());
+        double one = part.slots() / part.service().mean();
+        double all = part.servers() / part.service().mean();
+        double calls = OfferedLoad.of(architecture).rate(part.name()) / DesignSimulator.load(architecture);
+        if (Math.abs(all / calls / run.capacity() - 1) > 0.02) {
+            return Optional.of(
+                            name
+                                    + " blocks while it waits for other parts, so it serves fewer requests than its speed suggests.")
+                    .filter(_ -> part.blocking());
+        }
+        String gets = Math.abs(calls - 1) < 0.005
+                ? "every request reaches it once"
+                : calls < 1
+                        ? MetricFormat.share(calls).toLowerCase(Locale.ROOT) + " of requests reach it"
+                        : "each request reaches it " + Quantity.of(calls) + " times";
+        return Optional.of("In this system, one machine of %s serves %s/s. It has %s, and %s."
+                .formatted(name, Quantity.of(one), Quantity.of(all / one), gets));
+    }
+
+    /// Returns the names of unconnected components, and of CDNs and load balancers with no backend.
+    List<String> idle() {
+        Set<String> called = new HashSet<>();
+        architecture.requests().forEach(kind -> called.add(kind.entry()));
+        architecture.components().values().stream().flatMap(Component::allCalls).forEach(call -> {
+            called.add(call.to());
+            call.patience().fallback().ifPresent(called::add);
+        });
+        return architecture.components().values().stream()
+                .filter(each -> each.allCalls().findAny().isEmpty())
+                .filter(each -> !called.contains(each.name())
+                        || kind(each) == ComponentKind.CDN
+                        || kind(each) == ComponentKind.BALANCER)
+                .map(Component::name)
+                .toList();
+    }
+
+    /// Returns the first unmet requirement without which the design doesn't work.
+    Optional<RequestPathRequirement> broken() {
+        return unmet.stream().filter(RequestPathRequirement::isVital).findFirst();
+    }
+
+    /// Returns the interviewer's hint about a missing component after a run, or an empty string.
+    ///
+    /// @param dive empty for the peak-load run, after which any missing component gets a hint
+    public String hint(Optional<DeepDiveQuestion> dive) {
+        return broken().or(() -> dive.isPresent()
+                        ? unmet(dive.get().id())
+                        : unmet.stream().findFirst())
+                .map(RequestPathRequirement::hint)
+                .orElse("");
+    }
+
+    /// Returns the first unmet requirement that fails this deep dive.
+    Optional<RequestPathRequirement> unmet(String dive) {
+        return unmet.stream()
+                .filter(need -> need.costs().equals(Optional.of(dive)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,165 @@
+package onsite.systemdesign;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Prober;
+import onsite.rubrics.Rubric;
+import onsite.rubrics.Turn.Probe;
+
+/// Tracks what each of the candidate's messages was about, and picks the follow-up question for an explanation.
+final class DesignDiscussion {
+    static final String API = "api";
+    static final String DATA = "data";
+    static final String DESIGN = "design";
+
+    private static final Rubric DIVE = AnswerType.DESIGN_DIVE.rubric();
+
+    /// The most follow-up questions in one deep dive or step. Without a model, they can't react to the answer.
+    private static final int PLAIN_PROBES_MAX = 2;
+
+    private static final int MODEL_PROBES_MAX = 6;
+
+    /// The criteria that a deep dive's own question asks for.
+    private static final Set<String> ASKED_FOR = Set.of("effect", "fix");
+
+    /// @param line its index in the transcript
+    /// @param dive the id of the deep dive that was open, or empty
+    /// @param asks whether it's only a question
+    /// @param noticed the topics that a model found covered for the first time
+    record Message(String text, int line, DesignPhase phase, String dive, boolean asks, Set<String> noticed) {
+        /// Whether it describes the design as a whole, rather than asking for a requirement or answering a deep
+        /// dive.
+        boolean isGeneral() {
+            return phase == DesignPhase.DESIGN || (dive.isEmpty() && !asks);
+        }
+    }
+
+    /// @param wording as the candidate heard it
+    /// @param line the index of the question in the transcript
+    /// @param before the drawing at that moment
+    /// @param after the drawing as the candidate left it during this deep dive
+    record AskedDive(DeepDiveQuestion wording, int line, String before, String after) {}
+
+    /// The follow-up questions of one deep dive or step, and the criteria that need none.
+    private record Progress(List<Probe> asked, Set<String> covered) {}
+
+    private final Level level;
+    private final List<Message> messages = new ArrayList<>();
+    private final Map<String, AskedDive> dives = new LinkedHashMap<>();
+    private final Map<String, Progress> progress = new HashMap<>();
+    private final Set<String> noticed = new HashSet<>();
+
+    DesignDiscussion(Level level) {
+        this.level = level;
+    }
+
+    /// The id under which a model reports that the candidate has covered a deep dive before it was asked.
+    static String topic(DeepDiveQuestion dive) {
+        return topic(dive.id());
+    }
+
+    private static String topic(String dive) {
+        return "dive-" + dive;
+    }
+
+    List<Message> messages() {
+        return List.copyOf(messages);
+    }
+
+    /// In the order in which they were first asked.
+    List<AskedDive> dives() {
+        return List.copyOf(dives.values());
+    }
+
+    boolean wasAsked(DeepDiveQuestion dive) {
+        return dives.containsKey(dive.id());
+    }
+
+    boolean noticed(String topic) {
+        return noticed.contains(topic);
+    }
+
+    /// The candidate's explanations, one a line.
+    String said(Predicate<Message> which) {
+        return messages.stream()
+                .filter(it -> !it.asks() && which.test(it))
+                .map(Message::text)
+                .collect(Collectors.joining("\n"));
+    }
+
+    /// Records that a deep dive is being asked.
+    ///
+    /// @return the question, which goes one level deeper if the candidate has already covered it
+    String ask(DeepDiveQuestion dive, int line, String drawing) {
+        boolean isNew = dives.putIfAbsent(dive.id(), new AskedDive(dive, line, drawing, drawing)) == null;
+        if (!noticed(topic(dive))) {
+            return dive.ask();
+        }
+        String deeper = DIVE.deeper().getFirst();
+        if (isNew) {
+            progress(topic(dive)).asked().add(new Probe("fix", deeper));
+            progress(topic(dive)).covered().addAll(ASKED_FOR);
+        }
+        return "I was going to ask: “%s” You've already talked about that, so let's go deeper. %s"
+                .formatted(dive.ask(), deeper);
+    }
+
+    void drew(DeepDiveQuestion dive, String drawing) {
+        dives.computeIfPresent(
+                dive.id(), (_, asked) -> new AskedDive(asked.wording(), asked.line(), asked.before(), drawing));
+    }
+
+    /// @param dive the id of the open deep dive, or empty
+    void hear(DesignEvent.Say say, int line, DesignPhase phase, String dive) {
+        Set<String> fresh = say.turn().covered().stream().filter(noticed::add).collect(Collectors.toSet());
+        messages.add(new Message(say.text(), line, phase, dive, say.asks(), fresh));
+        progress(messages.getLast()).covered().addAll(say.turn().covered());
+    }
+
+    /// Picks the follow-up question for the latest message, and counts it as asked.
+    Optional<Probe> probe(DesignEvent.ModelTurn turn) {
+        Message message = messages.getLast();
+        Progress sofar = progress(message);
+        Optional<Probe> proposed = Optional.of(new Probe(turn.topic(), turn.probe()))
+                .filter(it -> !it.topic().isEmpty());
+        if (!turn.decided() && message.dive().isEmpty()) {
+            proposed = Optional.of(new Probe(DESIGN, ""));
+        } else if (!turn.decided()) {
+            // Most answers have these, and the reader's follow-up questions ask for them otherwise.
+            sofar.covered().addAll(ASKED_FOR);
+        }
+        Rubric rubric = message.dive().isEmpty() ? general(message.phase(), turn.topic()) : DIVE;
+        Optional<Probe> next = new Prober(rubric, level, turn.decided() ? MODEL_PROBES_MAX : PLAIN_PROBES_MAX, true)
+                .next(sofar.asked(), sofar.covered(), proposed);
+        next.ifPresent(sofar.asked()::add);
+        return next;
+    }
+
+    /// Outside a deep dive, the only prepared questions are those that fit any claim about a design.
+    private static Rubric general(DesignPhase phase, String topic) {
+        List<String> deeper = switch (topic) {
+            case API -> AnswerType.DESIGN_API.rubric().deeper();
+            case DATA -> AnswerType.DESIGN_DATA.rubric().deeper();
+            default -> phase.compareTo(DesignPhase.DESIGN) < 0 ? List.of() : DIVE.deeper();
+        };
+        return new Rubric(phase.label(), List.of(), List.of(), deeper);
+    }
+
+    private Progress progress(Message message) {
+        return progress(message.dive().isEmpty() ? message.phase().id() : topic(message.dive()));
+    }
+
+    private Progress progress(String key) {
+        return progress.computeIfAbsent(key, _ -> new Progress(new ArrayList<>(), new HashSet<>()));
+    }
+}

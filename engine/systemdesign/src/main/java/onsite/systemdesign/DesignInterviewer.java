@@ -1,0 +1,282 @@
+package onsite.systemdesign;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Turn;
+import onsite.systemdesign.DesignSession.DiveRun;
+import onsite.systemdesign.DesignSession.Line;
+import onsite.systemdesign.EstimateGrader.Grade;
+
+/// Generates the interviewer's lines. The interviewer never judges free text, and never raises an objection twice.
+final class DesignInterviewer {
+    static final String WRAP_UP = "Let's wrap up. What breaks first if we keep growing, and what did you give up?";
+
+    static final String BOTTLENECK = "The bottleneck is {bottleneck}, at {capacity} requests a second.";
+
+    private static final String TOO_SMALL =
+            "Nothing has broken yet, and your design already falls behind. {load} requests a second"
+                    + " arrive at peak, but your design handles only {capacity}. {bottleneck} is"
+                    + " the bottleneck. What would you change?";
+
+    private static final String NOTHING_PREPARED =
+            "I'm not sure what you're asking. Tell me what you'd assume, and go on.";
+    private static final String NO_HINT =
+            "I don't give hints in this round. Pick one request, and tell me what has to happen to it.";
+    private static final String WRITE_DOWN = " Then write down your API, and your tables with their keys.";
+    private static final String DRAW = "Now draw it. What does a request pass through?";
+    private static final String NOTED = "Noted. Go on.";
+
+    private static final int DOUBTS_MAX = 2;
+
+    private final DesignInterview interview;
+    private final Level level;
+    private final ScaleParameters scale;
+    private final boolean wantsWords;
+    private final List<Line> lines = new ArrayList<>();
+    private final Set<String> objections = new HashSet<>();
+    private final Set<HiddenRequirement> told = new HashSet<>();
+    private int loadDoubts;
+    private int otherDoubts;
+
+    /// @param wantsWords whether to ask for the API and the tables
+    DesignInterviewer(DesignInterview interview, Level level, ScaleParameters scale, boolean wantsWords) {
+        this.interview = interview;
+        this.level = level;
+        this.scale = scale;
+        this.wantsWords = wantsWords;
+    }
+
+    List<Line> lines() {
+        return List.copyOf(lines);
+    }
+
+    /// Whether the interviewer volunteered this fact.
+    boolean told(HiddenRequirement fact) {
+        return told.contains(fact);
+    }
+
+    void say(String text, Instant at) {
+        lines.add(new Line(false, scale.fill(text), at, List.of(), ""));
+    }
+
+    private List<HiddenRequirement> facts(Predicate<HiddenRequirement> which) {
+        return interview.facts(level).stream().filter(which).toList();
+    }
+
+    private static String answers(List<HiddenRequirement> facts) {
+        return facts.stream().map(HiddenRequirement::answer).collect(Collectors.joining(" "));
+    }
+
+    void hearChoice(WalkthroughQuiz.Answer answer, Instant at) {
+        lines.add(new Line(true, answer.text(), at, List.of(), ""));
+        String ours = "A strong answer: " + answer.question().right() + ".";
+        say(
+                answer.isRight()
+                        ? "Okay."
+                        : answer.question()
+                                        .reply(answer.text())
+                                        .map(it -> it + " ")
+                                        .orElse("")
+                                + ours,
+                at);
+    }
+
+    /// @param probe picks the follow-up question for an explanation
+    void hear(DesignEvent.Say message, Supplier<Optional<Turn.Probe>> probe, Instant at) {
+        boolean afterMenu =
+                message.intent().isPresent() && !lines.getLast().choices().isEmpty();
+        lines.add(new Line(true, message.text(), at, List.of(), ""));
+        String facts = answers(facts(fact -> message.facts().contains(fact.id())));
+        List<String> choices = facts(fact -> message.maybe().contains(fact.id())).stream()
+                .map(fact -> fact.asks().getFirst())
+                .toList();
+        if (message.turn().decided()) {
+            follow(message, facts, probe, at);
+        } else if (!facts.isEmpty()) {
+            say(facts, at);
+        } else if (!message.reply().isEmpty() && (message.asks() || objections.add(message.reply()))) {
+            say(message.reply(), at);
+        } else if (message.asks() && afterMenu) {
+            say(NOTHING_PREPARED, at);
+        } else if (!choices.isEmpty()) {
+            String text = choices.size() == 1 ? "Do you mean this?" : "Which do you mean?";
+            lines.add(new Line(false, text, at, choices, ""));
+        } else if (message.asks()) {
+            say("I don't have an answer for that. Ask it another way, or tell me what you're assuming.", at);
+        } else {
+            say(
+                    message.intent()
+                            .flatMap(_ -> probe.get())
+                            .map(Turn.Probe::question)
+                            .orElse(NOTED),
+                    at);
+        }
+    }
+
+    /// Does what a model decided: gives the prepared answers, and then asks at most one question.
+    private void follow(DesignEvent.Say message, String facts, Supplier<Optional<Turn.Probe>> probe, Instant at) {
+        DesignEvent.ModelTurn turn = message.turn();
+        String known = (message.reply() + " " + facts).strip();
+        boolean unspecified = turn.unknown() || (message.asks() && known.isEmpty());
+        String open = known.isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED;
+        String rest = turn.hint() ? NO_HINT : unspecified ? open : "";
+        String answer = (known + " " + rest).strip();
+        Optional<Turn.Probe> next = message.asks() || !rest.isEmpty() ? Optional.empty() : probe.get();
+        if (!answer.isEmpty() || next.isEmpty()) {
+            say(answer.isEmpty() ? NOTED : answer, at);
+        }
+        // Not through `say`, which would fill a name in braces with a number that nobody asked for.
+        next.map(Turn.Probe::question)
+                .ifPresent(question -> lines.add(
+                        new Line(false, question, at, List.of(), question.equals(turn.probe()) ? turn.model() : "")));
+    }
+
+    void begin(DesignPhase step, Set<String> asked, Instant at) {
+        switch (step) {
+            case CLARIFY, DEEP_DIVE -> {}
+            case ESTIMATE -> {
+                List<HiddenRequirement> missing = facts(fact -> fact.essential() && !asked.contains(fact.id()));
+                if (!missing.isEmpty()) {
+                    say("You'll need a few numbers. " + answers(missing), at);
+                }
+                say("How many requests do we have to handle at peak?", at);
+            }
+            case DESIGN ->
+                say(objections.add(DRAW) ? DRAW + (wantsWords ? WRITE_DOWN : "") : "Okay. Back to your drawing.", at);
+            case WRAP_UP -> say(WRAP_UP, at);
+        }
+    }
+
+    /// Points out common estimation mistakes. Guesses get no feedback, or repeated guessing would find the answer.
+    void noticeSlips(List<Grade> grades, Supplier<RequiredEstimates> work, Instant at) {
+        for (Grade grade : grades) {
+            grade.slip()
+                    .filter(slip -> !work.get().isGuess(grade) && objections.add(slip.formula()))
+                    .ifPresent(slip -> say(slip.say(), at));
+        }
+    }
+
+    /// Challenges the load estimate, then the other estimates. The second challenge repeats the relevant facts.
+    /// After that, the candidate may draw anyway.
+    ///
+    /// @return whether the candidate has to go back to the estimates
+    boolean doubts(RequiredEstimates work, Instant at) {
+        if (work.isDone()) {
+            return false;
+        }
+        boolean isLoad = !work.hasLoad();
+        int times = isLoad ? ++loadDoubts : ++otherDoubts;
+        if (times > DOUBTS_MAX) {
+            return false;
+        }
+        String doubt = isLoad ? doubt(work.load(), work) : otherDoubt(work);
+        if (times < DOUBTS_MAX) {
+            say("Before you draw: " + doubt, at);
+        } else {
+            List<HiddenRequirement> facts = facts(fact -> isLoad ? leadsToLoad(fact) : leadsToOthers(fact));
+            told.addAll(facts);
+            String stakes = "Try once more: without this calculation, your design won't count.";
+            say((doubt + " " + answers(facts)).strip() + " " + stakes, at);
+        }
+        return true;
+    }
+
+    private static boolean leadsToLoad(HiddenRequirement fact) {
+        return fact.essential()
+                || fact.shows().flatMap(HiddenRequirement.Consequence::slip).isPresent();
+    }
+
+    private boolean leadsToOthers(HiddenRequirement fact) {
+        return fact.shows()
+                .flatMap(HiddenRequirement.Consequence::estimate)
+                .filter(interview.counted()::contains)
+                .isPresent();
+    }
+
+    private static String otherDoubt(RequiredEstimates work) {
+        return work.others().stream()
+                .filter(grade -> grade.written().isPresent())
+                .findFirst()
+                .map(grade -> doubt(grade, work))
+                .orElse(work.others().stream()
+                        .map(grade -> "“" + grade.estimate().label() + "”")
+                        .collect(Collectors.joining(" or ", "I also need ", ".")));
+    }
+
+    /// Words the challenge. Every guess gets the same one, close or not.
+    private static String doubt(Grade grade, RequiredEstimates work) {
+        if (grade.written().isEmpty()) {
+            return "I don't have your number for “%s” yet."
+                    .formatted(grade.estimate().label());
+        }
+        Quantity written = grade.written().get();
+        if (!written.hasSameDimension(grade.right())) {
+            return "%s has the wrong unit for “%s.”"
+                    .formatted(written, grade.estimate().label());
+        }
+        return work.isGuess(grade)
+                ? "How did you get %s? Write out the calculation, starting from my numbers.".formatted(written)
+                : "%s looks far too %s to me. Take another look."
+                        .formatted(
+                                written, written.inBaseUnits() < grade.right().inBaseUnits() ? "low" : "high");
+    }
+
+    /// Explains why a design wouldn't count, before any fault is injected.
+    ///
+    /// @return whether the candidate has to go back to the drawing
+    boolean objects(DiveRun peak, double budget, Instant at) {
+        SimulationOutcome outcome = peak.outcome();
+        String objection = !peak.unmet().isEmpty()
+                ? "Something is missing. " + peak.unmet()
+                : outcome.capacity() < outcome.load()
+                        ? scale.fill(TOO_SMALL, MetricFormat.words(outcome))
+                        : outcome.overloaded()
+                                ? "Nothing has broken yet, and %s of requests already fail. What would you change?"
+                                        .formatted(MetricFormat.share(outcome.errors()))
+                                : outcome.cost() > 2 * budget
+                                        ? "That costs %s a month, and we have %s. What can you do without?"
+                                                .formatted(
+                                                        MetricFormat.dollars(outcome.cost()),
+                                                        MetricFormat.dollars(budget))
+                                        : "";
+        boolean isNew = !objection.isEmpty() && objections.add(objection);
+        if (isNew) {
+            say(objection, at);
+        }
+        return isNew;
+    }
+
+    /// @param unexplained whether to ask for an explanation in words
+    void comment(DeepDiveQuestion dive, DiveRun run, boolean failed, boolean unexplained) {
+        String text = dive.isGrowth()
+                ? BOTTLENECK
+                : !run.unmet().isEmpty()
+                        ? "That run doesn't count, because something is missing. " + run.unmet()
+                        : failed ? missed(dive, run) : "It held.";
+        String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(dive), scale));
+        String explain = dive.isGrowth()
+                ? " Tell me why that part runs out first, and what you'd do about it."
+                : !run.unmet().isEmpty()
+                        ? ""
+                        : failed
+                                ? " Tell me what went wrong, and why your fix works."
+                                : " Tell me what could have gone wrong, and what in your design prevents it.";
+        String said = text.replace("{result}", result) + (unexplained ? explain : "");
+        say(scale.fill(said, MetricFormat.words(run.outcome())), run.at());
+    }
+
+    /// A deep dive's own follow-up wouldn't fit a design that failed for another reason.
+    private static String missed(DeepDiveQuestion dive, DiveRun run) {
+        return run.outcome().twice() > 0 && !dive.predicts(DeepDiveQuestion.Measure.TWICE)
+                ? "{result} What makes it safe to repeat a call?"
+                : dive.missed().orElse("It didn't hold. What would you change?");
+    }
+}

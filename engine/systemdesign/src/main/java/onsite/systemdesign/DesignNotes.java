@@ -1,0 +1,116 @@
+package onsite.systemdesign;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlValue;
+import onsite.rubrics.AnswerType;
+
+/// Tells a reader what's specific to one system: a note for each criterion of a rubric that refers to one. Nobody sees
+/// them during the interview.
+///
+/// @param context the system and its requirements, in a few sentences
+/// @param api by criterion, like `data`
+/// @param dives by the id of the deep dive, and then by criterion
+public record DesignNotes(
+        String context, Map<String, String> api, Map<String, String> data, Map<String, Map<String, String>> dives) {
+    private static final String NOTE = "{note}";
+
+    /// For a design without a cache, which gets another question: see [DeepDiveQuestion#withoutCache].
+    static final Map<String, String> LOST_MACHINE = Map.of(
+            "effect",
+            "the part's other machines have to take over its requests, and if there are none, those requests fail",
+            "fix",
+            "Enough spare machines with a copy of the data work, and so does a cache that takes load off that part."
+                    + " Restoring a backup doesn't, because requests fail until it's done.");
+
+    /// The contents of `notes.yaml`.
+    private record NotesFile(String context, YamlValue api, YamlValue data, YamlValue dives) {}
+
+    public DesignNotes {
+        api = Map.copyOf(api);
+        data = Map.copyOf(data);
+        dives = Map.copyOf(dives);
+    }
+
+    /// Reads `notes.yaml`, and reports each note that's missing or unknown.
+    static Optional<DesignNotes> read(String text, List<DeepDiveQuestion> questions, ErrorSink mistakes) {
+        List<String> ids = questions.stream().map(DeepDiveQuestion::id).toList();
+        return new YamlBinder(mistakes)
+                .key("api", AnswerType.DESIGN_API.id())
+                .key("data", AnswerType.DESIGN_DATA.id())
+                .key("dives", AnswerType.DESIGN_DIVE.id())
+                .read(text, NotesFile.class)
+                .map(file -> {
+                    var dives = new HashMap<String, Map<String, String>>();
+                    entries(file.dives(), ids)
+                            .forEach((id, each) -> dives.put(id, notes(each, AnswerType.DESIGN_DIVE)));
+                    return new DesignNotes(
+                            file.context(),
+                            notes(file.api(), AnswerType.DESIGN_API),
+                            notes(file.data(), AnswerType.DESIGN_DATA),
+                            dives);
+                });
+    }
+
+    private static Map<String, String> notes(YamlValue mapping, AnswerType type) {
+        var advice = new LinkedHashMap<String, String>();
+        type.rubric().criteria().stream()
+                .filter(each -> each.missed().contains(NOTE))
+                .forEach(each -> advice.put(each.id(), each.missed()));
+        var notes = new HashMap<String, String>();
+        entries(mapping, List.copyOf(advice.keySet()))
+                .forEach((id, value) -> value.text().ifPresent(note -> {
+                    String sentence = advice.getOrDefault(id, NOTE);
+                    if (note.strip().endsWith(".") && !sentence.endsWith(NOTE)) {
+                        value.mistake("remove the period at the end of %s: it goes into “%s”".formatted(id, sentence));
+                    }
+                    notes.put(id, note.strip());
+                }));
+        return notes;
+    }
+
+    private static Map<String, YamlValue> entries(YamlValue mapping, List<String> needed) {
+        Optional<Map<String, YamlValue>> entries = mapping.entries(needed);
+        entries.ifPresent(found -> needed.stream()
+                .filter(key -> !found.containsKey(key))
+                .forEach(key -> mapping.mistake(key + " is missing: add a note for it")));
+        return entries.orElse(Map.of());
+    }
+
+    /// General notes for a folder without `notes.yaml`, with its strong answers as examples.
+    static DesignNotes derived(String problem, List<String> api, List<String> data, List<DeepDiveQuestion> questions) {
+        var dives = new HashMap<String, Map<String, String>>();
+        for (DeepDiveQuestion dive : questions) {
+            dives.put(
+                    dive.id(),
+                    Map.of(
+                            "effect",
+                            "what happens in this situation, and why",
+                            "fix",
+                            "One sound answer: " + dive.strong()));
+        }
+        return new DesignNotes(
+                problem,
+                Map.of(
+                        "write", "stores or changes something" + example("API", api),
+                        "read", "serves the most common request" + example("API", api),
+                        "errors", "a request is invalid, or asks for something that doesn't exist",
+                        "options", "do everything that the problem asks for",
+                        "choice", "why one of your calls works the way it does, and not another way"),
+                Map.of(
+                        "record", "the fields that the most common request needs" + example("model", data),
+                        "key", "whatever the most common request looks up",
+                        "writes", "keeps its most frequent write cheap",
+                        "lifetime", "says when old data goes away, or why it stays"),
+                dives);
+    }
+
+    private static String example(String what, List<String> lines) {
+        return lines.isEmpty() ? "" : " (one sound %s: %s)".formatted(what, String.join("; ", lines));
+    }
+}

@@ -1,0 +1,167 @@
+package onsite.systemdesign;
+
+import static onsite.systemdesign.YamlNodes.child;
+import static onsite.systemdesign.YamlNodes.parsed;
+import static onsite.systemdesign.YamlNodes.value;
+import static onsite.systemdesign.YamlNodes.word;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.catalog.yaml.YamlValue;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/// Extracts the boxes and arrows of a diagram from an architecture's YAML, even if the architecture is invalid.
+public final class DiagramShapeExtractor {
+    private DiagramShapeExtractor() {}
+
+    /// A component as written in the YAML, unvalidated.
+    ///
+    /// @param settings the keys with a single value, such as `servers`
+    public record Shape(String name, Map<String, String> settings, List<Arrow> arrows) {
+        public Shape {
+            settings = Map.copyOf(settings);
+            arrows = List.copyOf(arrows);
+        }
+
+        public String setting(String key) {
+            return settings.getOrDefault(key, "");
+        }
+    }
+
+    /// @param settings the keys of the call, such as `share`; a list is joined by commas
+    /// @param misses whether only a cache's misses make this call
+    public record Arrow(String to, Map<String, String> settings, boolean misses) {
+        public Arrow {
+            settings = Map.copyOf(settings);
+        }
+
+        public String setting(String key) {
+            return settings.getOrDefault(key, "");
+        }
+
+        /// Whether the caller waits for the answer.
+        public boolean waits() {
+            return YamlValue.truthOf(setting("wait")).orElse(true);
+        }
+
+        /// Whether the caller fails if this call does.
+        public boolean isRequired() {
+            return YamlValue.truthOf(setting("required")).orElse(true);
+        }
+
+        /// Whether every attempt carries the same idempotency key.
+        public boolean isKeyed() {
+            return YamlValue.truthOf(setting("key")).orElse(false);
+        }
+
+        /// What happens when the call is slow or fails, such as `5ms, optional`; may be empty.
+        public String policy() {
+            String retries = setting("retries");
+            return Stream.of(
+                            setting("timeout"),
+                            retries.matches("0?") ? "" : retries + (retries.equals("1") ? " retry" : " retries"),
+                            isKeyed() ? "key" : "",
+                            isRequired() ? "" : "optional")
+                    .filter(word -> !word.isEmpty())
+                    .collect(Collectors.joining(", "));
+        }
+
+        /// Such as `click`, `98%` or `misses`; may be empty.
+        public String label() {
+            String share = setting("share").isEmpty() ? "" : percent(setting("share"));
+            String label = (setting("for") + " " + share).strip();
+            return label.isEmpty() && misses ? "misses" : label;
+        }
+    }
+
+    /// All components, in the order of the text; empty if it isn't YAML.
+    public static Optional<List<Shape>> of(String text) {
+        try {
+            return Optional.of(child(parsed(text), "components").getValue().stream()
+                    .map(DiagramShapeExtractor::shape)
+                    .toList());
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The calls that clients make. Without an `entry`, they call the first component.
+    public static List<Arrow> entries(String text) {
+        try {
+            MappingNode root = parsed(text);
+            List<Arrow> entries = new ArrayList<>();
+            for (NodeTuple kind : child(root, "requests").getValue()) {
+                if (kind.getValueNode() instanceof MappingNode keys) {
+                    value(keys, "entry")
+                            .ifPresent(to ->
+                                    entries.add(new Arrow(word(to), Map.of("for", word(kind.getKeyNode())), false)));
+                }
+            }
+            value(root, "entry")
+                    .map(YamlNodes::word)
+                    .or(() -> names(text).stream().findFirst().filter(_ -> entries.isEmpty()))
+                    .ifPresent(to -> entries.addFirst(new Arrow(to, Map.of(), false)));
+            return entries;
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        }
+    }
+
+    /// The names of all components; none if the text isn't YAML.
+    public static List<String> names(String text) {
+        return of(text).orElse(List.of()).stream().map(Shape::name).toList();
+    }
+
+    private static Shape shape(NodeTuple component) {
+        var settings = new LinkedHashMap<String, String>();
+        var arrows = new ArrayList<Arrow>();
+        if (component.getValueNode() instanceof MappingNode mapping) {
+            for (NodeTuple each : mapping.getValue()) {
+                String key = word(each.getKeyNode());
+                if (DiagramEditor.CALLS.contains(key) && each.getValueNode() instanceof SequenceNode calls) {
+                    calls.getValue().forEach(call -> arrows(call, key, arrows));
+                } else {
+                    settings.put(key, word(each.getValueNode()));
+                }
+            }
+        }
+        return new Shape(word(component.getKeyNode()), settings, arrows);
+    }
+
+    private static void arrows(Node call, String key, List<Arrow> arrows) {
+        if (!(call instanceof MappingNode mapping)) {
+            arrows.add(new Arrow(word(call), Map.of(), key.equals("misses")));
+            return;
+        }
+        for (String choice : List.of("choose", "balance")) {
+            if (value(mapping, choice).orElse(null) instanceof SequenceNode calls) {
+                calls.getValue().forEach(each -> arrows(each, choice, arrows));
+            }
+        }
+        var settings = new LinkedHashMap<String, String>();
+        for (NodeTuple each : mapping.getValue()) {
+            settings.put(
+                    word(each.getKeyNode()),
+                    each.getValueNode() instanceof SequenceNode list
+                            ? list.getValue().stream().map(YamlNodes::word).collect(Collectors.joining(", "))
+                            : word(each.getValueNode()));
+        }
+        value(mapping, "to").ifPresent(to -> arrows.add(new Arrow(word(to), settings, key.equals("misses"))));
+    }
+
+    private static String percent(String share) {
+        try {
+            return MetricFormat.share(Double.parseDouble(share));
+        } catch (NumberFormatException _) {
+            return share;
+        }
+    }
+}

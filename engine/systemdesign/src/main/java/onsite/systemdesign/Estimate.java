@@ -1,0 +1,77 @@
+package onsite.systemdesign;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.exercise.interview.Level;
+
+/// A number that the candidate should estimate.
+///
+/// @param formula over the scale parameters and earlier estimates
+/// @param unit such as `/s` or `TB`
+/// @param accept the minimum and maximum accepted ratio to the true value
+/// @param expected the author's result, in the unit; a test compares it with the formula
+/// @param load whether it becomes the load of the simulation
+/// @param slips common mistakes
+public record Estimate(
+        String id,
+        String label,
+        String formula,
+        String unit,
+        List<Double> accept,
+        Map<Level, Double> expected,
+        boolean load,
+        List<CommonMistake> slips) {
+    private static final double BYTES_MIN = 1e5;
+
+    /// A common estimation mistake.
+    ///
+    /// @param id for [HiddenRequirement.Consequence#slip]
+    /// @param formula computes the mistaken result
+    /// @param say the interviewer's response
+    public record CommonMistake(Optional<String> id, String formula, String say) {}
+
+    public Estimate {
+        accept = List.copyOf(accept);
+        expected = Map.copyOf(expected);
+        slips = List.copyOf(slips);
+        if (accept.size() != 2 || accept.getFirst() >= accept.getLast()) {
+            throw new IllegalArgumentException("accept needs two numbers, such as [0.5, 2]");
+        }
+        UnitCalculator.calculate("1 " + unit, Map.of());
+    }
+
+    /// Converts a result to this estimate's unit, because candidates omit units or multiply days by years. A large
+    /// unitless number is taken as bytes, and a small one as the estimate's own unit.
+    public Quantity inUnit(Quantity result) {
+        Quantity one = one();
+        int bytes = result.bytes() == 0 ? one.bytes() : result.bytes();
+        boolean isShort = result.bytes() == 0 && result.value() < BYTES_MIN;
+        double value = result.value() * (isShort ? one.value() : 1);
+        boolean isRate = !one.times().isEmpty();
+        // A count often comes from a rate and a duration without its unit: 250/s × 2.
+        boolean isPerSecond = !one.isNumber() && result.times().equals(Map.of(Quantity.Time.SECOND, -1));
+        return new Quantity(
+                value, bytes, isPerSecond || isRate && !result.times().isEmpty() ? result.times() : one.times());
+    }
+
+    /// Formats a result for display, such as `7,083/s`.
+    public String words(Quantity result) {
+        return inUnit(result).toString();
+    }
+
+    Quantity one() {
+        return UnitCalculator.calculate("1 " + unit, Map.of());
+    }
+
+    /// @param names the scale parameters and earlier results
+    Quantity calculated(String formula, Map<String, Quantity> names) {
+        return inUnit(UnitCalculator.calculate(formula, names));
+    }
+
+    /// Whether two results are close enough.
+    boolean isClose(Quantity written, Quantity right) {
+        double ratio = written.inBaseUnits() / right.inBaseUnits();
+        return written.hasSameDimension(right) && ratio >= accept.getFirst() && ratio <= accept.getLast();
+    }
+}

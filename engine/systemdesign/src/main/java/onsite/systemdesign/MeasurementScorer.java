@@ -1,0 +1,260 @@
+package onsite.systemdesign;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import onsite.systemdesign.DesignScorecard.Flaw;
+import onsite.systemdesign.DesignScorecard.Row;
+import onsite.systemdesign.DesignScorecard.Topic;
+import onsite.systemdesign.DesignSession.DiveRun;
+import onsite.systemdesign.ServiceObjective.Measure;
+
+/// Scores a working design from measurements of its final version.
+final class MeasurementScorer {
+    static final String DIVIDE =
+            "Divide the requests per second by what one machine can do. That's how many machines you need.";
+
+    private static final String TWICE = "It did the same work twice.";
+
+    /// Four of the five requirements are enough, because the interviewer may misunderstand one.
+    private static final int QUESTIONS = 4;
+
+    /// The highest cost that earns both cost points, as a multiple of the reference design's.
+    private static final double FRUGAL = 1.5;
+
+    private final DesignSession over;
+    private final DesignInterview interview;
+    private final CandidateDesign drawing;
+    private final SimulationOutcome peak;
+
+    MeasurementScorer(DesignSession over, CandidateDesign drawing) {
+        this.over = over;
+        this.drawing = drawing;
+        interview = over.interview();
+        peak = over.measuredPeak().orElseThrow();
+    }
+
+    private boolean meets(Measure measure) {
+        return peak.meets(interview.objectives(), measure, over.scale());
+    }
+
+    private boolean keepsUp() {
+        return meets(Measure.ERRORS)
+                && peak.twice() == 0
+                && peak.capacity() >= peak.load()
+                && drawing.unmet(RequestPathRequirement.PEAK).isEmpty();
+    }
+
+    private boolean isFast() {
+        return meets(Measure.LATENCY) && meets(Measure.FRESHNESS);
+    }
+
+    private boolean survived(DeepDiveQuestion dive) {
+        SimulationOutcome outcome = over.measured().get(dive.id());
+        return outcome != null
+                && unmet(dive, outcome).isEmpty()
+                && outcome.survives(interview.objectives(dive), over.scale());
+    }
+
+    /// A retry without a key is left for the run to show, and named only if the run got lucky.
+    private Optional<RequestPathRequirement> unmet(DeepDiveQuestion dive, SimulationOutcome outcome) {
+        return drawing.unmet(dive.id())
+                .or(() -> RepeatedEffects.unkeyedRetry(drawing.architecture(), interview)
+                        .filter(need -> outcome.twice() == 0 && need.costs().equals(Optional.of(dive.id()))));
+    }
+
+    private String clause(SimulationOutcome outcome) {
+        return MetricFormat.clause(outcome, interview.objectives(), over.scale());
+    }
+
+    Row peak() {
+        int points = (keepsUp() ? 1 : 0) + (isFast() ? 1 : 0);
+        String measured = "At %s requests a second, %s.".formatted(MetricFormat.count(peak.load()), clause(peak));
+        Optional<RequestPathRequirement> unmet = drawing.unmet(RequestPathRequirement.PEAK);
+        Flaw flaw = unmet.map(need -> missing(need, Optional.empty()))
+                .orElse(new Flaw(
+                        peak.twice() > 0 ? TWICE : "It fell behind at the busiest hour.",
+                        measured,
+                        peak.twice() > 0
+                                ? "A call that timed out can still take effect. Retry it with an idempotency key, and never somewhere else."
+                                : "The busiest part was %s.".formatted(MetricFormat.label(peak.bottleneck())),
+                        over.latest()));
+        return row(
+                Topic.PEAK,
+                points,
+                2,
+                measured + unmet.map(it -> " " + it.hint()).orElse(""),
+                flaw);
+    }
+
+    private Flaw missing(RequestPathRequirement need, Optional<DeepDiveQuestion> dive) {
+        return new Flaw(need.missing().orElse("A part is missing."), need.hint(), "", over.latest(), dive);
+    }
+
+    Row faults() {
+        List<String> sentences = new ArrayList<>();
+        List<Flaw> flaws = new ArrayList<>();
+        for (DeepDiveQuestion dive : interview.faults()) {
+            Flaw flaw = fault(over.fitted(dive));
+            sentences.add(flaw.measured());
+            if (!survived(dive)) {
+                flaws.add(flaw);
+            }
+        }
+        flaws.sort(Comparator.comparing(flaw -> !isOutage(flaw)));
+        int most = 2 * interview.faults().size();
+        return new Row(Topic.FAULTS, most - 2 * flaws.size(), most, String.join("\n", sentences), Flaw.first(flaws));
+    }
+
+    /// Whether the design failed a fault that was run, rather than skipped.
+    boolean isOutage(Flaw flaw) {
+        return flaw.dive()
+                .filter(dive -> over.measured().containsKey(dive.id()))
+                .isPresent();
+    }
+
+    /// Describes a deep dive's result, as the flaw to report if the design failed it.
+    private Flaw fault(DeepDiveQuestion dive) {
+        SimulationOutcome outcome = over.measured().get(dive.id());
+        if (outcome == null) {
+            return new Flaw(
+                    "You skipped a fault.",
+                    "You never tested what happened when " + dive.happened() + ".",
+                    "Run every fault before you wrap up.",
+                    over.latest(),
+                    Optional.of(dive));
+        }
+        return unmet(dive, outcome)
+                .map(need -> missing(need, Optional.of(dive)))
+                .orElse(new Flaw(
+                        headline(dive, outcome),
+                        "When %s, %s."
+                                .formatted(
+                                        dive.happened(),
+                                        MetricFormat.clause(dive, outcome, interview.objectives(dive), over.scale())),
+                        dive.strong(),
+                        over.runs().first(dive).map(DiveRun::at).orElse(over.latest()),
+                        Optional.of(dive)));
+    }
+
+    /// A deep dive's own headline describes an outage, so a design that was only slow gets a different one.
+    private String headline(DeepDiveQuestion dive, SimulationOutcome outcome) {
+        if (outcome.twice() > 0) {
+            return TWICE;
+        }
+        boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
+                && outcome.meets(interview.objectives(dive), Measure.FRESHNESS, over.scale());
+        return isOnlySlow
+                ? "It was too slow when " + dive.happened() + "."
+                : dive.headline().orElse("It failed when " + dive.happened() + ".");
+    }
+
+    Row machines() {
+        Optional<Flaw> flaw = over.measured().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(DesignSimulator.MACHINE))
+                .findFirst()
+                .map(each -> {
+                    String part = MetricFormat.label(each.getKey().substring(DesignSimulator.MACHINE.length()));
+                    return new Flaw(
+                            "It can't survive losing a machine.",
+                            "When %s lost a machine, %s.".formatted(part, clause(each.getValue())),
+                            "Give %s one more machine.".formatted(part),
+                            over.latest());
+                });
+        return new Row(
+                Topic.MACHINES,
+                flaw.isPresent() ? 0 : 2,
+                2,
+                flaw.map(Flaw::measured).orElse("It keeps working if any one machine goes down."),
+                flaw);
+    }
+
+    Row cost() {
+        double ours = ReferenceDesign.of(interview, over.scale()).drawing().cost();
+        boolean affordable = drawing.cost() <= over.budget();
+        int points = (affordable ? 1 : 0) + (drawing.cost() <= FRUGAL * ours ? 1 : 0);
+        String measured = "It costs %s a month. You have %s, and our own design costs %s."
+                .formatted(
+                        MetricFormat.dollars(drawing.cost()),
+                        MetricFormat.dollars(over.budget()),
+                        MetricFormat.dollars(ours));
+        List<String> idle = drawing.idle().stream().map(MetricFormat::label).toList();
+        if (!idle.isEmpty()) {
+            String useless = measured + " No request uses %s.".formatted(String.join(" or ", idle));
+            Flaw flaw = new Flaw(
+                    "You drew a part that does nothing.",
+                    useless,
+                    "Connect each part to what it needs, or remove it.",
+                    over.latest());
+            return row(Topic.COST, Math.max(0, points - 1), 2, useless, flaw);
+        }
+        String headline = affordable ? "It costs more than it has to." : "It's over budget.";
+        return row(Topic.COST, points, 2, measured, new Flaw(headline, measured, DIVIDE, over.latest()));
+    }
+
+    /// Scores clarifying questions. One counts if it came before the drawing, and the final design meets its
+    /// requirement.
+    Row questions() {
+        Map<String, Boolean> met = new LinkedHashMap<>();
+        met.put(HiddenRequirement.PEAK, keepsUp());
+        met.put(HiddenRequirement.SPEED, isFast());
+        interview.faults().forEach(dive -> met.put(dive.id(), survived(dive)));
+        met.put(HiddenRequirement.COST, drawing.cost() <= over.budget());
+        Map<String, String> unasked = new LinkedHashMap<>();
+        int asked = 0;
+        int points = 0;
+        for (var requirement : met.entrySet()) {
+            List<HiddenRequirement> facts = interview.facts(over.level()).stream()
+                    .filter(fact -> fact.requirement().equals(Optional.of(requirement.getKey())))
+                    .toList();
+            if (facts.stream().anyMatch(fact -> over.askedBeforeDrawing().contains(fact.id()))) {
+                asked++;
+                points += requirement.getValue() ? 1 : 0;
+            } else if (!facts.isEmpty()) {
+                unasked.put(requirement.getKey(), "“" + facts.getFirst().asks().getFirst() + "”");
+            }
+        }
+        String left = unasked.values().stream().limit(2).collect(Collectors.joining(" or ", "You didn't ask ", ""));
+        String measured = (asked == 0
+                        ? ""
+                        : "You asked about %d of %d requirements before you drew".formatted(asked, met.size())
+                                + (points < asked ? ", and your design meets %d of these. ".formatted(points) : ". "))
+                + (unasked.isEmpty() ? "" : left);
+        Flaw flaw = new Flaw(
+                asked < QUESTIONS
+                        ? "You drew before asking enough questions."
+                        : "It misses requirements you asked about.",
+                measured.strip(),
+                asked < QUESTIONS
+                        ? askAbout(unasked.keySet())
+                        : "Check your design against each answer before you call it done.",
+                over.drawingBegan());
+        return row(Topic.QUESTIONS, Math.min(QUESTIONS, points), QUESTIONS, measured.strip(), flaw);
+    }
+
+    private static String askAbout(Set<String> requirements) {
+        Map<String, String> topics = Map.of(
+                HiddenRequirement.PEAK,
+                "peak traffic",
+                HiddenRequirement.SPEED,
+                "latency",
+                HiddenRequirement.COST,
+                "the budget");
+        List<String> left = requirements.stream()
+                .map(each -> topics.getOrDefault(each, "failure cases"))
+                .distinct()
+                .toList();
+        return "Before you draw, ask about "
+                + String.join(", ", left).replaceFirst("(.*), ", left.size() > 2 ? "$1, and " : "$1 and ")
+                + ".";
+    }
+
+    private static Row row(Topic topic, int points, int most, String measured, Flaw flaw) {
+        return new Row(topic, points, most, measured, Optional.of(flaw).filter(_ -> points < most));
+    }
+}

@@ -1,0 +1,69 @@
+package onsite.systemdesign;
+
+import java.util.List;
+import java.util.Map;
+
+/// The metrics of one simulation at the true load. Times are in seconds, errors are a fraction.
+///
+/// @param event seconds until the deep dive's event; negative if there is none
+/// @param load requests per second that clients sent
+/// @param errors after the event
+/// @param latency the 99th percentile after the event
+/// @param freshness the 99th percentile of the time to finish all work, including asynchronous work
+/// @param capacity requests per second that the bottleneck can handle
+/// @param busy utilization after the event, by component
+/// @param served successful requests per second, in each interval of the run
+/// @param seconds the length of each interval
+/// @param cost dollars per month
+/// @param twice requests per second that took effect more than once
+public record SimulationOutcome(
+        double event,
+        double load,
+        double errors,
+        double latency,
+        double freshness,
+        String bottleneck,
+        double capacity,
+        Map<String, Double> busy,
+        List<Double> served,
+        List<Double> seconds,
+        double cost,
+        double twice) {
+    public SimulationOutcome {
+        busy = Map.copyOf(busy);
+        served = List.copyOf(served);
+        seconds = List.copyOf(seconds);
+    }
+
+    SimulationOutcome withFreshness(double changed) {
+        return new SimulationOutcome(
+                event, load, errors, latency, changed, bottleneck, capacity, busy, served, seconds, cost, twice);
+    }
+
+    public double of(ServiceObjective.Measure measure) {
+        return switch (measure) {
+            case LATENCY -> latency;
+            case ERRORS -> errors;
+            case FRESHNESS -> freshness;
+            case COST -> cost;
+        };
+    }
+
+    /// Whether it's overloaded: over 10% of requests fail or exceed the capacity.
+    public boolean overloaded() {
+        return errors > 0.1 || capacity < 0.9 * load;
+    }
+
+    /// Whether it met an objective. True if the objective isn't set.
+    public boolean meets(ServiceObjectives goals, ServiceObjective.Measure measure, ScaleParameters scale) {
+        return goals.of(measure).map(goal -> of(measure) <= goal.limit(scale)).orElse(true);
+    }
+
+    /// Whether it met every objective except cost, which an event doesn't change, and did nothing twice.
+    public boolean survives(ServiceObjectives goals, ScaleParameters scale) {
+        return twice == 0
+                && meets(goals, ServiceObjective.Measure.LATENCY, scale)
+                && meets(goals, ServiceObjective.Measure.ERRORS, scale)
+                && meets(goals, ServiceObjective.Measure.FRESHNESS, scale);
+    }
+}

@@ -1,0 +1,20 @@
+/// System design interviews. An interview is event-sourced: [DesignSession] replays its [DesignEvent]s, and the
+/// [DesignInterviewer] replies to them.
+///
+/// - [ScaleRandomizer] randomizes each interview's numbers, and [ReferenceDesign] sizes the reference design for them.
+/// - [UnitCalculator] and [CalculationStep] parse estimates, and [EstimateGrader] grades them.
+///   [UncalculatedEstimateDetector] tells calculations from guesses, and [RequiredEstimates] says which ones must
+///   precede a design.
+/// - [DiagramEditor] edits a design. [CandidateDesign] applies the interviewer's load, speeds and prices, which are the
+///   same for everybody, and [RequestPathCheck] checks each [RequestPathRequirement].
+/// - [DesignSimulator] simulates it, with and without a [InjectedFault].
+/// - [DesignScorecard] holds the score: [DesignGrader] decides whether the design works, and [MeasurementScorer] awards
+///   the points.
+/// - [DesignDiscussion] tracks what each message was about, and picks follow-up questions. [DesignTurns] lets a
+///   language model choose them, and [DesignAnswers] collects the words for a reader, with the [DesignNotes].
+///
+/// [DesignInterviewCatalog] loads the questions from `content/designs`. Knows nothing about HTTP, SQL or users.
+@NullMarked
+package onsite.systemdesign;
+
+import org.jspecify.annotations.NullMarked;

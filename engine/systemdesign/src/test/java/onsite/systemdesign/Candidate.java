@@ -1,0 +1,165 @@
+package onsite.systemdesign;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.coach.session.TimedEvent;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Turn;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignEvent.ModelTurn;
+
+/// Goes through an interview as the pages do, with real runs.
+final class Candidate {
+    static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
+
+    private final DesignInterview interview;
+    private final List<TimedEvent<DesignEvent>> acts = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
+
+    /// @param numbers those that differ from a senior's own
+    Candidate(String design, String numbers) {
+        interview = interview(design);
+        does(new DesignEvent.Begin(design, Optional.of(Level.SENIOR), numbers, "", true, List.of(), "", "", "", true));
+    }
+
+    /// With a senior's own numbers, and the budget that they get.
+    Candidate(String design) {
+        this(design, ScaleRandomizer.text(usual(interview(design))));
+    }
+
+    /// In an interview without a reader, whose multiple-choice questions count.
+    Candidate withWalkthrough(int seed) {
+        var first = (DesignEvent.Begin) acts.removeFirst().event();
+        List<String> questions = interview.walkthrough().stream()
+                .map(WalkthroughQuiz.Question::id)
+                .toList();
+        return does(new DesignEvent.Begin(
+                first.design(),
+                first.level(),
+                first.numbers(),
+                String.valueOf(seed),
+                true,
+                questions,
+                "",
+                "",
+                "",
+                false));
+    }
+
+    Candidate chooses(boolean right) {
+        WalkthroughQuiz.Question open =
+                now().walkthrough().open().or(now().practice()::open).orElseThrow();
+        String text = right ? open.right() : open.wrong().getFirst().say();
+        return does(new DesignEvent.Choose(open.id(), text, right));
+    }
+
+    static DesignInterview interview(String design) {
+        return Objects.requireNonNull(ALL.interviews().get(new Slug(design)));
+    }
+
+    static ScaleParameters usual(DesignInterview interview) {
+        double load = interview.load(interview.scale(Level.SENIOR));
+        return ScaleRandomizer.all(interview, Level.SENIOR).stream()
+                .filter(each -> interview.load(each) == load)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    DesignSession now() {
+        return new DesignSession(interview, acts);
+    }
+
+    Candidate at(int minute) {
+        now = Instant.EPOCH.plusSeconds(60L * minute);
+        return this;
+    }
+
+    Candidate does(DesignEvent event) {
+        acts.add(new TimedEvent<>(event, now));
+        return this;
+    }
+
+    Candidate says(String text) {
+        return does(plain(text, Intent.EXPLAIN, List.of(), List.of(), ""));
+    }
+
+    static DesignEvent.Say plain(String text, Intent intent, List<String> facts, List<String> maybe, String reply) {
+        return new DesignEvent.Say(text, facts, maybe, reply, Optional.of(intent), ModelTurn.NONE);
+    }
+
+    /// Says something to an interviewer whose model replies with this JSON, in which `'` stands for `"`.
+    Candidate tells(String text, String reply) {
+        Turn turn =
+                DesignTurns.request(now(), text).check(reply.replace('\'', '"')).orElseThrow();
+        return does(DesignTurns.event(now(), text, Intent.EXPLAIN, turn, "tiny"));
+    }
+
+    Candidate skips(int dives) {
+        IntStream.range(0, dives).forEach(_ -> does(new DesignEvent.Next()));
+        return this;
+    }
+
+    Candidate asks(String facts) {
+        return does(plain("?", Intent.ASK, facts.isEmpty() ? List.of() : List.of(facts.split(" ")), List.of(), ""));
+    }
+
+    Candidate estimates(String id, String text) {
+        return does(new DesignEvent.Estimate(id, text));
+    }
+
+    /// Asks for every fact, and gets every estimate right.
+    Candidate prepares() {
+        asks(String.join(
+                " ", interview.facts().stream().map(HiddenRequirement::id).toList()));
+        now().grades().forEach(grade -> estimates(grade.estimate().id(), grade.calculation()));
+        return this;
+    }
+
+    /// Moves on to the drawing, however often the interviewer asks for another look.
+    Candidate insists() {
+        while (now().step().compareTo(DesignPhase.DESIGN) < 0) {
+            goes(DesignPhase.DESIGN);
+        }
+        return this;
+    }
+
+    Candidate goes(DesignPhase step) {
+        return does(new DesignEvent.Go(step));
+    }
+
+    Candidate draws(String text) {
+        return does(new DesignEvent.Draw(text));
+    }
+
+    /// @param dive empty for the busiest hour
+    Candidate runs(String dive, Map<String, String> predicted) {
+        CandidateDesign drawing = ReferenceDesign.read(now().drawing(), interview, now().scale());
+        var trial = new DesignSimulator(interview, now().scale(), drawing);
+        Optional<DeepDiveQuestion> event = interview.dive(dive);
+        SimulationOutcome outcome = event.map(trial::run).orElseGet(trial::peak);
+        return does(new DesignEvent.Run(dive, outcome, drawing.hint(event), predicted));
+    }
+
+    /// Expects nothing to happen in either fault.
+    Candidate runsFaults() {
+        interview.faults().forEach(dive -> runs(dive.id(), Map.of("errors", "0", "latency", "30", "freshness", "1")));
+        return this;
+    }
+
+    DesignScorecard ends() {
+        return DesignScorecard.of(does(new DesignEvent.Measure(now().measure()))
+                .does(new DesignEvent.End(""))
+                .now());
+    }
+
+    String heard() {
+        return now().lines().getLast().text();
+    }
+}

@@ -1,0 +1,113 @@
+package onsite.systemdesign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.stream.IntStream;
+import onsite.exercise.interview.Grade;
+import onsite.systemdesign.WalkthroughQuiz.Question;
+import org.junit.jupiter.api.Test;
+
+class WalkthroughQuizTest {
+    private static final String STOCK = """
+            components:
+              web: {kind: service, machines: 8, calls: [cache, db, {to: workers, for: post, wait: false}]}
+              cache: {kind: cache, machines: 3, misses: [db]}
+              workers: {kind: worker, machines: 3, calls: [cache]}
+              db: {kind: database, machines: 8}
+            """;
+
+    private static Candidate drawn() {
+        Candidate candidate = new Candidate("url-shortener").withWalkthrough(1).prepares();
+        DesignSession now = candidate.now();
+        return candidate
+                .draws(ReferenceDesign.of(now.interview(), now.scale()).text())
+                .goes(DesignPhase.DEEP_DIVE);
+    }
+
+    private static DesignScorecard withRight(int right) {
+        Candidate candidate = drawn();
+        IntStream.range(0, 6).forEach(i -> candidate.chooses(i < right));
+        return candidate.runsFaults().at(40).ends();
+    }
+
+    @Test
+    void theSameDrawingOnlyCountsForSomebodyWhoKnowsHowItWorks() {
+        DesignScorecard guessed = withRight(3);
+        assertThat(guessed.points()).isEqualTo(3);
+        assertThat(guessed.headline()).containsExactly("You drew the parts, but couldn't explain how they work.");
+
+        DesignScorecard shaky = withRight(4);
+        assertThat(shaky.points()).isGreaterThanOrEqualTo(18);
+        assertThat(shaky.vote()).contains(Grade.YES);
+        assertThat(shaky.withheld()).contains("at most one wrong answer");
+        assertThat(withRight(5).vote()).contains(Grade.STRONG_YES);
+    }
+
+    @Test
+    void withAReaderTheyAreOutOfTheWayAndDecideNothing() {
+        Candidate candidate = new Candidate("url-shortener").prepares();
+        DesignSession now = candidate.now();
+        candidate.draws(ReferenceDesign.of(now.interview(), now.scale()).text()).goes(DesignPhase.DEEP_DIVE);
+        assertThat(candidate.heard()).startsWith("The cache dies.");
+        IntStream.range(0, 6).forEach(_ -> candidate.chooses(false));
+        assertThat(candidate.heard()).startsWith("The cache dies.");
+        assertThat(candidate.now().practice().answers()).hasSize(6);
+        assertThat(candidate.runsFaults().at(40).ends().vote()).contains(Grade.STRONG_YES);
+    }
+
+    @Test
+    void skippingTheQuestionsDoesNotGetAroundThem() {
+        Candidate candidate = drawn().does(new DesignEvent.Next());
+        assertThat(candidate.now().current()).isEmpty();
+        DesignScorecard marks = candidate.goes(DesignPhase.WRAP_UP).ends();
+        assertThat(marks.points()).isEqualTo(3);
+        assertThat(marks.headline()).containsExactly("You ended before explaining how your design works.");
+    }
+
+    @Test
+    void aWrongAnswerHearsWhatGoesWrongAndCannotBeTakenBack() {
+        Candidate candidate = drawn().chooses(false);
+        assertThat(candidate.now().lines()).anyMatch(line -> line.text().startsWith("A click only has the code"));
+        candidate.does(new DesignEvent.Choose("shard", "x", true));
+        assertThat(candidate.now().walkthrough().right()).isZero();
+    }
+
+    @Test
+    void theRightAnswerMayStandAnywhere() {
+        Question first = Candidate.interview("url-shortener").walkthrough().getFirst();
+        assertThat(IntStream.range(0, 40)
+                        .mapToObj(seed -> new Candidate("url-shortener", "").withWalkthrough(seed * 7919))
+                        .map(it -> it.now().walkthrough().choices(first).indexOf(first.right())))
+                .contains(0, 1, 2, 3);
+    }
+
+    @Test
+    void choosingByLengthPassesNoInterview() {
+        for (DesignInterview interview : Candidate.ALL.interviews().values()) {
+            assertThat(interview.walkthrough()).hasSize(6);
+            var ranks = interview.walkthrough().stream()
+                    .map(WalkthroughQuizTest::shorter)
+                    .toList();
+            for (long rank = 0; rank < 4; rank++) {
+                assertThat(ranks)
+                        .as(interview.title())
+                        .filteredOn(Long.valueOf(rank)::equals)
+                        .hasSizeLessThan(4);
+            }
+        }
+    }
+
+    private static long shorter(Question question) {
+        return question.wrong().stream()
+                .filter(it -> it.say().length() < question.right().length())
+                .count();
+    }
+
+    @Test
+    void aCacheAndItsDatabaseAreNoPlanForCelebrities() {
+        Candidate candidate = new Candidate("news-feed").prepares().draws(STOCK);
+        DesignSession now = candidate.runs("celebrity", Map.of()).now();
+        assertThat(now.failed(now.interview().dive("celebrity").orElseThrow())).isTrue();
+    }
+}
