@@ -44,8 +44,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import onsite.app.command.CommandContext;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.Terminal;
 
 public final class Batch {
     public static void main(String[] words) throws Exception {

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.CommandContext;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.Terminal;
 
 /// The training run for the JVM's ahead-of-time (AOT) cache: loads the classes that startup needs.
 ///

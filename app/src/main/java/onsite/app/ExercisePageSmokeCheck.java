@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.authoring.ExercisePageChecker;
-import onsite.app.command.CommandContext;
-import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.Lesson;
-import onsite.app.practice.LessonCatalog;
-import onsite.app.terminal.BadInputException;
+import onsite.app.platform.authoring.ExercisePageChecker;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonCatalog;
+import onsite.app.platform.terminal.BadInputException;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 

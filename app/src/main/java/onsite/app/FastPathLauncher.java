@@ -5,11 +5,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
-import onsite.app.coding.JudgeCommand;
-import onsite.app.command.CommandContext;
-import onsite.app.command.CommandErrorHandler;
-import onsite.app.outbound.EnvironmentProxySelector;
-import onsite.app.terminal.Terminal;
+import onsite.app.exercises.coding.JudgeCommand;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.CommandErrorHandler;
+import onsite.app.platform.outbound.EnvironmentProxySelector;
+import onsite.app.platform.terminal.Terminal;
 
 /// The fast path for plain `serve` and `judge` commands. Bypasses picocli, because loading it would delay the first
 /// page or the verdict.

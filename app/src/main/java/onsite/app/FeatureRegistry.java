@@ -1,25 +1,25 @@
 package onsite.app;
 
 import java.util.List;
-import onsite.app.assisted.AssistedType;
-import onsite.app.cards.CardsFeature;
-import onsite.app.codereview.CodeReviewFeature;
-import onsite.app.coding.CodingProblemsFeature;
-import onsite.app.context.Feature;
-import onsite.app.incident.CapacityFeature;
-import onsite.app.incident.DrillType;
-import onsite.app.integration.IntegrationType;
-import onsite.app.lab.LabType;
-import onsite.app.levels.LevelsType;
-import onsite.app.lifecycle.ExerciseTypeFeature;
-import onsite.app.objectdesign.ObjectDesignType;
-import onsite.app.questions.ExternalExercisesFeature;
-import onsite.app.questions.InterviewQuestionsFeature;
-import onsite.app.sql.SqlType;
-import onsite.app.squash.SquashType;
-import onsite.app.stories.StoriesFeature;
-import onsite.app.systemdesign.SystemDesignType;
-import onsite.app.threads.KataType;
+import onsite.app.career.stories.StoriesFeature;
+import onsite.app.exercises.assisted.AssistedType;
+import onsite.app.exercises.codereview.CodeReviewFeature;
+import onsite.app.exercises.coding.CodingProblemsFeature;
+import onsite.app.exercises.concurrency.KataType;
+import onsite.app.exercises.incident.CapacityFeature;
+import onsite.app.exercises.incident.DrillType;
+import onsite.app.exercises.integration.IntegrationType;
+import onsite.app.exercises.labs.LabType;
+import onsite.app.exercises.levels.LevelsType;
+import onsite.app.exercises.objectdesign.ObjectDesignType;
+import onsite.app.exercises.questions.ExternalExercisesFeature;
+import onsite.app.exercises.questions.InterviewQuestionsFeature;
+import onsite.app.exercises.sql.SqlType;
+import onsite.app.exercises.squash.SquashType;
+import onsite.app.exercises.systemdesign.SystemDesignType;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.lifecycle.ExerciseTypeFeature;
+import onsite.app.study.cards.CardsFeature;
 
 /// The registry of everything that users can practice. A new exercise type adds one line.
 public final class FeatureRegistry {

@@ -6,9 +6,9 @@ import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.people.OidcProvider;
-import onsite.app.terminal.BadInputException;
-import onsite.app.web.GroupInfo;
+import onsite.app.group.people.OidcProvider;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.web.GroupInfo;
 
 /// The configuration of a group's server. Each setting is an environment variable, and most are also options of
 /// `serve`.

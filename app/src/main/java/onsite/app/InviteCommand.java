@@ -2,11 +2,11 @@ package onsite.app;
 
 import java.util.HashMap;
 import java.util.Map;
-import onsite.app.command.CommandContext;
-import onsite.app.people.InvitationService;
-import onsite.app.store.Role;
-import onsite.app.store.Store;
-import onsite.app.terminal.BadInputException;
+import onsite.app.group.people.InvitationService;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.Role;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.terminal.BadInputException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -9,10 +9,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.CommandContext;
-import onsite.app.command.ServerClient;
-import onsite.app.terminal.ExitCode;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ServerClient;
+import onsite.app.platform.terminal.ExitCode;
+import onsite.app.platform.terminal.Terminal;
 
 /// The entry point. Delegates `onsite judge` and `onsite submit` to the running server if it can, and otherwise runs
 /// the command itself.

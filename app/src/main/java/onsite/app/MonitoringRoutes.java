@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import onsite.app.submissions.SubmissionService;
-import onsite.app.web.JsonResponses;
-import onsite.app.web.RouteAccess;
-import onsite.app.web.Routes;
+import onsite.app.platform.submissions.SubmissionService;
+import onsite.app.platform.web.JsonResponses;
+import onsite.app.platform.web.RouteAccess;
+import onsite.app.platform.web.Routes;
 
 /// Serves `/metrics` and `/health`.
 record MonitoringRoutes(PrometheusMeterRegistry registry, SubmissionService submissions) implements Routes {

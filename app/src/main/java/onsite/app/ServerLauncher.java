@@ -4,8 +4,8 @@ import ch.qos.logback.classic.Level;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.CommandContext;
-import onsite.app.terminal.BadInputException;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.BadInputException;
 import org.slf4j.LoggerFactory;
 
 /// Starts a server, and blocks until the JVM shuts down.

@@ -1,16 +1,16 @@
 package onsite.app;
 
 import java.util.List;
-import onsite.app.context.AppContext;
-import onsite.app.incident.ShiftSubjects;
-import onsite.app.mock.MockContext;
-import onsite.app.mock.RoundSubjects;
-import onsite.app.reading.SubjectSource;
-import onsite.app.speaking.AudioBuffers;
-import onsite.app.speaking.RehearsalSubjects;
-import onsite.app.speaking.RoundSpeech;
-import onsite.app.stories.StorySubjects;
-import onsite.app.systemdesign.DesignRooms;
+import onsite.app.career.stories.StorySubjects;
+import onsite.app.exercises.incident.ShiftSubjects;
+import onsite.app.exercises.systemdesign.DesignRooms;
+import onsite.app.interview.mock.MockContext;
+import onsite.app.interview.mock.RoundSubjects;
+import onsite.app.interview.reading.SubjectSource;
+import onsite.app.interview.speech.AudioBuffers;
+import onsite.app.interview.speech.RehearsalSubjects;
+import onsite.app.interview.speech.RoundSpeech;
+import onsite.app.platform.context.AppContext;
 
 /// The registry of everything that a reader can read.
 final class SubjectSourceRegistry {

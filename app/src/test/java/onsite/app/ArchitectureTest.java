@@ -31,7 +31,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import onsite.app.command.CommandContext;
+import onsite.app.platform.command.CommandContext;
 import onsite.runner.ProgramRunner;
 import onsite.runner.ProgramRunnerSettings;
 import onsite.runner.sandbox.Sandbox;
@@ -66,40 +66,40 @@ class ArchitectureTest {
     };
 
     private static final Set<String> SHARED = Set.of(
-            "anki",
-            "command",
-            "context",
-            "drawing",
-            "editor",
-            "importing",
-            "lifecycle",
-            "models",
-            "outbound",
-            "practice",
-            "reading",
-            "report",
-            "rounds",
-            "session",
-            "store",
-            "submissions",
-            "terminal",
-            "text",
-            "web");
+            "study.anki",
+            "platform.command",
+            "platform.context",
+            "platform.drawing",
+            "platform.editor",
+            "platform.importing",
+            "platform.lifecycle",
+            "platform.modelclient",
+            "platform.outbound",
+            "platform.practice",
+            "interview.reading",
+            "platform.report",
+            "platform.rounds",
+            "platform.session",
+            "platform.store",
+            "platform.submissions",
+            "platform.terminal",
+            "platform.text",
+            "platform.web");
 
     private static final Set<String> EXCEPTIONS = Set.of(
-            "authoring uses coding",
-            "authoring uses lesson",
-            "codereview uses threads",
-            "leetcode uses coding",
-            "lesson uses coding",
-            "levels uses coding",
-            "mcp uses mock",
-            "mcp uses systemdesign",
-            "mock uses coding",
-            "progress uses mock",
-            "progress uses plan",
-            "setup uses career",
-            "setup uses leetcode");
+            "platform.authoring uses exercises.coding",
+            "platform.authoring uses study.lessons",
+            "exercises.codereview uses exercises.concurrency",
+            "study.historyimport uses exercises.coding",
+            "study.lessons uses exercises.coding",
+            "exercises.levels uses exercises.coding",
+            "interview.mcp uses interview.mock",
+            "interview.mcp uses exercises.systemdesign",
+            "interview.mock uses exercises.coding",
+            "study.progress uses interview.mock",
+            "study.progress uses study.plan",
+            "platform.setup uses career.applications",
+            "platform.setup uses study.historyimport");
 
     private static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -310,7 +310,7 @@ class ArchitectureTest {
 
     @Test
     void packagesOfTheAppFormNoCycle() {
-        slices().matching("onsite.app.(*)..").should().beFreeOfCycles().check(ALL);
+        slices().matching("onsite.app.(*).(*)..").should().beFreeOfCycles().check(ALL);
     }
 
     @Test
@@ -377,7 +377,8 @@ class ArchitectureTest {
     void onlyTwoCommandsKnowKattis() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("onsite.kattis..", "onsite.app.coding..", "onsite.app.authoring..")
+                .resideOutsideOfPackages(
+                        "onsite.kattis..", "onsite.app.exercises.coding..", "onsite.app.platform.authoring..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("onsite.kattis..")
@@ -417,7 +418,7 @@ class ArchitectureTest {
     void sqlLivesInTheStoreAlone() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("onsite.app.store..", "onsite.systems..")
+                .resideOutsideOfPackages("onsite.app.platform.store..", "onsite.systems..")
                 .and()
                 .doNotHaveSimpleName("AnkiPackageWriter") // these two write a database of Anki's
                 .and()
@@ -445,7 +446,7 @@ class ArchitectureTest {
     void onlyDrawingsUseTheLayoutLibrary() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("onsite.app.drawing..")
+                .resideOutsideOfPackage("onsite.app.platform.drawing..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.eclipse.elk..", "org.eclipse.emf..")
@@ -456,7 +457,8 @@ class ArchitectureTest {
     void judgingRunsOnPlatformThreads() {
         noClasses()
                 .that()
-                .resideInAnyPackage("onsite.runner..", "onsite.judge..", "onsite.kattis..", "onsite.app.submissions..")
+                .resideInAnyPackage(
+                        "onsite.runner..", "onsite.judge..", "onsite.kattis..", "onsite.app.platform.submissions..")
                 .should()
                 .callMethod(Thread.class, "ofVirtual")
                 .orShould()

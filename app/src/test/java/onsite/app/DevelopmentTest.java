@@ -65,7 +65,7 @@ class DevelopmentTest {
             assertThat(found(TITLE, before)).isEqualTo("Coding · Onsite");
             assertThat(found(PROBLEM, before)).isEqualTo("Two Sum");
 
-            replace(source.resolve("templates/web/layout.jte"), "· Onsite</title>", "· Edited</title>");
+            replace(source.resolve("templates/platform/web/layout.jte"), "· Onsite</title>", "· Edited</title>");
             Files.writeString(source.resolve("resources/onsite/static/onsite.css"), ".edited { color: red }");
             replace(content.resolve("problems/two-sum/problem.yaml"), "Two Sum", "Edited Sum");
 

@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.text.JudgementJson;
+import onsite.app.platform.text.JudgementJson;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.ProblemReferenceCheck;

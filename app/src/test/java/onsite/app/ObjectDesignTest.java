@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.command.CommandContext;
+import onsite.app.platform.command.CommandContext;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Slug;
 import onsite.objectdesign.DesignStage;

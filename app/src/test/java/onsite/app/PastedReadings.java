@@ -6,7 +6,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.reading.ScriptedReader;
+import onsite.app.interview.reading.ScriptedReader;
 
 /// Has a subject read by copy and paste, through its pages.
 record PastedReadings(ApiClient api) {

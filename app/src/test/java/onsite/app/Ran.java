@@ -10,8 +10,8 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import onsite.app.command.CommandContext;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.Terminal;
 
 /// What one command line came to, its streams captured.
 public record Ran(int exit, String out, String err) {

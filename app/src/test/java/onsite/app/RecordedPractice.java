@@ -30,10 +30,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import onsite.app.command.CommandContext;
-import onsite.app.store.JournalEntryKind;
-import onsite.app.store.Store;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.terminal.Terminal;
 import onsite.coach.memory.ReviewState;
 
 /// What a candidate did in nine days, as the version with schema 80 stored it, and what that

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import onsite.app.command.CommandContext;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.Terminal;
 
 /// What somebody did with an older version of Onsite for ten days, and what that version showed
 /// afterwards. `src/test/recorded/README.md` describes the files.

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import onsite.app.command.CommandContext;
-import onsite.app.terminal.Terminal;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.terminal.Terminal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -342,7 +342,7 @@ class RootCommandTest {
         run("start", "squash:bank-import", "--dir", folder.toString());
         var lines = new Lines();
         var context = new CommandContext(
-                new Terminal(lines, lines, onsite.app.terminal.TerminalColors.NONE, false),
+                new Terminal(lines, lines, onsite.app.platform.terminal.TerminalColors.NONE, false),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 CONTENT,
@@ -370,7 +370,7 @@ class RootCommandTest {
         Path file = Files.copy(packaged("wrong_answer", ".py"), directory.resolve("solution.py"));
         var lines = new Lines();
         var context = new CommandContext(
-                new Terminal(lines, lines, onsite.app.terminal.TerminalColors.NONE, false),
+                new Terminal(lines, lines, onsite.app.platform.terminal.TerminalColors.NONE, false),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
                 CONTENT,

@@ -16,7 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
-import onsite.app.store.TextChangeSet;
+import onsite.app.platform.store.TextChangeSet;
 import org.jspecify.annotations.Nullable;
 
 /// One of the two in a round with a friend, over HTTP.

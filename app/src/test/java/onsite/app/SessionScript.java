@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.RecordedCandidate.MovedClock;
-import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.Journal;
-import onsite.app.store.JournalEntryKind;
-import onsite.app.store.SessionEventLog.StoredEvent;
-import onsite.app.store.SubmissionId;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SessionEventLog.StoredEvent;
+import onsite.app.platform.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.incident.drill.DrillCatalog;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.submissions.InitialEditorCode;
+import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.codebase.squash.BugSquash;
 import onsite.codebase.squash.SquashCatalog;
 import org.junit.jupiter.api.AfterAll;

@@ -5,12 +5,12 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.CommandContext;
-import onsite.app.store.AuthToken;
-import onsite.app.store.Databases;
-import onsite.app.store.Member;
-import onsite.app.store.Role;
-import onsite.app.store.Store;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.AuthToken;
+import onsite.app.platform.store.Databases;
+import onsite.app.platform.store.Member;
+import onsite.app.platform.store.Role;
+import onsite.app.platform.store.Store;
 
 /// A group's server on a real PostgreSQL, with a database of its own.
 public final class TestGroup implements AutoCloseable {

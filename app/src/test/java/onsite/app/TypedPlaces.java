@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
-import onsite.app.command.CommandContext;
-import onsite.app.store.JournalEntryKind;
-import onsite.app.store.Store;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.Store;
 import onsite.career.application.TrackedApplication;
 
 /// The forms, files and commands that take each kind of value, for [TypedValuesTest].

@@ -2,16 +2,16 @@ package onsite.app.toy;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.editor.EditorAdapter;
-import onsite.app.editor.EditorRequest;
-import onsite.app.editor.StageHints;
-import onsite.app.report.GradedSubmission;
-import onsite.app.report.Report;
-import onsite.app.report.ReportBlock;
-import onsite.app.submissions.VerdictBadge;
-import onsite.app.submissions.VerdictSummary;
-import onsite.app.web.Html;
-import onsite.app.web.Markdown;
+import onsite.app.platform.editor.EditorAdapter;
+import onsite.app.platform.editor.EditorRequest;
+import onsite.app.platform.editor.StageHints;
+import onsite.app.platform.report.GradedSubmission;
+import onsite.app.platform.report.Report;
+import onsite.app.platform.report.ReportBlock;
+import onsite.app.platform.submissions.VerdictBadge;
+import onsite.app.platform.submissions.VerdictSummary;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Markdown;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 

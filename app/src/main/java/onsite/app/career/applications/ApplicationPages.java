@@ -1,0 +1,236 @@
+package onsite.app.career.applications;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.career.application.Application;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.ApplicationOutcome;
+import onsite.career.application.ApplicationStage;
+import onsite.career.application.Appointment;
+import onsite.career.application.TrackedApplication;
+import onsite.exercise.KebabCaseEnum;
+
+/// Routes for the application board and for a single application.
+public record ApplicationPages(AppContext app) implements Routes {
+    private static final String PATH = "/applications";
+    private static final String ONE = PATH + "/{id}";
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        // Legacy URLs:
+        routes.get("/process", context -> context.redirect(PATH));
+        routes.post("/process", app.withUser(this::add));
+        routes.post("/process/{id}", app.withUser(this::step));
+        routes.get(PATH, context -> showBoard(app.user(context), context, ApplicationForm.on(app.today())));
+        routes.post(PATH, app.withUser(this::add));
+        new ApplicationImportPages(app).addTo(routes); // before the addresses with an id
+        routes.get(PATH + ".ics", app.withUser(this::calendar));
+        routes.get(ONE, context -> show(app.user(context), context, Optional.empty(), Optional.empty()));
+        routes.post(ONE, app.withUser(this::edit));
+        routes.post(ONE + "/move", app.withUser(this::move));
+        routes.post(ONE + "/since", app.withUser(this::correctDate));
+        routes.post(ONE + "/done", app.withUser(this::finish));
+        routes.post(ONE + "/undo", app.withUser(this::undo));
+    }
+
+    static ApplicationBoard board(AppContext app, UserContext user) {
+        return user.journal().applications().board(app.zone(), app.today());
+    }
+
+    static TrackedApplication application(Context context, ApplicationBoard board) {
+        return board.all().stream()
+                .filter(each -> each.id().equals(context.pathParam("id")))
+                .findFirst()
+                .orElseThrow(() -> HttpErrors.notFound("No such application", "This application doesn't exist."));
+    }
+
+    private void showBoard(UserContext user, Context context, ApplicationForm adding) {
+        var view = new BoardPresenter(board(app, user), app).view(FormParams.query(context, "changed"), adding);
+        app.show(context, "career/applications/applications", "Applications", Section.JOBS, view);
+    }
+
+    private void add(UserContext user, Context context) {
+        ApplicationForm form = ApplicationForm.typed(context, "company", "role", "link", "on");
+        Optional<Application> added = form.read(Application.to("", ""), app.today());
+        LocalDate on = context.formParam("on") == null
+                ? app.today()
+                : form.pastDay(app.today()).orElse(app.today());
+        if (form.hasComplaints()) {
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            showBoard(user, context, form);
+            return;
+        }
+        Instant now = app.now();
+        SubmissionId id = SubmissionId.next(now, app.random());
+        user.journal()
+                .applications()
+                .begin(id, added.orElseThrow(), Optional.of(on).filter(app.today()::isAfter), now);
+        toBoard(context, id.text());
+    }
+
+    /// The candidate often enters a change days after it happened.
+    private void correctDate(UserContext user, Context context) {
+        TrackedApplication application = application(context, board(app, user));
+        ApplicationForm form = ApplicationForm.typed(context, "on");
+        LocalDate on = form.pastDay(app.today()).orElse(application.since());
+        if (form.hasComplaints()) {
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            show(user, context, Optional.empty(), Optional.of(form));
+            return;
+        }
+        if (!on.equals(application.since())) {
+            user.journal()
+                    .applications()
+                    .date(
+                            new SubmissionId(application.id()),
+                            application.reached().at(),
+                            on,
+                            app.now());
+        }
+        toApplication(context);
+    }
+
+    static void toBoard(Context context, String changed) {
+        context.redirect(PATH + "?changed=" + changed, HttpStatus.SEE_OTHER);
+    }
+
+    private void calendar(UserContext user, Context context) {
+        context.contentType("text/calendar; charset=utf-8")
+                .header("Content-Disposition", "attachment; filename=applications.ics")
+                .result(ApplicationCalendar.of(
+                        board(app, user), user.journal().applications().revision(), app.now()));
+    }
+
+    private void show(
+            UserContext user, Context context, Optional<ApplicationForm> typed, Optional<ApplicationForm> since) {
+        ApplicationBoard board = board(app, user);
+        TrackedApplication application = application(context, board);
+        Optional<LocalDate> planned = user.target().map(StoredInterviewTarget::date);
+        var view = new ApplicationView(
+                board,
+                application,
+                planned,
+                typed.orElseGet(() -> ApplicationForm.of(application.now())),
+                since.orElseGet(() -> ApplicationForm.on(application.since())));
+        app.show(context, "career/applications/application", application.company(), Section.JOBS, view);
+    }
+
+    private void change(UserContext user, TrackedApplication application, Application after) {
+        if (!after.equals(application.now())) {
+            user.journal().applications().add(new SubmissionId(application.id()), after, Optional.empty(), app.now());
+        }
+    }
+
+    private static void toApplication(Context context) {
+        context.redirect(PATH + "/" + context.pathParam("id"), HttpStatus.SEE_OTHER);
+    }
+
+    private void edit(UserContext user, Context context) {
+        TrackedApplication application = application(context, board(app, user));
+        ApplicationForm form = ApplicationForm.details(context);
+        Optional<Application> read = form.read(application.now(), app.today());
+        Optional<Application> opened =
+                opened(context, application).filter(each -> ApplicationForm.differ(each, application.now()));
+        if (opened.isPresent() && !read.equals(Optional.of(application.now()))) {
+            context.status(HttpStatus.CONFLICT);
+            show(user, context, Optional.of(form.outdated(opened.get(), application.now())), Optional.empty());
+        } else if (read.isEmpty()) {
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            show(user, context, Optional.of(form), Optional.empty());
+        } else {
+            change(user, application, read.get());
+            toApplication(context);
+        }
+    }
+
+    /// The version that the form was opened with; empty if the form doesn't name one. An undone version is blank.
+    private static Optional<Application> opened(Context context, TrackedApplication application) {
+        return Optional.ofNullable(context.formParam("seen"))
+                .map(_ -> application.changes().stream()
+                        .filter(change -> !FormParams.isOutdated(context, change.at()))
+                        .map(TrackedApplication.Change::after)
+                        .findFirst()
+                        .orElse(Application.to("", "")));
+    }
+
+    /// Moves an application to another stage, or closes it.
+    private void move(UserContext user, Context context) {
+        TrackedApplication application = application(context, board(app, user));
+        Application now = application.now();
+        String to = FormParams.text(context, "to", 20);
+        Application after = KebabCaseEnum.of(ApplicationStage.class, to)
+                .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, app.today()))
+                .or(() -> KebabCaseEnum.of(ApplicationOutcome.class, to).map(now::ended))
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "No such stage", "Choose one of the stages on the page, not '" + to + "'."));
+        change(user, application, after);
+        if (context.formParam("stay") != null) {
+            toApplication(context);
+        } else {
+            toBoard(context, application.id());
+        }
+    }
+
+    /// Handles the legacy form: the candidate passed or failed the stage. Idempotent.
+    private void step(UserContext user, Context context) {
+        TrackedApplication application = application(context, board(app, user));
+        Application now = application.now();
+        Application after = switch (FormParams.text(context, "outcome", 20)) {
+            case "passed" -> now.stage().next().map(now::at).orElse(now);
+            case "failed" -> now.ended(ApplicationOutcome.REJECTED);
+            default -> throw HttpErrors.unprocessable("No such outcome", "Use 'passed' or 'failed'.");
+        };
+        String stage = switch (FormParams.text(context, "stage", 60)) {
+            case "application" -> ApplicationStage.APPLIED.id();
+            case "committee" -> ApplicationStage.ONSITE.id();
+            case "start" -> ApplicationStage.SIGNED.id();
+            case String same -> same;
+        };
+        if (now.isOpen() && now.stage().id().equals(stage)) {
+            change(user, application, after);
+        }
+        toBoard(context, application.id());
+    }
+
+    /// Marks the planned task as done.
+    private void finish(UserContext user, Context context) {
+        TrackedApplication application = application(context, board(app, user));
+        List<Appointment> dates = new ArrayList<>(application.now().dates());
+        application
+                .now()
+                .dates(Appointment.Kind.OTHER)
+                .findFirst()
+                .or(application.now()::next)
+                .ifPresent(dates::remove);
+        change(user, application, application.now().with(dates));
+        toApplication(context);
+    }
+
+    /// Undoes the last change, unless another one has happened since.
+    private void undo(UserContext user, Context context) {
+        TrackedApplication application = application(context, board(app, user));
+        Instant last = application.changes().getLast().at();
+        if (FormParams.text(context, "at", 20).equals(String.valueOf(last.toEpochMilli()))) {
+            user.journal().applications().undo(new SubmissionId(application.id()), last, app.now());
+        }
+        if (context.formParam("stay") != null && application.changes().size() > 1) {
+            toApplication(context);
+        } else {
+            context.redirect(PATH, HttpStatus.SEE_OTHER);
+        }
+    }
+}

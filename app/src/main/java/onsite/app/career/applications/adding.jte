@@ -1,0 +1,10 @@
+@param onsite.app.career.applications.BoardView view
+<form method="post" action="/applications" class="fields adding">
+  @template.platform.web.field(form = view.adding(), name = "company", label = "Company", list = "companies")
+  @template.platform.web.field(form = view.adding(), name = "role", label = "Role", example = "Backend Engineer")
+  @template.platform.web.field(form = view.adding(), name = "on", label = "Applied on")
+  @template.platform.web.field(form = view.adding(), name = "link", label = "Link to the posting", length = 4000)
+  <button class="${view.next().isEmpty() ? "primary" : null}">Add application</button>
+  <datalist id="companies">@for(var company : view.companies())<option value="${company}"></option>@endfor</datalist>
+</form>
+<p class="hint-line"><a href="/applications/import">Paste or import a list</a></p>

@@ -1,0 +1,189 @@
+package onsite.app.career.negotiation;
+
+import io.javalin.http.Context;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import onsite.app.platform.web.Form;
+import onsite.app.platform.web.FormParams;
+import onsite.career.negotiation.NegotiationSetup;
+import onsite.career.negotiation.NegotiationSetup.Rival;
+import onsite.career.negotiation.OfferTerms;
+import onsite.career.negotiation.Recruiter;
+import onsite.career.offer.Money;
+import onsite.career.offer.MoneyFormat;
+import onsite.career.typed.InputParser;
+import onsite.career.typed.LegacyNumberParser;
+import onsite.career.typed.ParseResult;
+import onsite.career.typed.ParsedAmount;
+import onsite.career.typed.ParsedBonus;
+import onsite.exercise.KebabCaseEnum;
+
+/// The offer form for negotiations, with its validation errors. The same fields are stored, and other pages may link to
+/// the form with some of them filled in.
+public final class NegotiationOfferForm extends Form {
+    private static final Currency DOLLARS = Currency.getInstance("USD");
+    private static final List<String> CURRENCIES = List.of("USD", "EUR", "GBP", "CAD", "AUD", "CHF", "INR", "SGD");
+
+    private static final List<String> FIELDS = List.of(
+            "company",
+            "recruiter",
+            "currency",
+            "base",
+            "bonus",
+            "stock",
+            "sign-on",
+            "rival",
+            "rival-average",
+            "current");
+
+    private static final int CHARACTERS_MAX = 200;
+    private static final BigDecimal AMOUNT_MAX = BigDecimal.TEN.pow(9);
+
+    /// An amount parser from [InputParser].
+    interface Reader extends BiFunction<String, Optional<Currency>, ParseResult<ParsedAmount>> {}
+
+    private final boolean isStored;
+
+    private NegotiationOfferForm(Map<String, String> fields, boolean isStored) {
+        super(fields);
+        this.isStored = isStored;
+    }
+
+    /// @param more fields besides those of the offer
+    static NegotiationOfferForm sent(Context context, List<String> more) {
+        List<String> names = Stream.concat(FIELDS.stream(), more.stream()).toList();
+        return new NegotiationOfferForm(FormParams.typed(context, names, CHARACTERS_MAX), false);
+    }
+
+    /// Parses leniently, so that values stored by an older version keep their meaning.
+    static NegotiationOfferForm stored(Map<String, String> fields) {
+        return new NegotiationOfferForm(fields, true);
+    }
+
+    static NegotiationOfferForm of(NegotiationSetup setup) {
+        OfferTerms opening = setup.opening();
+        Map<String, String> fields = new HashMap<>();
+        fields.put("company", setup.company());
+        fields.put("recruiter", setup.recruiter().id());
+        fields.put("currency", setup.currency().getCurrencyCode());
+        fields.put("base", plain(opening.base()));
+        fields.put("bonus", opening.bonusPercent().toPlainString() + "%");
+        fields.put("stock", plain(opening.stock()));
+        fields.put("sign-on", plain(opening.signOn()));
+        setup.rival().ifPresent(rival -> {
+            fields.put("rival", rival.company());
+            fields.put("rival-average", plain(rival.average()));
+        });
+        setup.current().ifPresent(pay -> fields.put("current", plain(pay)));
+        return new NegotiationOfferForm(fields, false);
+    }
+
+    private static String plain(Money money) {
+        return MoneyFormat.plain(money.amount());
+    }
+
+    /// Empty if any field is invalid. A fixed bonus is converted to a percentage of the base.
+    Optional<NegotiationSetup> setup(long seed) {
+        require("company", "Enter the name of the company.");
+        require("base", "Enter the base salary per year, such as 180K.");
+        if (!isStored) {
+            read("currency", InputParser::currency);
+        }
+        Money base = amount("base", InputParser::salary).orElse(Money.ZERO);
+        var terms = new OfferTerms(
+                base,
+                bonusPercent(base),
+                amount("stock", InputParser::largeSum).orElse(Money.ZERO),
+                amount("sign-on", InputParser::largeSum).orElse(Money.ZERO));
+        Optional<Rival> rival = rival();
+        Optional<Money> current = amount("current", InputParser::salary);
+        return hasComplaints()
+                ? Optional.empty()
+                : Optional.of(
+                        new NegotiationSetup(value("company"), recruiter(), currency(), terms, rival, current, seed));
+    }
+
+    public Recruiter recruiter() {
+        return KebabCaseEnum.of(Recruiter.class, value("recruiter")).orElse(Recruiter.PATIENT);
+    }
+
+    /// The currency options, including one from a link that isn't in the default list.
+    public List<String> currencies() {
+        return Stream.concat(CURRENCIES.stream(), Stream.of(currency().getCurrencyCode()))
+                .distinct()
+                .toList();
+    }
+
+    /// USD is only the default selection, so a currency typed in the base salary overrides it.
+    public Currency currency() {
+        return InputParser.currency(value("currency"))
+                .found()
+                .filter(chosen -> !chosen.equals(DOLLARS))
+                .or(() -> InputParser.yearly(value("base"), Optional.empty())
+                        .found()
+                        .flatMap(ParsedAmount::currency))
+                .orElse(DOLLARS);
+    }
+
+    private Optional<Rival> rival() {
+        if (!has("rival") && !has("rival-average")) {
+            return Optional.empty();
+        }
+        require("rival", "Enter the name of the other company.");
+        require("rival-average", "Enter what the other company pays a year.");
+        return amount("rival-average", InputParser::salary).map(average -> new Rival(value("rival"), average));
+    }
+
+    private Optional<ParsedBonus> bonus() {
+        return read(
+                "bonus",
+                text -> orOld(
+                        InputParser.bonus(text, Optional.of(currency())),
+                        LegacyNumberParser.number(text).map(ParsedBonus.Percent::new)));
+    }
+
+    /// Empty if the bonus is a percentage.
+    Optional<Money> fixedBonus() {
+        return bonus().orElse(null) instanceof ParsedBonus.Fixed fixed
+                ? accept("bonus", money(ParseResult.of(fixed.amount()), currency()))
+                : Optional.empty();
+    }
+
+    private BigDecimal bonusPercent(Money base) {
+        if (bonus().orElse(null) instanceof ParsedBonus.Percent each) {
+            return each.percent();
+        }
+        return fixedBonus()
+                .filter(_ -> base.cents() > 0)
+                .map(fixed -> fixed.amount().movePointRight(2).divide(base.amount(), 2, RoundingMode.HALF_UP))
+                .orElse(BigDecimal.ZERO);
+    }
+
+    /// Empty if the field is blank or invalid.
+    Optional<Money> amount(String field, Reader reader) {
+        return read(
+                field,
+                text -> orOld(
+                        money(reader.apply(text, Optional.of(currency())), currency()),
+                        LegacyNumberParser.money(text).map(Money::of)));
+    }
+
+    private <T> ParseResult<T> orOld(ParseResult<T> reading, Optional<T> old) {
+        return isStored ? reading.found().or(() -> old).map(ParseResult::of).orElse(reading) : reading;
+    }
+
+    /// Up to a billion, in the offer's currency.
+    static ParseResult<Money> money(ParseResult<ParsedAmount> reading, Currency currency) {
+        return reading.then(amount -> amount.in(currency))
+                .then(number -> number.compareTo(AMOUNT_MAX) <= 0
+                        ? ParseResult.of(Money.of(number))
+                        : ParseResult.refuse("That’s over a billion. Check the zeros."));
+    }
+}

@@ -1,0 +1,257 @@
+package onsite.app.career.negotiation;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.VoteGuessView;
+import onsite.app.platform.session.EventCodec;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SessionEventLog;
+import onsite.app.platform.store.SessionEventLog.StoredEvent;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.Form;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.career.negotiation.Negotiation;
+import onsite.career.negotiation.NegotiationDebrief;
+import onsite.career.negotiation.NegotiationMove;
+import onsite.career.negotiation.PracticeOffer;
+import onsite.career.negotiation.Recruiter;
+import onsite.career.negotiation.StrategyResult;
+import onsite.career.offer.Money;
+import onsite.career.typed.LegacyNumberParser;
+import onsite.coach.session.TimedEvent;
+import onsite.exercise.KebabCaseEnum;
+
+/// Practice negotiations: their list, the call, and the debrief.
+public record NegotiationPages(AppContext app) implements Routes {
+    private static final int PAST = 10;
+    private static final int SEEDS = 1_000_000;
+    private static final EventCodec<NegotiationEvent> CODEC = EventCodec.of(NegotiationEvent.class, "");
+
+    /// A stored session, and the negotiation replayed from it.
+    private record Stored(SessionEventLog.StoredSession row, Negotiation practice) {
+        String id() {
+            return row.id().text();
+        }
+
+        Optional<NegotiatedRaiseGuess> guess() {
+            return CODEC.read(row).getLast().event() instanceof NegotiationEvent.Guess last
+                    ? Optional.of(last.guess())
+                    : Optional.empty();
+        }
+
+        boolean needsGuess() {
+            return guess().isEmpty() && NegotiatedRaiseGuess.isWorthAsking(practice);
+        }
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(
+                "/negotiation",
+                context -> start(app.user(context), context, NegotiationOfferForm.sent(context, List.of())));
+        routes.post("/negotiation", app.withUser(this::begin));
+        routes.post("/negotiation/example", app.withUser(this::beginExample));
+        routes.get("/negotiation/{id}", app.withUser(this::show));
+        routes.post("/negotiation/{id}", app.withUser(this::say));
+        routes.get("/negotiation/{id}/guess", this::askForGuess);
+        routes.post("/negotiation/{id}/guess", app.withUser(this::guess));
+        routes.post("/negotiation/{id}/replay", app.withUser(this::replay));
+    }
+
+    private void start(UserContext user, Context context, NegotiationOfferForm own) {
+        List<Stored> past = log(user).latest(PAST).stream()
+                .flatMap(row -> restored(row).stream())
+                .toList();
+        List<NegotiationStartView.Call> calls = Stream.of(PracticeOffer.values())
+                .map(each -> new NegotiationStartView.Call(each.id(), each.setup(0)))
+                .toList();
+        // The one that was practiced least recently comes next.
+        List<Recruiter> met =
+                past.stream().map(each -> each.practice().setup().recruiter()).toList();
+        NegotiationStartView.Call next = calls.stream()
+                .filter(call -> !met.contains(call.setup().recruiter()))
+                .findFirst()
+                .orElse(calls.getFirst());
+        Optional<Stored> open =
+                past.stream().filter(each -> each.practice().state().isOpen()).findFirst();
+        var view = new NegotiationStartView(
+                open.map(this::past),
+                next,
+                calls.stream()
+                        .filter(call -> open.isPresent() || !call.equals(next))
+                        .toList(),
+                own,
+                own.values().isEmpty()
+                        ? Optional.empty()
+                        : own.setup(0).map(setup -> new NegotiationStartView.Call("", setup)),
+                List.of(Recruiter.values()),
+                past.stream().map(this::past).toList(),
+                StrategyResult.ALL,
+                StrategyResult.ASSUMPTIONS);
+        app.show(context, "career/negotiation/start", "Negotiation", Section.MOCK, view);
+    }
+
+    private NegotiationStartView.Past past(Stored stored) {
+        Negotiation practice = stored.practice();
+        return new NegotiationStartView.Past(
+                stored.id(),
+                practice.setup().company(),
+                practice.setup().recruiter().person(),
+                app.formatted(stored.row().at()),
+                NegotiationResultView.result(practice));
+    }
+
+    private void begin(UserContext user, Context context) {
+        NegotiationOfferForm typed = NegotiationOfferForm.sent(context, List.of());
+        if (typed.setup(0).isEmpty()) {
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            start(user, context, typed);
+            return;
+        }
+        begin(user, context, typed);
+    }
+
+    private void beginExample(UserContext user, Context context) {
+        PracticeOffer example = KebabCaseEnum.of(PracticeOffer.class, FormParams.text(context, "example", 20))
+                .orElseThrow(() -> HttpErrors.unprocessable("No such offer", "The Negotiation page lists all offers."));
+        begin(user, context, NegotiationOfferForm.of(example.setup(0)));
+    }
+
+    private void begin(UserContext user, Context context, NegotiationOfferForm offer) {
+        String seed = String.valueOf(app.random().nextInt(SEEDS));
+        open(user, context, List.of(event(new NegotiationEvent.Begin(seed, offer.values()))));
+    }
+
+    private StoredEvent event(NegotiationEvent event) {
+        return new StoredEvent(CODEC.write(event), app.now());
+    }
+
+    private void open(UserContext user, Context context, List<StoredEvent> events) {
+        SubmissionId id = app.newId();
+        log(user).begin(new SessionEventLog.StoredSession(id, events));
+        context.redirect("/negotiation/" + id.text() + "#latest", HttpStatus.SEE_OTHER);
+    }
+
+    private void show(UserContext user, Context context) {
+        Stored stored = find(user, context);
+        if (stored.practice().state().isOpen()) {
+            call(context, stored, "", new Form(Map.of()));
+        } else {
+            String company = stored.practice().setup().company();
+            var view = new NegotiationResultView(
+                    stored.id(), stored.practice(), NegotiationDebrief.of(stored.practice()), stored.guess());
+            app.show(context, "career/negotiation/debrief", "Debrief: " + company + " offer", Section.MOCK, view);
+        }
+    }
+
+    /// @param kind the submitted move, if it was invalid
+    private void call(Context context, Stored stored, String kind, Form sent) {
+        var view = new RecruiterCallView(stored.id(), stored.row().events().size(), stored.practice(), kind, sent);
+        app.show(
+                context, "career/negotiation/call", stored.practice().setup().company() + " offer", Section.MOCK, view);
+    }
+
+    private void say(UserContext user, Context context) {
+        Stored stored = find(user, context);
+        int seq = FormParams.integer(context, "seq");
+        String id = stored.id();
+        if (seq == stored.row().events().size() && stored.practice().state().isOpen()) {
+            String kind = FormParams.field(context, "say");
+            String field = RecruiterCallView.field(kind);
+            var form = new Form(FormParams.typed(context, RecruiterCallView.FIELDS, 200));
+            if (!RecruiterCallView.check(stored.practice(), kind, form)) {
+                context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+                call(context, stored, kind, form);
+                return;
+            }
+            KebabCaseEnum.of(NegotiationMove.Kind.class, kind)
+                    .map(move -> event(new NegotiationEvent.Say(move, form.value(field))))
+                    .ifPresent(said -> log(user).appendAt(stored.row().id(), seq, said));
+        }
+        String part = find(user, context).needsGuess() ? "/guess" : "#latest";
+        context.redirect("/negotiation/" + id + part, HttpStatus.SEE_OTHER);
+    }
+
+    private void askForGuess(Context context) {
+        Stored stored = find(app.user(context), context);
+        if (stored.needsGuess()) {
+            VoteGuessView view = NegotiatedRaiseGuess.view(stored.id(), stored.practice());
+            app.show(context, "platform/rounds/guess", "Your guess", Section.MOCK, view);
+        } else {
+            context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
+        }
+    }
+
+    /// Only the first guess counts.
+    private void guess(UserContext user, Context context) {
+        Stored stored = find(user, context);
+        KebabCaseEnum.of(NegotiatedRaiseGuess.class, FormParams.field(context, "guess"))
+                .filter(_ -> stored.needsGuess())
+                .map(guess -> event(new NegotiationEvent.Guess(guess)))
+                .ifPresent(said -> log(user)
+                        .appendAt(stored.row().id(), stored.row().events().size(), said));
+        context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
+    }
+
+    private void replay(UserContext user, Context context) {
+        List<StoredEvent> events = find(user, context).row().events();
+        int moves = FormParams.integer(context, "move");
+        if (moves < 0 || moves >= events.size()) {
+            throw HttpErrors.unprocessable("No such move", "This negotiation doesn't have that many moves.");
+        }
+        open(
+                user,
+                context,
+                events.subList(0, moves + 1).stream()
+                        .map(each -> new StoredEvent(each.fields(), app.now()))
+                        .toList());
+    }
+
+    private Stored find(UserContext user, Context context) {
+        return SubmissionId.of(context.pathParam("id"))
+                .flatMap(log(user)::find)
+                .flatMap(NegotiationPages::restored)
+                .orElseThrow(() -> HttpErrors.notFound("No such negotiation", "This negotiation doesn't exist."));
+    }
+
+    /// Empty if the row is damaged.
+    private static Optional<Stored> restored(SessionEventLog.StoredSession row) {
+        return CODEC.read(row.events().getFirst().fields())
+                .flatMap(first -> first instanceof NegotiationEvent.Begin begin
+                                && begin.seed().matches("\\d{1,9}")
+                        ? NegotiationOfferForm.stored(begin.offer()).setup(Long.parseLong(begin.seed()))
+                        : Optional.empty())
+                .map(setup -> new Stored(row, Negotiation.replay(setup, moves(CODEC.read(row), setup.currency()))));
+    }
+
+    private static List<NegotiationMove> moves(List<TimedEvent<NegotiationEvent>> events, Currency currency) {
+        return events.stream()
+                .flatMap(each -> each.event() instanceof NegotiationEvent.Say said
+                        ? Stream.of(move(said.say(), said.amount(), currency))
+                        : Stream.empty())
+                .toList();
+    }
+
+    private static NegotiationMove move(NegotiationMove.Kind kind, String amount, Currency currency) {
+        return RequestedAmount.read(amount, kind.part(), currency)
+                .found()
+                .map(wanted -> new NegotiationMove(kind, wanted.low(), wanted.top()))
+                .orElseGet(() -> new NegotiationMove(
+                        kind, LegacyNumberParser.money(amount).map(Money::of).orElse(Money.ZERO)));
+    }
+
+    private static SessionEventLog log(UserContext user) {
+        return user.journal().sessionEvents(JournalEntryKind.NEGOTIATION);
+    }
+}

@@ -1,0 +1,56 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.platform.web.Icons
+@import onsite.app.career.negotiation.RecruiterCallView
+@param PageLayout chrome
+@param RecruiterCallView view
+@template.platform.web.layout(chrome = chrome, top = @`
+<header class="top">
+  <h1 class="brand">${Icons.of("circle-check")}<span>${view.practice().setup().company()} offer</span></h1>
+  <ol class="road" aria-label="Days until the deadline">
+    @for(var day : view.days())
+    <li class="${day.done() ? "done" : null}" aria-current="${day.today() ? "date" : null}"><span>@if(day.done())${Icons.of("check")}@endif${day.name()}</span><progress max="2" value="${day.done() ? 2 : day.today() ? 1 : 0}" aria-label="${day.name()}${day.done() ? ": over" : ""}"></progress></li>
+    @endfor
+  </ol>
+  <p class="clock left"><strong class="time">${RecruiterCallView.left(view.practice().state()).number()}</strong> <span class="unit">${RecruiterCallView.left(view.practice().state()).unit()}</span></p>
+  <a class="button" href="/negotiation">Pause</a>
+</header>
+`, content = @`
+<div class="panes deal">
+  <section class="call" aria-label="Call with ${view.practice().setup().recruiter().person()}">
+    <div class="so-far" role="log" aria-label="Conversation" tabindex="0">
+      <div class="dialogue">@template.career.negotiation.talks(talks = RecruiterCallView.talks(view.practice()), person = view.practice().setup().recruiter().person())</div>
+    </div>
+    <form class="replies" method="post" action="/negotiation/${view.id()}#complaint">
+      <p class="hint-line row narrow-only">@for(var row : view.rows())@if(!row.none())<span>${row.name()} <b>${row.now()}</b></span> @endif@endfor</p>
+      <div class="row"><h2 id="say">What do you say?</h2> <span class="hint-line">Change any amount, or make it a range.</span></div>
+      !{gg.jte.Content complaint = @`<span class="complaint" id="complaint" role="alert">${view.complaint()}</span>`;}
+      <input type="hidden" name="seq" value="${view.seq()}">
+      <div role="radiogroup" aria-labelledby="say"><ul>@for(var option : view.options(false))@template.career.negotiation.reply(view = view, option = option)@endfor</ul>
+        <details class="more"><summary>${view.options(true).size() > 1 ? "Ask for a perk, or walk away" : "Walk away"}</summary><ul>@for(var option : view.options(true))@template.career.negotiation.reply(view = view, option = option)@endfor</ul></details>
+      </div>
+      @if(!view.complaint().isEmpty() && view.options().stream().noneMatch(option -> option.chosen()))${complaint}@endif
+      <div class="row"><button class="primary big">Say it</button></div>
+    </form>
+  </section>
+  <aside class="learned" aria-label="What you know">
+    <h2>On the table</h2>
+    <dl class="pairs">
+      @for(var row : view.rows())
+      <div><dt>${row.name()}</dt><dd>@if(row.changed())<span class="hint-line">${row.first()} →</span> @endif${row.now()}</dd></div>
+      @endfor
+      @for(var row : view.others())
+      <div><dt>${row.name()}</dt><dd>${row.now()}</dd></div>
+      @endfor
+    </dl>
+    <p class="hint-line">We made up the market data for this practice.</p>
+    @if(!view.practice().told().isEmpty())
+    <h2 class="last">What ${view.practice().setup().recruiter().person()} told you</h2>
+    <div class="prose">@for(String each : view.practice().told())<p>${each}</p>@endfor</div>
+    @endif
+    @if(!view.practice().unknown().isEmpty())
+    <h2 class="last">What you don’t know yet</h2>
+    <div class="prose muted"><ul>@for(String each : view.practice().unknown())<li>${each}</li>@endfor</ul></div>
+    @endif
+  </aside>
+</div>
+`)

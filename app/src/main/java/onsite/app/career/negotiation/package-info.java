@@ -1,0 +1,8 @@
+/// Practice negotiations with a simulated recruiter, and the counteroffer letter.
+///
+/// In: an offer, and the candidate's moves. Out: the call, a self-assessment, the standard debrief of
+/// `onsite.app.platform.rounds`, and a letter to copy. `onsite.career.negotiation` decides the recruiter's replies.
+@NullMarked
+package onsite.app.career.negotiation;
+
+import org.jspecify.annotations.NullMarked;

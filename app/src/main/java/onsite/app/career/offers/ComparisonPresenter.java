@@ -1,0 +1,102 @@
+package onsite.app.career.offers;
+
+import io.javalin.http.Context;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.career.offers.OffersView.Column;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.web.FormParams;
+import onsite.career.offer.Compensation;
+import onsite.career.offer.ExchangeRates;
+import onsite.career.offer.Offer;
+import onsite.career.offer.OfferComparison;
+
+/// Builds the Offers page's view from the candidate's saved offers and preferences.
+final class ComparisonPresenter {
+    private static final Map<Integer, String> PRICES = Map.of(100, "Stays flat", 70, "Drops 30%", 130, "Rises 30%");
+
+    /// @param doubt the validation error that the form would show if the offer were entered today
+    private record Own(String id, Offer offer, Optional<String> doubt) {}
+
+    private final List<Own> own = new ArrayList<>();
+    private final Map<String, String> wishes;
+
+    ComparisonPresenter(Journal journal) {
+        wishes = OfferPreferences.of(journal);
+        for (var entry : journal.entries(JournalEntryKind.OFFER).current()) {
+            var form = new OfferForm(entry.body().fields());
+            form.saved().ifPresent(offer -> own.add(new Own(entry.id(), offer, form.doubt())));
+        }
+    }
+
+    List<Offer> offers() {
+        return own.stream().map(Own::offer).toList();
+    }
+
+    private Stream<Currency> currencies() {
+        return Stream.concat(
+                offers().stream().map(Offer::currency),
+                OfferPreferences.limit(wishes, offers()).map(OfferPreferences.Sum::currency).stream());
+    }
+
+    Optional<ExchangeRateForm> rateForm() {
+        return ExchangeRateForm.of(wishes, currencies().toList());
+    }
+
+    OffersView view(Context context, Optional<ExchangeRateForm> rateForm, Optional<OffersView.Removed> removed) {
+        if (own.isEmpty()) {
+            return OffersView.empty(removed);
+        }
+        int price = price(context);
+        ExchangeRates rates = ExchangeRateForm.rates(wishes);
+        OfferComparison comparison = OfferComparison.of(offers(), Compensation.YEARS, BigDecimal.valueOf(price), rates);
+        var summary = new ComparisonSummary(comparison);
+        var columns = new OfferChartBuilder(comparison, summary);
+        List<Column> shown = new ArrayList<>();
+        List<OptionPayoutTable> exits = new ArrayList<>();
+        List<OffersView.Doubt> doubts = new ArrayList<>();
+        for (int i = 0; i < own.size(); i++) {
+            String id = own.get(i).id();
+            Compensation pay = comparison.pays().get(i);
+            shown.add(columns.column(id, pay, OfferPreferences.limit(wishes, offers())));
+            pay.offer()
+                    .options()
+                    .ifPresent(
+                            options -> exits.add(new OptionPayoutTable(id, summary.name(pay), pay.offer(), options)));
+            own.get(i).doubt().ifPresent(doubt -> doubts.add(new OffersView.Doubt(id, summary.name(pay), doubt)));
+        }
+        return new OffersView(
+                summary.headline(),
+                summary.basis(currencies()),
+                doubts,
+                Stream.of(100, 70, 130)
+                        .map(each -> new OffersView.Price(each, PRICES.getOrDefault(each, ""), each == price))
+                        .toList(),
+                shown,
+                comparison.ranked().stream()
+                        .map(pay -> shown.get(summary.index(pay)))
+                        .toList(),
+                new NegotiationAdvicePanel(comparison, summary)
+                        .panel(
+                                own.stream().map(Own::id).toList(),
+                                FormParams.query(context, "ask").orElse("")),
+                rateForm,
+                exits,
+                new OfferFitScore(wishes),
+                removed);
+    }
+
+    private static int price(Context context) {
+        String price = context.queryParam("price");
+        return PRICES.keySet().stream()
+                .filter(each -> String.valueOf(each).equals(price))
+                .findFirst()
+                .orElse(100);
+    }
+}

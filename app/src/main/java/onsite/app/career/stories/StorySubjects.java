@@ -1,0 +1,54 @@
+package onsite.app.career.stories;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.interview.reading.StoryAnswers;
+import onsite.app.interview.reading.Subject;
+import onsite.app.interview.reading.SubjectSource;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.career.story.Story;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Answer;
+
+/// Offers each written story to a reader. Changing its words or its topics discards the reading.
+public record StorySubjects(AppContext app) implements SubjectSource {
+    @Override
+    public String kind() {
+        return ExerciseRegistry.STORY;
+    }
+
+    @Override
+    public Optional<Subject> find(UserContext user, String id) {
+        return user.journal()
+                .entries(JournalEntryKind.STORY)
+                .find(id)
+                .filter(saved -> !saved.removed())
+                .flatMap(saved -> of(saved, Subject.levelOf(user)));
+    }
+
+    /// Empty while the story has only a name.
+    Optional<Subject> of(JournalEntry<Story> saved, Level level) {
+        Story story = saved.body();
+        String text = Stream.concat(story.parts().values().stream(), Stream.of(story.numbers()))
+                .filter(part -> !part.isBlank())
+                .collect(Collectors.joining("\n\n"));
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        Answer answer =
+                StoryAnswers.of(app.interview(), story, text).withValues(StoryAnswers.values(app.interview(), story));
+        return Optional.of(new Subject(
+                kind() + "/" + saved.id(),
+                story.title(),
+                StoryPages.address(saved.id()),
+                level,
+                List.of(answer),
+                true));
+    }
+}

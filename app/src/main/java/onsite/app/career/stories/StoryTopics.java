@@ -1,0 +1,126 @@
+package onsite.app.career.stories;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.career.story.Story;
+import onsite.career.story.StoryTopicCoverage.Topic;
+import onsite.catalog.interview.InterviewContent;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+
+/// The topics that candidates need stories for: their company's principles, and the questions that every company asks.
+///
+/// @param company whose principles they are; empty if the content folder doesn't have any
+public record StoryTopics(InterviewContent content, Optional<Company> company, Optional<Company> target) {
+
+    /// The company with the best-known principles, for candidates whose company has none.
+    private static final Slug USUAL = new Slug("amazon");
+
+    private static final int TARGET_WEIGHT = 100;
+
+    /// @param name such as `Amazon’s principles`
+    public record Group(String name, List<Topic> topics) {}
+
+    public record Prompt(String asks, List<String> followUps) {
+        static Prompt of(Question question) {
+            return new Prompt(question.asks(), question.followUps());
+        }
+    }
+
+    static StoryTopics of(InterviewContent content, UserContext user) {
+        Optional<Company> target =
+                user.target().flatMap(StoredInterviewTarget::company).flatMap(content::company);
+        return new StoryTopics(
+                content,
+                target.filter(company -> !content.principles(company).isEmpty()).or(() -> content.company(USUAL)),
+                target);
+    }
+
+    List<Group> groups() {
+        List<Group> groups = new ArrayList<>();
+        company.ifPresent(each -> groups.add(new Group(
+                each.name() + (each.name().endsWith("s") ? "’" : "’s") + " principles",
+                content.principles(each).stream()
+                        .map(theme -> new Topic(theme.id(), theme.label(), weight(theme.id())))
+                        .toList())));
+        groups.add(new Group(
+                "Common questions",
+                questions()
+                        .filter(question -> InterviewContent.COMMON_THEMES.contains(question.theme()))
+                        .sorted(Comparator.comparing(Question::theme))
+                        .map(question -> new Topic(question.slug().text(), question.name(), weight(question.theme())))
+                        .toList()));
+        return groups;
+    }
+
+    List<Topic> all() {
+        return groups().stream().flatMap(group -> group.topics().stream()).toList();
+    }
+
+    /// The number of companies that typically ask about a theme. The candidate's target company weighs more.
+    private int weight(String theme) {
+        return content.companies().values().stream()
+                .filter(each -> each.typical().themes().contains(theme))
+                .mapToInt(each -> target.equals(Optional.of(each)) ? TARGET_WEIGHT : 1)
+                .sum();
+    }
+
+    /// A question that a story about this topic answers, an easy one if there are several.
+    Optional<Question> question(Topic topic) {
+        return questions()
+                .filter(question -> question.slug().text().equals(topic.id())
+                        || question.theme().equals(topic.id()))
+                .min(Comparator.comparing(Question::difficulty));
+    }
+
+    Optional<Question> question(String slug) {
+        return questions()
+                .filter(question -> question.slug().text().equals(slug))
+                .findFirst();
+    }
+
+    /// The questions that a story could answer, at the candidate's company if possible.
+    List<Prompt> prompts(Story story) {
+        List<String> likely = all().stream()
+                .map(Topic::id)
+                .filter(id -> story.answers().contains(id))
+                .toList();
+        return (likely.isEmpty() ? story.answers().stream() : likely.stream())
+                .flatMap(answer -> prompt(answer).stream())
+                .toList();
+    }
+
+    /// A story that shows a principle needn't answer every question about it, so the prompt asks about the
+    /// principle itself.
+    private Optional<Prompt> prompt(String answer) {
+        return question(answer)
+                .map(Prompt::of)
+                .or(() -> content.questions().themes().stream()
+                        .filter(theme -> theme.round() == RoundType.BEHAVIORAL)
+                        .filter(theme -> theme.id().equals(answer))
+                        .map(theme -> new Prompt(
+                                "Tell me about a time you put “" + theme.label() + "” into practice.", List.of()))
+                        .findFirst());
+    }
+
+    /// The questions that the candidate's company is likely to ask.
+    List<Question> likely() {
+        Set<String> themes = company.map(each -> each.typical().themes()).orElse(Set.of());
+        return questions()
+                .filter(question ->
+                        InterviewContent.COMMON_THEMES.contains(question.theme()) || themes.contains(question.theme()))
+                .toList();
+    }
+
+    private Stream<Question> questions() {
+        return content.questions().of(RoundType.BEHAVIORAL).stream().filter(Story::isAskedFor);
+    }
+}

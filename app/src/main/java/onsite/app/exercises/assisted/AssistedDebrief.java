@@ -1,0 +1,96 @@
+package onsite.app.exercises.assisted;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.rounds.DebriefView;
+import onsite.coach.mock.Scorecard;
+import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.TestRun;
+import onsite.codebase.assisted.round.AssistedEvent;
+import onsite.codebase.assisted.round.AssistedRound;
+import onsite.codebase.assisted.round.AssistedScore;
+import onsite.codebase.assisted.round.AssistedStep;
+import onsite.codebase.diff.MultiFileDiff;
+import onsite.exercise.text.HumanFormat;
+
+/// The view model of a finished round's debrief, on the page and in the terminal.
+public record AssistedDebrief(AssistedRound round, AssistedScore score) {
+
+    /// A code change, and its effect on the tests.
+    public record Replayed(String title, String effect, MultiFileDiff changes) {}
+
+    /// The reference solution's diff for one stage.
+    public record Solved(String title, MultiFileDiff changes) {}
+
+    static AssistedDebrief of(AssistedRound round) {
+        return new AssistedDebrief(round, AssistedScore.of(round));
+    }
+
+    private AssistedExercise exercise() {
+        return round.exercise();
+    }
+
+    public DebriefView shared() {
+        return new DebriefView(
+                exercise().about().name() + ", with an assistant",
+                score.headline(),
+                Optional.empty(),
+                Scorecard.words(score.points(), score.vote()),
+                score.why(),
+                "",
+                score.rows(),
+                List.of(new DebriefView.Link(
+                        "Try again", ExerciseRegistry.address(exercise().id()), "")));
+    }
+
+    public List<Replayed> changes() {
+        return score.replay().changes().stream()
+                .filter(change ->
+                        change.from() >= 0 && change.to() < round.steps().size())
+                .map(change -> {
+                    AssistedStep step = round.steps().get(change.to());
+                    return new Replayed(
+                            HumanFormat.clock(round.timeOf(step.at())) + " " + cause(step),
+                            AssistedScore.effect(change, step.is(AssistedEvent.Undid.class)),
+                            MultiFileDiff.between(
+                                    round.steps().get(change.from()).files(), step.files()));
+                })
+                .toList();
+    }
+
+    /// The reference solution, only for the stages that the candidate reached, so that they can still try the
+    /// others.
+    public List<Solved> reference() {
+        return IntStream.rangeClosed(1, round.stage())
+                .mapToObj(stage -> new Solved(
+                        "Stage " + stage + ": " + exercise().stage(stage).name(),
+                        MultiFileDiff.between(
+                                exercise().solved(stage - 1), exercise().solved(stage))))
+                .toList();
+    }
+
+    private String cause(AssistedStep step) {
+        return round.offers().stream()
+                .filter(offer -> step.decides(offer.made()))
+                .filter(_ -> !step.is(AssistedEvent.Discarded.class))
+                .map(offer -> (step.is(AssistedEvent.Undid.class) ? "Undid “" : "Applied “")
+                        + offer.proposal().title()
+                        + "”")
+                .findFirst()
+                .orElse("Your own edits");
+    }
+
+    /// How long it took after the debrief until every test passed.
+    public Optional<Duration> repairedAfter() {
+        return round.first(AssistedEvent.Reopened.class)
+                .flatMap(start -> round.all(AssistedEvent.Tested.class)
+                        .filter(step -> step.number() > start.number())
+                        .filter(step ->
+                                step.testRun().filter(TestRun::allPassed).isPresent())
+                        .findFirst()
+                        .map(step -> Duration.between(start.at(), step.at())));
+    }
+}

@@ -1,0 +1,157 @@
+package onsite.app.exercises.codereview;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.exercises.concurrency.KataStatement;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.session.EventCodec;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.session.SessionStore;
+import onsite.app.platform.session.SessionType;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.codebase.review.ProgramReview;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ReviewEvent;
+import onsite.codebase.review.ReviewRound;
+import onsite.concurrency.Kata;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+
+/// Starts a code review round, and shows each program and the debrief.
+record CodeReviewSessionType(
+        AppContext app, Supplier<ReviewProgramPool> problems, Supplier<SortedMap<Slug, Kata>> katas)
+        implements SessionType<ReviewEvent, ReviewRound> {
+    private static final EventCodec<ReviewEvent> CODEC = EventCodec.of(ReviewEvent.class, "do");
+
+    /// Programs from this many recent rounds are drawn last.
+    private static final int RECENT = 100;
+
+    /// A problem solved more recently than this is still too fresh in the candidate's mind.
+    private static final Duration FRESH = Duration.ofDays(7);
+
+    @Override
+    public SessionStore.Format<ReviewEvent, ReviewRound> format(ExerciseInfo exercise) {
+        return new SessionStore.Format<>(
+                exercise.id(),
+                JournalEntryKind.CODE_REVIEW,
+                CODEC,
+                events -> ReviewRound.of(exercise.id().slug(), events));
+    }
+
+    @Override
+    public void addActions(RoutesConfig routes, SessionRunner<ReviewEvent, ReviewRound> runner) {
+        new ReviewActions(app, runner, this).addTo(routes);
+    }
+
+    private List<Language> languages(UserContext user) {
+        Optional<Language> usual = user.usualLanguage();
+        return Language.CORE.stream()
+                .filter(it -> app.toolchains().apply(it).isPresent())
+                .sorted(Comparator.comparing(it -> !usual.equals(Optional.of(it))))
+                .toList();
+    }
+
+    @Override
+    public Optional<StartPage<ReviewRound>> startPage() {
+        return Optional.of(new StartPage<>(
+                "exercises/codereview/start",
+                over -> over.result().headline().getLast(),
+                (user, start) -> new CodeReviewStartView(start, languages(user))));
+    }
+
+    @Override
+    public Function<String, List<ReviewEvent>> begin(
+            Context request, UserContext user, ExerciseInfo exercise, SessionStore<ReviewEvent, ReviewRound> sessions) {
+        Language language = Language.of(FormParams.field(request, "language"))
+                .filter(Language::isCore)
+                .or(() -> languages(user).stream().findFirst())
+                .orElse(Language.JAVA);
+        Set<String> seen = sessions.all()
+                .limit(RECENT)
+                .flatMap(session -> session.state().answered().stream())
+                .map(it -> it.program().key())
+                .collect(Collectors.toSet());
+        List<ProgramUnderReview> programs = draw(user, exercise, language, seen);
+        if (programs.isEmpty()) {
+            throw HttpErrors.conflict(
+                    "Nothing to review", "There are no programs to review in " + language.label() + ".");
+        }
+        return round -> Stream.<ReviewEvent>concat(
+                        Stream.of(new ReviewEvent.Begin(exercise.id().slug().text(), round)),
+                        programs.stream().map(ReviewEvent.Program::new))
+                .toList();
+    }
+
+    private List<ProgramUnderReview> draw(
+            UserContext user, ExerciseInfo exercise, Language language, Set<String> seen) {
+        PracticeSnapshot remembered = user.practice().now();
+        Instant before = app.now().minus(FRESH);
+        ReviewProgramPool pool = exercise.equals(CodeReviewFeature.THREADS)
+                ? ReviewProgramPool.ofKatas(katas.get().values())
+                : problems.get();
+        return pool.draw(
+                language,
+                seen,
+                id -> remembered.of(id).filter(it -> it.at().isBefore(before)).isPresent(),
+                app.random());
+    }
+
+    @Override
+    public void showDebrief(
+            Context request, UserContext user, Session<ReviewEvent, ReviewRound> session, Optional<String> onward) {
+        ExerciseRegistry all = user.exercises();
+        ExerciseInfo exercise = all.find(session.store().format().exercise()).orElseThrow();
+        var debrief = ReviewDebrief.of(session.state(), exercise, all, onward, user.next(exercise.id()));
+        app.show(request, "exercises/codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
+    }
+
+    @Override
+    public void showRoom(Context request, UserContext user, Session<ReviewEvent, ReviewRound> session) {
+        showRoom(request, session, Objects.requireNonNullElse(request.queryParam("open"), ""), "", "");
+    }
+
+    /// @param opened see [CodeReviewView], also for the other parameters
+    void showRoom(
+            Context request, Session<ReviewEvent, ReviewRound> session, String opened, String typed, String complaint) {
+        ProgramReview review = session.state().current().orElseThrow();
+        ExerciseId solved = review.program().exercise();
+        app.submissions().prepare(solved, review.program().language());
+        var view = new CodeReviewView(
+                session.address(),
+                session.state(),
+                review,
+                app.user(request).exercises().name(solved),
+                app.catalog().problem(solved),
+                solved.is(ExerciseRegistry.KATA)
+                        ? Optional.ofNullable(katas.get().get(solved.slug()))
+                                .map(KataStatement::passages)
+                                .orElse(List.of())
+                        : List.of(),
+                Duration.between(session.began(), app.now()).toSeconds(),
+                opened,
+                typed,
+                complaint);
+        app.show(request, "exercises/codereview/room", "Code review", Section.PRACTICE, view);
+    }
+}

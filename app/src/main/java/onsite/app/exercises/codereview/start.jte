@@ -1,0 +1,38 @@
+@import onsite.app.exercises.codereview.CodeReviewStartView
+@import onsite.app.platform.web.PageLayout
+@param PageLayout chrome
+@param CodeReviewStartView view
+!{var start = view.start();}
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside">
+  <section class="next" aria-labelledby="next">
+    <div>
+      <p class="eyebrow">Code review <span>${start.exercise().minutes()} min</span></p>
+      <h1 id="next">Is it done?</h1>
+      <p>${start.exercise().text()}</p>
+      <form class="row" method="post">
+        @if(start.open().isPresent())<a class="button primary big" href="${start.open().get().address()}">Continue</a>@endif
+        @for(var language : view.languages())
+        !{boolean first = start.open().isEmpty() && language.equals(view.languages().getFirst());}
+        <button name="language" value="${language.id()}" class="${first ? "primary big" : "big"}">${first ? "Start" : "Or"} in ${language.label()}</button>
+        @endfor
+      </form>
+    </div>
+    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(start.exercise()))
+  </section>
+  <section aria-labelledby="how">
+    <div class="list-head"><h2 id="how">How it works</h2></div>
+    <ul class="steps">
+      <li><b>Read a colleague's code.</b> About one program in three is right.</li>
+      @if(view.threads())
+      <li><b>Merge it, or fix it.</b> A fix that passes every test proves that you found the bug. Change as little as you can.</li>
+      <li><b>See it break.</b> Onsite shows you the thread interleaving that breaks it.</li>
+      @else
+      <li><b>Merge it, or prove your point.</b> Give an input that it gets wrong, or state its time complexity.</li>
+      <li><b>Repair it.</b> Change as little as you can.</li>
+      @endif
+    </ul>
+  </section>
+  @template.platform.session.past(start = start)
+</div>
+`)

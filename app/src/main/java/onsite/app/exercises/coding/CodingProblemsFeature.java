@@ -1,0 +1,105 @@
+package onsite.app.exercises.coding;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.editor.EditorRoutes;
+import onsite.app.platform.practice.ExercisesOfType;
+import onsite.app.platform.practice.LazyContent;
+import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.app.platform.web.Routes;
+import onsite.app.platform.web.Tab;
+import onsite.catalog.ProblemCatalog;
+import onsite.catalog.TeaserReader;
+import onsite.catalog.guide.Roadmap;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.evidence.ExpectedTime;
+import onsite.exercise.Category;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Grader;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundType;
+import onsite.judge.ProblemGrader;
+
+/// Registers coding problems as an exercise type.
+public final class CodingProblemsFeature implements Feature {
+    private static final PracticeMenuPlacement LISTING = PracticeMenuPlacement.CODING
+            .inChapters(
+                    ExerciseInfo::group,
+                    PracticeMenuPlacement.CATEGORIES.stream()
+                            .map(Category::label)
+                            .toList())
+            .linking(
+                    new Tab("Lessons", "/lessons"),
+                    new Tab("Your topics", "/roadmap"),
+                    new Tab("When to use which", "/approaches"));
+
+    private final LazyContent<List<ExerciseInfo>> listed =
+            LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
+
+    @Override
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+        return shelf(listed.of(content));
+    }
+
+    public static ExercisesOfType shelf(ProblemCatalog catalog) {
+        return shelf(exercises(catalog));
+    }
+
+    private static ExercisesOfType shelf(List<ExerciseInfo> problems) {
+        return new ExercisesOfType(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
+    }
+
+    private static List<ExerciseInfo> exercises(ProblemCatalog catalog) {
+        List<Roadmap.Topic> roadmap =
+                catalog.guide().roadmap().map(Roadmap::topics).orElse(List.of());
+        return catalog.problems().values().stream()
+                .map(problem -> exercise(problem, roadmap))
+                .toList();
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return new EditorRoutes<>(
+                app,
+                ExerciseId.PROBLEM,
+                new ProblemEditorAdapter(),
+                slug -> app.catalog().problem(slug).orElseThrow());
+    }
+
+    @Override
+    public Optional<Grader> grader(ExerciseId exercise, LoadedContent content, SharedProgramRunner shared) {
+        return content.catalog().problem(exercise).map(problem -> new ProblemGrader(problem, shared::judge));
+    }
+
+    private static ExerciseInfo exercise(Problem problem, List<Roadmap.Topic> roadmap) {
+        SequencedSet<String> topics = new LinkedHashSet<>(problem.topics());
+        roadmap.stream()
+                .filter(topic -> topic.problems().contains(problem.slug()))
+                .forEach(topic -> topics.add(topic.id()));
+        return new ExerciseInfo(
+                ExerciseId.problem(problem.slug()),
+                problem.name(),
+                Stream.concat(
+                                problem.aliases().stream(),
+                                problem.similarTo().stream().map(task -> "Similar to " + task))
+                        .toList(),
+                problem.difficulty(),
+                problem.category().label(),
+                List.copyOf(topics),
+                List.of(RoundType.CODING, RoundType.DEBUGGING),
+                ExpectedTime.of(problem.difficulty()),
+                Optional.empty(),
+                problem.statement(),
+                TeaserReader.read(problem.directory(), problem.directory()).teaser(),
+                Language.PROGRAMMING);
+    }
+}

@@ -1,0 +1,65 @@
+package onsite.app.exercises.coding;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.app.platform.submissions.SideTaskQueue;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.JsonResponses;
+import onsite.app.platform.web.RequestBody;
+import onsite.app.platform.web.Routes;
+import onsite.catalog.InputNotation;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.judge.SubmissionRecorder;
+import onsite.runner.language.LanguageRegistry;
+import onsite.runner.sandbox.HostFailure;
+
+/// The route that `debugger.js` asks for a recording. It takes the body of a run with one custom input, and stores
+/// nothing. It adds `input` and `expected` to the recording, and writes both and the `answer` like the examples.
+public record DebuggerRoutes(AppContext app, SharedProgramRunner shared, SideTaskQueue queue) implements Routes {
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.post("/api/v1/recordings", app.withUser(this::record));
+    }
+
+    private void record(UserContext user, Context context) throws InterruptedException {
+        ObjectNode body = RequestBody.json(context);
+        Submission draft = user.lookup().submission(body);
+        Problem problem = app.catalog()
+                .problem(draft.exercise())
+                .orElseThrow(() -> HttpErrors.unprocessable("No debugger", "Only coding problems have a debugger."));
+        if (user.lock().round(draft.exercise()).isPresent()) {
+            throw HttpErrors.conflict("No debugger", "The debugger is off until you end the mock round.");
+        }
+        if (!shared.mayRun()) {
+            throw SharedProgramRunner.refusal();
+        }
+        if (!LanguageRegistry.of(draft.language()).hasRecorder() || !shared.canRun(draft.language())) {
+            throw HttpErrors.unprocessable("No debugger", "Onsite can't step through code in this language here.");
+        }
+        var inputs = app.inputCheck().inputs(problem, RequestBody.text(body, "inputs"), 1);
+        try {
+            JsonResponses.send(context, queue.run(user.person(), () -> record(problem, draft, inputs.getFirst())));
+        } catch (RejectedExecutionException _) {
+            throw HttpErrors.tooMany("Busy", "Onsite is still recording another run. Try again in a few seconds.");
+        } catch (ExecutionException e) {
+            throw HttpErrors.unavailable("Not recorded", HostFailure.explain(e, draft));
+        }
+    }
+
+    private ObjectNode record(Problem problem, Submission draft, String input) throws Exception {
+        ObjectNode json = new SubmissionRecorder(shared.runner()).record(problem, draft, input, JudgingListener.NONE);
+        json.optional("answer")
+                .ifPresent(it -> json.put("answer", InputNotation.showAnswer(problem.signature(), input, it.asText())));
+        String expected = shared.judge().expected(problem, input);
+        json.put("expected", InputNotation.showAnswer(problem.signature(), input, expected));
+        return json.put("input", InputNotation.showInput(problem.signature(), input));
+    }
+}

@@ -1,0 +1,65 @@
+package onsite.app.exercises.coding;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.platform.submissions.InputFormatHelp;
+import onsite.app.platform.submissions.ProblemStatement;
+import onsite.app.platform.submissions.SubmissionResultView;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Problem;
+import onsite.exercise.text.HumanFormat;
+
+/// The view model of a coding problem in the editor.
+///
+/// @param companies those that the guide associates with it
+/// @param known the problem that this one is a follow-up to
+/// @param followUps problems to suggest; empty until this one is solved
+/// @param language the editor's initial language
+public record ProblemView(
+        Problem problem,
+        ProblemStatement statement,
+        List<SubmissionResultView.Fact> limits,
+        List<Company> companies,
+        Optional<Problem> known,
+        List<Problem> followUps,
+        String language) {
+
+    /// @param address the URL of the company's problem list
+    /// @param about what the guide says about the company, and in which chapter
+    public record Company(String name, String address, String about) {}
+
+    /// A time complexity that the candidate can claim.
+    public record ComplexityOption(String notation, String words) {
+        public static List<ComplexityOption> all() {
+            return Stream.of(ComplexityClass.values())
+                    .map(growth -> new ComplexityOption(growth.notation(), HumanFormat.growth(growth)))
+                    .toList();
+        }
+    }
+
+    public Editorial editorial() {
+        return Editorial.readable(problem);
+    }
+
+    public List<String> topics() {
+        return problem.topics();
+    }
+
+    /// The meaning of n; empty if it's obvious.
+    public String sizeMeans() {
+        return problem.complexity().sizeMeans();
+    }
+
+    /// How to write an input; empty if an example says enough.
+    public String inputHelp() {
+        return InputFormatHelp.of(problem.signature());
+    }
+
+    public List<ProblemStatement.Block.Sample> samples() {
+        return statement.blocks().stream()
+                .filter(ProblemStatement.Block.Sample.class::isInstance)
+                .map(ProblemStatement.Block.Sample.class::cast)
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+package onsite.app.exercises.coding;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.editor.SubmissionView;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.practice.ExercisesOfType;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.SubmissionHistoryView;
+import onsite.app.platform.submissions.SubmissionResultView;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.exercise.ExerciseId;
+
+/// Routes for the submission history, and for a single submission.
+public record SubmissionHistoryPages(AppContext app) implements Routes {
+    private static final int PAGE = 50;
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get("/submissions", app.withUser(this::all));
+        routes.get("/problems/{slug}/submissions", app.withUser(this::ofProblem));
+        routes.get("/submissions/{id}", app.withUser(this::one));
+        routes.get("/submissions/{id}/result", app.withUser(this::result));
+        routes.post("/submissions/{id}/judge", app.withUser(this::judge));
+        routes.post("/submissions/{id}/rating", app.withUser(this::correct));
+    }
+
+    private void judge(UserContext user, Context context) {
+        StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
+        app.submissions().judge(stored);
+        context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
+    }
+
+    private void correct(UserContext user, Context context) {
+        StoredSubmission stored = user.lookup().submissionEvenIfHidden(context);
+        user.journal().done().correct(stored.id(), FormParams.rating(context), app.now());
+        context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
+    }
+
+    private void all(UserContext user, Context context) {
+        list(user, context, FormParams.query(context, "for").map(user.lookup()::exercise));
+    }
+
+    private void ofProblem(UserContext user, Context context) {
+        list(user, context, Optional.of(user.lookup().problem(context).id()));
+    }
+
+    private void list(UserContext user, Context context, Optional<ExerciseId> exercise) {
+        Optional<SubmissionId> before = FormParams.query(context, "before").flatMap(SubmissionId::of);
+        List<StoredSubmission> found = user.journal().history().newest(exercise, before, PAGE + 1);
+        List<SubmissionHistoryView.Row> rows = found.stream()
+                .limit(PAGE)
+                .map(stored -> SubmissionHistoryView.Row.of(
+                        stored, named(user, stored.submission().exercise()), user.results()))
+                .toList();
+        String address = exercise.map(SubmissionHistoryView::address).orElse("/submissions");
+        Optional<String> older = found.size() > PAGE
+                ? Optional.of(address
+                        + (address.contains("?") ? "&" : "?")
+                        + "before="
+                        + rows.getLast().id())
+                : Optional.empty();
+        Optional<Recommendation> next = exercise.isPresent()
+                ? Optional.empty()
+                : rows.isEmpty()
+                        ? user.next().among(List.of(ExerciseId.PROBLEM))
+                        : user.next().now();
+        var view = new SubmissionHistoryView(exercise.map(each -> named(user, each)), rows, older, next);
+        String title =
+                view.exercise().map(each -> "Submissions for " + each.name()).orElse("Submissions");
+        app.show(context, "exercises/coding/submissions", title, Section.PROGRESS, view);
+    }
+
+    private void one(UserContext user, Context context) {
+        StoredSubmission stored = user.lookup().submission(context);
+        if (!redirected(user, context, stored)) {
+            Map<String, Object> result = Map.of("result", view(user, stored), "everyTest", true);
+            String editor = ExerciseRegistry.address(stored.submission().exercise());
+            SubmissionView.show(
+                    app,
+                    context,
+                    stored,
+                    editor,
+                    new Html(app.templates().text("platform/submissions/result", result)));
+        }
+    }
+
+    /// Renders only the result fragment, for pages that are already open.
+    private void result(UserContext user, Context context) {
+        StoredSubmission stored = user.lookup().submission(context);
+        if (!redirected(user, context, stored)) {
+            app.templates().render(context, "platform/submissions/result", Map.of("result", view(user, stored)));
+        }
+    }
+
+    private SubmissionResultView view(UserContext user, StoredSubmission stored) {
+        return user.results()
+                .view(stored, app.catalog().problem(stored.submission().exercise()));
+    }
+
+    /// Redirects to the exercise type's own submission page, if it has one.
+    private static boolean redirected(UserContext user, Context context, StoredSubmission stored) {
+        ExerciseId whole = ExerciseStage.whole(stored.submission().exercise());
+        ExerciseRegistry exercises = user.exercises();
+        boolean own = exercises
+                        .shelf(whole.kind())
+                        .filter(ExercisesOfType::showsSubmissions)
+                        .isPresent()
+                && exercises.find(whole).isPresent();
+        if (own) {
+            context.redirect(ExerciseRegistry.address(whole) + "/submissions/" + stored.id(), HttpStatus.SEE_OTHER);
+        }
+        return own;
+    }
+
+    private static SubmissionHistoryView.Named named(UserContext user, ExerciseId id) {
+        return new SubmissionHistoryView.Named(
+                ExerciseRegistry.address(id), user.exercises().name(id));
+    }
+}

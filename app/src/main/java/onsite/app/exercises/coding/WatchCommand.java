@@ -1,0 +1,203 @@
+package onsite.app.exercises.coding;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import onsite.app.platform.command.BackgroundTestGeneration;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ServerClient;
+import onsite.app.platform.command.SourceFile;
+import onsite.app.platform.context.CliAdapter;
+import onsite.app.platform.submissions.LanguageLookup;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.terminal.ExitCode;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Judges a solution on every save.
+///
+/// Watches the folder rather than the file, because many editors write a new file and rename it over the old one, which
+/// would end a watch on the file.
+@Command(name = "watch", description = "Judges a solution every time you save it.")
+public final class WatchCommand implements Callable<Integer> {
+    /// The debounce interval: an editor may save in several quick steps.
+    private static final long QUIET_MILLIS = 60;
+
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "FILE", description = "the solution, or its folder")
+    private Path file = Path.of("");
+
+    @Option(names = "--problem", paramLabel = "SLUG", description = "not needed for a file inside a package")
+    private String slug = "";
+
+    @Option(names = "--stage", paramLabel = "N", description = ExerciseIdArgument.STAGE_HELP)
+    private @Nullable Integer stage;
+
+    @Option(names = "--lang", paramLabel = "L", description = Language.IDS)
+    private String language = "";
+
+    @Option(names = "--submit", description = "count each save that compiles and passes the examples toward your plan")
+    private boolean submits;
+
+    /// @param read throws a `BadInputException` if the files can't be judged as they are
+    private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<CliAdapter> text) {
+        CliJudgeRequest task(Submission submission, boolean submits) {
+            return new CliJudgeRequest(
+                    problem,
+                    text,
+                    submission,
+                    false,
+                    true,
+                    submits ? CliJudgeRequest.Saving.PAST_EXAMPLES : CliJudgeRequest.Saving.NEVER);
+        }
+    }
+
+    /// The result of reading the files: a submission, or an error message.
+    private record Saved(Optional<Submission> submission, String trouble) {}
+
+    public WatchCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Watched watched = watched();
+        Path folder = Files.isDirectory(file) ? file : file.toAbsolutePath().resolveSibling("");
+        try (var judge = new InProcessJudge(context, context.programRunner());
+                WatchService changes = FileSystems.getDefault().newWatchService()) {
+            folder.register(
+                    changes,
+                    StandardWatchEventKinds.ENTRY_CREATE,
+                    StandardWatchEventKinds.ENTRY_DELETE,
+                    StandardWatchEventKinds.ENTRY_MODIFY);
+            Saved last = saved(watched);
+            show(judge, watched, last, false); // only what you write from now on counts
+            context.err().println("Watching " + file + ". Press Ctrl+C to stop.");
+            watched.problem().ifPresent(problem -> prepare(judge, problem));
+            while (true) {
+                awaitQuiet(changes);
+                if (!Files.exists(file)) {
+                    continue;
+                }
+                Saved now = saved(watched);
+                if (!now.equals(last)) {
+                    last = now;
+                    context.out().println();
+                    show(judge, watched, now, submits);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.DONE;
+        }
+    }
+
+    /// Warms up for the next save: the file may have been empty, and a verdict doesn't prepare everything.
+    private void prepare(InProcessJudge judge, Problem problem) {
+        Language spoken = SourceFile.language(file, language);
+        if (!new BackgroundTestGeneration(List.of(problem.slug()), spoken).beginOnServer(context)) {
+            judge.prepare(problem, spoken);
+        }
+    }
+
+    /// Builds the task for one save on the server, resolving the path against the client's working directory.
+    CliJudgeRequest task(UnaryOperator<Path> locate) {
+        file = locate.apply(file);
+        Watched watched = watched();
+        return watched.task(watched.read().get(), submits);
+    }
+
+    /// The arguments to send to the server on each save.
+    private List<String> words(boolean counts) {
+        var words = new ArrayList<>(List.of("watch", file.toAbsolutePath().toString()));
+        if (counts) {
+            words.add("--submit");
+        }
+        if (!slug.isEmpty()) {
+            words.add("--problem=" + slug);
+        }
+        if (stage != null) {
+            words.add("--stage=" + stage);
+        }
+        if (!language.isEmpty()) {
+            words.add("--lang=" + language);
+        }
+        return words;
+    }
+
+    private Watched watched() {
+        Optional<ExerciseIdArgument> other = ExerciseIdArgument.find(context, slug, file, stage);
+        if (other.isPresent() && other.get().layout() != CliAdapter.Layout.FILE && Files.exists(file)) {
+            var files = new SubmittedFiles(List.of(file), language);
+            return new Watched(
+                    () -> files.to(other.get()), Optional.empty(), other.get().text());
+        }
+        file = SubmittedFiles.onlySource(file, language);
+        SourceFile source = SourceFile.read(file);
+        Language spoken =
+                other.map(it -> source.language(it.id(), language)).orElseGet(() -> source.language(language));
+        if (other.isPresent()) {
+            LanguageLookup.requireOffered(other.get().id(), spoken, BadInputException::new);
+            return new Watched(
+                    () -> SourceFile.read(file).submission(other.get().id(), spoken),
+                    Optional.empty(),
+                    other.get().text());
+        }
+        var finder = new ProblemFinder(context);
+        Problem found = slug.isEmpty() ? finder.around(source) : finder.bySlug(slug);
+        Problem problem = submits ? finder.inCatalog(found) : found;
+        return new Watched(
+                () -> SourceFile.read(file).submission(problem.id(), spoken), Optional.of(problem), Optional.empty());
+    }
+
+    /// Blocks until the folder has changed and then stayed unchanged for [#QUIET_MILLIS].
+    private static void awaitQuiet(WatchService changes) throws InterruptedException {
+        WatchKey key = changes.take();
+        while (key != null) {
+            key.pollEvents();
+            key.reset();
+            key = changes.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private static Saved saved(Watched watched) {
+        try {
+            return new Saved(Optional.of(watched.read().get()), "");
+        } catch (BadInputException e) {
+            return new Saved(Optional.empty(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Judges the saved files, or prints why they can't be judged (an empty file, for example).
+    private void show(InProcessJudge judge, Watched watched, Saved saved, boolean counts) throws InterruptedException {
+        var out = context.out();
+        if (saved.submission().isPresent()) {
+            ServerClient.Reply reply = context.server().run(words(counts));
+            if (reply.exit().isEmpty()) {
+                judge.run(
+                        watched.task(saved.submission().get(), counts),
+                        context.terminal().skipping(reply.lines()));
+            }
+        } else {
+            out.println(saved.trouble());
+        }
+        out.flush();
+    }
+}

@@ -1,0 +1,272 @@
+package onsite.app.exercises.concurrency;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.concurrency.Interleaving;
+import onsite.concurrency.Interleaving.Account;
+import onsite.concurrency.Interleaving.Step;
+import onsite.concurrency.Interleaving.Stuck;
+import onsite.concurrency.Kata;
+import onsite.exercise.Judgement.Failure;
+import onsite.exercise.text.HumanFormat;
+
+/// A thread interleaving as a table: a column for each thread, and a row for each turn in which one of them runs. The
+/// last row is the failure.
+///
+/// @param about describes the test
+/// @param why it went wrong, as a sentence; may be empty
+/// @param promise the violated guarantee from the statement; may be empty
+/// @param variable whose value has its own column; may be empty
+public record InterleavingTable(
+        String about, String why, String promise, List<Column> columns, String variable, List<Turn> turns) {
+    /// How many characters fit above the last column.
+    private static final int VARIABLE_MAX = 9;
+
+    private static final String OLD = "an old value";
+
+    private static final Pattern GOT = Pattern.compile("(gets .*) from (?:.*\\.)?(\\w+)\\(.*\\)");
+
+    /// The noise at the end of a line that opens a block: the `throws` clause and the brace.
+    private static final Pattern OPENING = Pattern.compile("( throws [\\w., ]+)? ?\\{$");
+
+    public record Column(String thread, List<String> calls) {}
+
+    /// @param cells one for each column, or a single one that is as wide as all of them
+    /// @param value of the variable after this turn
+    /// @param wrong whether it ends with the wrong value
+    public record Turn(List<Cell> cells, String value, boolean wrong) {}
+
+    /// @param note what the thread still holds while others run; may be empty
+    /// @param mark `from`, `through` or `to` if the thread holds something or waits; may be empty
+    public record Cell(List<Line> lines, String note, String mark) {}
+
+    /// @param number 1-based; 0 if it isn't a line of the submission
+    public record Line(int number, String code, String words) {}
+
+    /// The table for a kata's failure; empty if the failure has no interleaving.
+    public static Optional<InterleavingTable> of(Failure failure) {
+        return Interleaving.read(failure)
+                .map(found -> of(
+                        found,
+                        failure.test(),
+                        account(found).map(Account::happened).orElse(failure.message())));
+    }
+
+    private static Optional<Account> account(Interleaving order) {
+        return Optional.ofNullable(order.account());
+    }
+
+    /// @param name of the bug
+    /// @param sentence what happened
+    static InterleavingTable of(Interleaving order, String name, String sentence) {
+        return new TableBuilder(order, name.equals("Lost update"), sentence).table();
+    }
+
+    private static final class TableBuilder {
+        private final Interleaving order;
+        private final String sentence;
+        private final List<Step> steps;
+        private final List<List<Step>> turns = new ArrayList<>();
+        private final SequencedSet<String> threads = new LinkedHashSet<>();
+        private final String variable;
+        private final List<SuspendedThreadState> values;
+        private final List<SuspendedThreadState> held;
+
+        TableBuilder(Interleaving order, boolean losesUpdate, String sentence) {
+            this.order = order;
+            this.sentence = sentence;
+            this.steps = untilAfterwards(order.steps());
+            for (Step step : steps) {
+                if (turns.isEmpty() || !turns.getLast().getLast().thread().equals(step.thread())) {
+                    turns.add(new ArrayList<>());
+                }
+                turns.getLast().add(step);
+            }
+            List<String> running = Stream.concat(
+                            steps.stream().map(Step::thread),
+                            order.stuck().stream().map(Stuck::thread))
+                    .toList();
+            order.threads().stream()
+                    .map(Interleaving.Actor::name)
+                    .filter(thread -> running.contains(thread) || isCallOf(thread))
+                    .forEach(threads::add);
+            threads.addAll(running);
+            List<String> variables = steps.stream()
+                    .map(Step::variable)
+                    .filter(each -> !each.isEmpty())
+                    .distinct()
+                    .toList();
+            boolean fits = variables.size() == 1 && variables.getFirst().length() <= VARIABLE_MAX;
+            this.variable = fits ? variables.getFirst() : "";
+            this.values = losesUpdate ? SuspendedThreadState.values(turns) : List.of();
+            this.held = Stream.of(
+                            values, SuspendedThreadState.locks(turns, order.stuck()), SuspendedThreadState.waits(turns))
+                    .flatMap(List::stream)
+                    .toList();
+        }
+
+        /// Drops the test's final calls, unless other threads still run then, such as the workers of a pool
+        /// that closes too early.
+        private static List<Step> untilAfterwards(List<Step> steps) {
+            List<Step> before = steps.stream()
+                    .filter(step -> !step.thread().equals(Kata.Program.AFTERWARDS))
+                    .toList();
+            return steps.subList(0, before.size()).equals(before) ? before : steps;
+        }
+
+        /// Whether the sentence is about a call of this thread.
+        private boolean isCallOf(String thread) {
+            return sentence.startsWith(thread + "'s ");
+        }
+
+        InterleavingTable table() {
+            var rows = new ArrayList<Turn>();
+            String value = "";
+            for (int i = 0; i < turns.size(); i++) {
+                int turn = i;
+                for (Step step : turns.get(i)) {
+                    boolean tells =
+                            step.variable().equals(variable) && !step.what().contains(OLD);
+                    value = tells ? step.value() : value;
+                }
+                String running = turns.get(i).getFirst().thread();
+                rows.add(new Turn(
+                        threads.stream()
+                                .map(thread ->
+                                        cell(thread, turn, thread.equals(running) ? lines(turns.get(turn)) : List.of()))
+                                .toList(),
+                        value,
+                        values.stream().anyMatch(each -> each.to() == turn)));
+            }
+            rows.add(new Turn(ending(), "", false));
+            return new InterleavingTable(
+                    order.about(),
+                    values.stream()
+                            .map(SuspendedThreadState::why)
+                            .findFirst()
+                            .or(() -> account(order).map(each -> (sentence + " " + each.should()).strip()))
+                            .orElse(""),
+                    account(order).map(Account::promise).orElse(""),
+                    threads.stream().map(this::column).toList(),
+                    variable,
+                    rows);
+        }
+
+        private Column column(String thread) {
+            return new Column(
+                    thread,
+                    order.threads().stream()
+                            .filter(each -> each.name().equals(thread))
+                            .flatMap(each -> each.calls().stream())
+                            .toList());
+        }
+
+        private Cell cell(String thread, int turn, List<Line> lines) {
+            Optional<SuspendedThreadState> covering = held.stream()
+                    .filter(each -> each.thread().equals(thread) && each.covers(turn))
+                    .min(Comparator.comparing(SuspendedThreadState::harmless));
+            return new Cell(
+                    lines,
+                    lines.isEmpty() ? covering.map(SuspendedThreadState::words).orElse("") : "",
+                    covering.map(each -> mark(each, turn)).orElse(""));
+        }
+
+        private static String mark(SuspendedThreadState held, int turn) {
+            String part = turn == held.from() ? "from" : turn == held.to() ? "to" : "through";
+            return held.harmless() ? part + " harmless" : part;
+        }
+
+        /// Merges consecutive steps on the same source line.
+        private List<Line> lines(List<Step> turn) {
+            var lines = new ArrayList<Line>();
+            for (Step step : turn) {
+                String what = what(step);
+                if (!lines.isEmpty() && step.line() > 0 && lines.getLast().number() == step.line()) {
+                    Line same = lines.removeLast();
+                    lines.add(new Line(same.number(), same.code(), same.words() + ", " + what));
+                } else {
+                    lines.add(line(step.line(), step.code(), what));
+                }
+            }
+            return lines;
+        }
+
+        /// A step's description, without what the code and the last column already show.
+        private String what(Step step) {
+            Matcher got = GOT.matcher(step.what());
+            return got.matches() && step.code().contains(got.group(2) + "(")
+                    ? got.group(1)
+                    : variable.isEmpty() ? step.what() : step.what().replace(" " + variable + ": ", " ");
+        }
+
+        private static Line line(int number, String code, String what) {
+            return new Line(
+                    number,
+                    OPENING.matcher(code).replaceFirst(""),
+                    number > 0 ? "Line " + number + " " + what : HumanFormat.capitalize(what));
+        }
+
+        private List<Cell> ending() {
+            if (order.stuck().isEmpty()) {
+                Optional<String> caller =
+                        threads.stream().filter(this::isCallOf).findFirst();
+                return caller.isEmpty()
+                        ? List.of(said(sentence))
+                        : threads.stream()
+                                .map(thread -> thread.equals(caller.get())
+                                        ? said(sentence.substring(thread.length() + 3))
+                                        : new Cell(List.of(), "", ""))
+                                .toList();
+            }
+            return threads.stream()
+                    .map(thread -> cell(
+                            thread,
+                            turns.size(),
+                            order.stuck().stream()
+                                    .filter(each -> each.thread().equals(thread))
+                                    .map(TableBuilder::waiting)
+                                    .toList()))
+                    .toList();
+        }
+
+        private static Cell said(String words) {
+            return new Cell(List.of(new Line(0, "", words)), "", "");
+        }
+
+        private static Line waiting(Stuck stuck) {
+            String what = stuck.holder().isEmpty()
+                    ? "waits forever"
+                    : "waits for %s, which %s holds".formatted(SuspendedThreadState.name(stuck.lock()), stuck.holder());
+            return line(stuck.line(), stuck.code(), what);
+        }
+    }
+
+    /// The source lines to blame, each with what it did: those at both ends of a harmful span, and the
+    /// interleaving's last line.
+    public List<Line> culprits() {
+        List<Line> all = turns.stream()
+                .flatMap(turn -> turn.cells().stream())
+                .flatMap(cell -> cell.lines().stream())
+                .filter(line -> line.number() > 0)
+                .toList();
+        Stream<Line> marked = turns.stream()
+                .flatMap(turn -> turn.cells().stream())
+                .filter(cell -> cell.mark().equals("from") || cell.mark().equals("to"))
+                .flatMap(cell -> (cell.mark().equals("from") ? cell.lines().reversed() : cell.lines())
+                        .stream().limit(1))
+                .filter(line -> line.number() > 0);
+        Map<Integer, Line> culprits = new TreeMap<>();
+        Stream.concat(marked, all.reversed().stream().limit(1))
+                .forEach(line -> culprits.putIfAbsent(line.number(), line));
+        return List.copyOf(culprits.values());
+    }
+}

@@ -1,0 +1,76 @@
+package onsite.app.exercises.incident;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.RoundType;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.DrillCatalog;
+
+/// Incident drills. Their pages need [RunningShopRegistry], so the server adds [DrillPages] itself.
+public final class DrillType implements ExerciseType<Drill> {
+    /// The theme of the related interview questions.
+    static final String THEME = "production";
+
+    @Override
+    public Names names() {
+        return new Names(ExerciseRegistry.DRILL, DrillCatalog.FOLDER, "Drills", "");
+    }
+
+    @Override
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.INCIDENTS.inChapter("On call");
+    }
+
+    @Override
+    public Loaded<Drill> read(Path content) {
+        DrillCatalog read = DrillCatalog.read(content);
+        return new Loaded<>(
+                read.drills().values().stream()
+                        .sorted(Comparator.comparing(Drill::difficulty).thenComparingInt(Drill::minutes))
+                        .toList(),
+                read.diagnostics());
+    }
+
+    @Override
+    public Slug slug(Drill drill) {
+        return drill.slug();
+    }
+
+    static ExerciseId id(Drill drill) {
+        return new ExerciseId(ExerciseRegistry.DRILL, drill.slug());
+    }
+
+    @Override
+    public ExerciseInfo describe(Drill drill, LoadedContent content) {
+        return new ExerciseInfo(
+                id(drill),
+                drill.name(),
+                List.of("incident", "on call", "outage"),
+                drill.difficulty(),
+                "Incidents",
+                Stream.concat(Stream.of(THEME), drill.topics().stream())
+                        .distinct()
+                        .toList(),
+                List.of(RoundType.DOMAIN),
+                Duration.ofMinutes(drill.minutes()),
+                Optional.empty(),
+                drill.question());
+    }
+
+    @Override
+    public Verifier<Drill> verifier(Path content, SharedProgramRunner shared) {
+        return new DrillBatchVerifier(shared);
+    }
+}

@@ -1,0 +1,18 @@
+@import onsite.app.exercises.incident.RootCauseView
+@import onsite.app.platform.web.PageLayout
+@param PageLayout chrome
+@param RootCauseView view
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside">
+  <section class="outcome" aria-labelledby="outcome">
+    <p class="muted">${view.shift().drill().name()}</p>
+    <h1 id="outcome">What was the cause?</h1>
+    <p class="lead">${view.notice()} You can only answer once. Then you'll see the debrief.</p>
+    @template.exercises.incident.naming(drill = view.shift().drill(), action = view.address() + "/cause", buttons = @`<button class="primary big">See the debrief</button>`)
+  </section>
+  <aside aria-labelledby="evidence">
+    <div class="list-head"><h2 id="evidence">Your evidence</h2></div>
+    @if(view.shift().pins().isEmpty())<p class="muted">You didn't pin anything.</p>@else<ul class="plain-list">@for(var pin : view.shift().pins())<li>${pin.text()}</li>@endfor</ul>@endif
+  </aside>
+</div>
+`)

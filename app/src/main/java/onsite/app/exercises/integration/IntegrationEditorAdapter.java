@@ -1,0 +1,125 @@
+package onsite.app.exercises.integration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.editor.EditorAdapter;
+import onsite.app.platform.editor.EditorRequest;
+import onsite.app.platform.editor.EditorView;
+import onsite.app.platform.editor.StageHints;
+import onsite.app.platform.report.GradedSubmission;
+import onsite.app.platform.report.Report;
+import onsite.app.platform.report.ReportBlock;
+import onsite.app.platform.rounds.TimedStages;
+import onsite.app.platform.submissions.InitialEditorCode;
+import onsite.app.platform.submissions.VerdictBadge;
+import onsite.app.platform.submissions.VerdictSummary;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Markdown;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Verdict;
+import onsite.integration.IntegrationExercise;
+import onsite.integration.IntegrationGrader;
+
+/// Adapts integration exercises to the shared editor. Each part is a stage.
+final class IntegrationEditorAdapter implements EditorAdapter<IntegrationExercise> {
+    private static final Html ADVICE = Markdown.render(
+            "Start with the **Documentation** tab. A run plays one scenario, and shows each request with its headers and body.");
+
+    @Override
+    public List<String> stages(IntegrationExercise exercise) {
+        return exercise.titles();
+    }
+
+    @Override
+    public Optional<TimedStages> timing(IntegrationExercise exercise) {
+        List<Integer> minutes =
+                exercise.parts().stream().map(part -> part.plan().minutes()).toList();
+        return Optional.of(new TimedStages("Part", minutes));
+    }
+
+    @Override
+    public Html statement(EditorRequest<IntegrationExercise> request) {
+        return request.part("exercises/integration/statement", request);
+    }
+
+    @Override
+    public Html solution(EditorRequest<IntegrationExercise> request) {
+        return request.part("exercises/integration/solution", request);
+    }
+
+    @Override
+    public Optional<String> starter(IntegrationExercise exercise, int stage, Language language) {
+        return Optional.of(InitialEditorCode.join(exercise.starter(language).files()))
+                .filter(_ -> stage == 1);
+    }
+
+    @Override
+    public EditorView.Files files(IntegrationExercise exercise, int stage) {
+        return new EditorView.Files.Several(List.of());
+    }
+
+    @Override
+    public Optional<StageHints> guidance(IntegrationExercise exercise, int stage) {
+        List<List<String>> hints =
+                exercise.parts().stream().map(part -> part.plan().hints()).toList();
+        int earlier = hints.stream().limit(stage - 1L).mapToInt(List::size).sum();
+        return Optional.of(StageHints.numbered(earlier, List.of(), hints.get(stage - 1)));
+    }
+
+    @Override
+    public Report report(IntegrationExercise exercise, GradedSubmission graded) {
+        Judgement judgement = graded.judgement();
+        if (judgement.cases().isEmpty()) {
+            return Report.of(judgement);
+        }
+        var blocks = new ArrayList<ReportBlock>();
+        judgement
+                .failure()
+                .ifPresent(failure -> blocks.add(new ReportBlock.Paragraph(
+                        failure.test().replaceFirst(",.*", "") + ": " + failure.firstMessage())));
+        boolean shrunk =
+                judgement.failure().flatMap(Judgement.Failure::smallest).isPresent();
+        IntegrationGrader.transcript(judgement)
+                .ifPresentOrElse(
+                        transcript -> {
+                            if (!transcript.rows().isEmpty()) {
+                                blocks.add(new TranscriptFigure(
+                                        shrunk ? "The shortest run that shows it" : "Requests", transcript));
+                            }
+                            blocks.add(new ReportBlock.Output(transcript.printed()));
+                        },
+                        () -> blocks.add(new ReportBlock.Items(
+                                "Scenarios",
+                                judgement.cases().stream()
+                                        .map(each -> each.name() + ": " + each.message())
+                                        .toList())));
+        boolean sample = !graded.counts() && judgement.verdict() == Verdict.ACCEPTED;
+        VerdictBadge badge =
+                sample ? VerdictBadge.of(Verdict.ACCEPTED, "The sample passed") : VerdictBadge.of(judgement);
+        String summary = sample ? "Submit to play the other scenarios." : VerdictSummary.passed(judgement, "scenario");
+        return new Report(judgement.verdict(), badge.label(), badge, summary, judgement.diagnostics(), blocks);
+    }
+
+    @Override
+    public String explaining(Verdict verdict) {
+        return "Finding the shortest run that fails…";
+    }
+
+    @Override
+    public Html advice(EditorRequest<IntegrationExercise> request) {
+        return ADVICE;
+    }
+
+    @Override
+    public String counted() {
+        return "scenarios";
+    }
+
+    @Override
+    public List<EditorView.Tab> tabs(EditorRequest<IntegrationExercise> request) {
+        return List.of(new EditorView.Tab(
+                "api", "Documentation", request.part("exercises/integration/api", request.exercise()), false));
+    }
+}

@@ -1,0 +1,82 @@
+package onsite.app.exercises.questions;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.practice.ExercisesOfType;
+import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.web.Routes;
+import onsite.app.platform.web.Tab;
+import onsite.catalog.interview.QuestionBank;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.ExerciseTeaser;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+
+/// Registers interview questions, which are answered without running code, as an exercise type.
+public final class InterviewQuestionsFeature implements Feature {
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    /// Behavioral questions come first, because every company asks them.
+    private static final PracticeMenuPlacement LISTING = PracticeMenuPlacement.QUESTIONS
+            .inChapters(
+                    question -> question.rounds().getFirst().label(),
+                    Stream.concat(Stream.of(RoundType.BEHAVIORAL), Stream.of(RoundType.values()))
+                            .map(RoundType::label)
+                            .toList())
+            .linking(new Tab("Your stories", "/stories"));
+
+    @Override
+    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+        QuestionBank all = content.interview().questions();
+        List<ExerciseInfo> questions = all.questions().values().stream()
+                .map(question -> exercise(question, all.theme(question)))
+                .toList();
+        return new ExercisesOfType(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return new SelfRatedExercisePages(app);
+    }
+
+    private static ExerciseInfo exercise(Question question, String theme) {
+        return new ExerciseInfo(
+                        ExerciseId.question(question.slug()),
+                        question.name(),
+                        List.of(),
+                        question.difficulty(),
+                        theme,
+                        List.of(question.theme()),
+                        List.of(question.round()),
+                        expected(question.round()),
+                        Optional.empty(),
+                        question.asks())
+                .with(new ExerciseTeaser(opening(question), ""));
+    }
+
+    /// The question's opening: up to the first question mark, or the first period after 60 characters.
+    private static String opening(Question question) {
+        String text = SPACES.matcher(question.asks()).replaceAll(" ").replace("`", "");
+        for (int i = text.indexOf(' ', 1); i > 0; i = text.indexOf(' ', i + 1)) {
+            if (text.charAt(i - 1) == '?' || (text.charAt(i - 1) == '.' && i > 60)) {
+                return text.substring(0, i);
+            }
+        }
+        return text;
+    }
+
+    private static Duration expected(RoundType round) {
+        return switch (round) {
+            case DESIGN, OBJECT_DESIGN -> Duration.ofMinutes(45);
+            default -> Duration.ofMinutes(20);
+        };
+    }
+}

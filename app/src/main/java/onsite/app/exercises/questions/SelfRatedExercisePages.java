@@ -1,0 +1,67 @@
+package onsite.app.exercises.questions;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.QuestionStoriesView;
+import onsite.app.platform.web.Markdown;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.RequestGuard;
+import onsite.app.platform.web.Routes;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+
+/// Routes for self-rated exercises: interview questions, and exercises that the candidate added from other sites.
+record SelfRatedExercisePages(AppContext app) implements Routes {
+    private static final Set<RoundType> SHORT_ANSWERS =
+            Set.of(RoundType.BEHAVIORAL, RoundType.CROSS_FUNCTIONAL, RoundType.DOMAIN);
+    private static final int ANSWER_MINUTES = 2;
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        addTo(routes, "/questions/{slug}", ExerciseId.QUESTION);
+        addTo(routes, "/own/{slug}", ExerciseId.OWN);
+    }
+
+    private void addTo(RoutesConfig routes, String path, String kind) {
+        BiFunction<UserContext, Context, ExerciseInfo> exercise =
+                (user, context) -> user.exercises().named(kind, context.pathParam("slug"));
+        routes.get(path, app.withUser((user, context) -> show(user, context, exercise.apply(user, context))));
+        app.addRating(routes, path, exercise);
+    }
+
+    private void show(UserContext user, Context context, ExerciseInfo exercise) {
+        Optional<Question> question = Optional.ofNullable(app.interview()
+                        .questions()
+                        .questions()
+                        .get(exercise.id().slug()))
+                .filter(_ -> exercise.id().is(ExerciseId.QUESTION));
+        String about = question.map(asked -> asked.round().label() + " · " + exercise.group())
+                .orElse("");
+        var view = new SelfRatedExerciseView(
+                exercise.id().text(),
+                exercise.name(),
+                about,
+                question.filter(asked -> SHORT_ANSWERS.contains(asked.round())).isPresent()
+                        ? ANSWER_MINUTES
+                        : exercise.minutes(),
+                exercise.link().orElse(""),
+                question.map(asked -> Markdown.render(asked.asks())),
+                question.flatMap(Question::code).map(code -> Markdown.render("~~~~java\n" + code + "\n~~~~")),
+                question.map(Question::followUps).orElse(List.of()),
+                question.map(Question::touches).orElse(List.of()),
+                question.filter(asked -> InterviewSkillArea.of(asked.round()) == InterviewSkillArea.BEHAVIORAL)
+                        .map(asked -> QuestionStoriesView.of(asked, user.journal())),
+                user.rating().view(exercise, user::next));
+        RequestGuard.allowRecording(context);
+        app.show(context, "exercises/questions/exercise", exercise.name(), Section.PRACTICE, view);
+    }
+}

@@ -1,0 +1,27 @@
+package onsite.app.exercises.questions;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.practice.QuestionStoriesView;
+import onsite.app.platform.practice.SelfRatingView;
+import onsite.app.platform.web.Html;
+
+/// The view model of a self-rated exercise.
+///
+/// @param about its round type and theme
+/// @param minutes on the timer
+/// @param link its external URL; may be empty
+/// @param touches the points that a good answer covers
+/// @param stories empty unless it's answered with a story
+public record SelfRatedExerciseView(
+        String id,
+        String name,
+        String about,
+        int minutes,
+        String link,
+        Optional<Html> asks,
+        Optional<Html> code,
+        List<String> followUps,
+        List<String> touches,
+        Optional<QuestionStoriesView> stories,
+        SelfRatingView rate) {}

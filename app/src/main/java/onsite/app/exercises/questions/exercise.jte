@@ -1,0 +1,29 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.exercises.questions.SelfRatedExerciseView
+@param PageLayout chrome
+@param SelfRatedExerciseView view
+@template.platform.web.layout(chrome = chrome, script = "rehearse.js", content = @`
+<div class="page narrow sections">
+  <header>
+    <p class="trail">@if(view.asks().isPresent())<a href="/questions">Questions</a>@else<a href="/plan#own">Exercises from other sites</a>@endif <span>${view.about()}</span></p>
+    <h1 class="spoken">${view.name()}</h1>
+    @if(view.asks().isPresent())<div class="prose asked-aloud">${view.asks().get()}</div>@endif
+    @if(!view.link().isEmpty())<p><a href="${view.link()}" target="_blank" rel="noopener noreferrer external">Open it in a new tab</a></p>@endif
+  </header>
+  @if(view.code().isPresent())<div class="prose code-face">${view.code().get()}</div>@endif
+  @template.platform.practice.done(rate = view.rate())
+  @template.platform.practice.clock(minutes = view.minutes(), primary = view.rate().next().isEmpty(), spoken = view.asks().isPresent())
+  @template.interview.speech.slot(chrome = chrome, subject = view.asks().isPresent() ? view.id() : "")
+  @if(view.stories().isPresent())@template.platform.practice.at-hand(stories = view.stories().get())@endif
+  @if(view.asks().isPresent())
+  <section aria-labelledby="after">
+    <div class="list-head"><h2 id="after">After you've answered</h2></div>
+    <div class="folds">
+      @template.platform.practice.points(title = "Follow-up questions", lines = view.followUps())
+      @template.platform.practice.points(title = "What a good answer covers", lines = view.touches())
+    </div>
+  </section>
+  @endif
+  @template.platform.practice.rate(rate = view.rate())
+</div>
+`)

@@ -1,0 +1,235 @@
+package onsite.app.exercises.systemdesign;
+
+import static onsite.app.exercises.systemdesign.DiagramFormEdits.text;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import onsite.app.exercises.systemdesign.DiagramFormEdits.Edited;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.modelclient.TurnDecision;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.exercise.KebabCaseEnum;
+import onsite.systemdesign.CandidateDesign;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignEvent.ModelTurn;
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignSimulator;
+import onsite.systemdesign.DesignTurns;
+import onsite.systemdesign.ScaleRandomizer;
+import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.WalkthroughQuiz;
+
+/// POST routes for the candidate's actions in a design interview.
+record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
+    private static final int WORDS_MAX = 2_000;
+
+    void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
+        runner.post(routes, "/say", this::say);
+        // Only redirects: pages that an earlier version showed may still post to it.
+        runner.post(routes, "/remark", (_, _) -> {});
+        runner.post(routes, "/estimate", DesignInterviewActions::estimate);
+        runner.post(routes, "/draw", (context, session) -> draw(session, text(context, "text")));
+        runner.post(routes, "/note", DesignInterviewActions::note);
+        runner.postWithQuery(
+                routes, "/part", (context, session) -> edit(session, old -> DiagramFormEdits.add(context, old, true)));
+        runner.postWithQuery(
+                routes, "/edit", (context, session) -> edit(session, old -> DiagramFormEdits.change(context, old)));
+        runner.post(routes, "/undo", (_, session) -> undo(session));
+        runner.post(routes, "/go", this::go);
+        routes.post(runner.path("/choose"), context -> choose(context, runner.load(context)));
+        runner.post(routes, "/run", this::run);
+        runner.post(routes, "/next", (_, session) -> session.append(new DesignEvent.Next()));
+        runner.post(routes, "/end", (_, session) -> end(session));
+        routes.post(runner.path("/fix"), context -> fix(context, runner.load(context)));
+    }
+
+    /// Stores a message with what the interviewer made of it. The field `as` is `ask`, `explain`, or `auto` for
+    /// the Enter key.
+    private void say(Context context, Session<DesignEvent, DesignSession> session) {
+        String text = FormParams.text(context, "text", WORDS_MAX);
+        String given = FormParams.field(context, "as");
+        Intent intent = KebabCaseEnum.of(Intent.class, given).orElse(text.endsWith("?") ? Intent.ASK : Intent.EXPLAIN);
+        DesignSession now = session.state();
+        TurnDecision decision = TurnDecision.of(context, app.ownModel(), () -> DesignTurns.request(now, text));
+        DesignEvent.Say message = decision.turn()
+                .map(turn -> DesignTurns.event(now, text, intent, turn, decision.model()))
+                .orElseGet(() -> (given.isEmpty()
+                                ? DesignMessageMatcher.match(app.understanding(), text, now)
+                                : plain(text, intent, now))
+                        .with(ModelTurn.failed(decision.failure())));
+        // A model takes seconds, in which the page may save a drawing. That mustn't drop the message.
+        Session<DesignEvent, DesignSession> latest =
+                session.store().get(session.id().text());
+        boolean repeated = latest.events().stream()
+                .skip(session.events().size())
+                .anyMatch(each -> each.event() instanceof DesignEvent.Say said
+                        && said.text().equals(text));
+        if (!repeated && !latest.state().isOver()) {
+            latest.append(message);
+        }
+    }
+
+    private DesignEvent.Say plain(String text, Intent intent, DesignSession now) {
+        return switch (intent) {
+            case ASK -> DesignMessageMatcher.question(app.understanding(), text, now);
+            case EXPLAIN -> DesignMessageMatcher.explanation(text, now);
+        };
+    }
+
+    /// A field that the form leaves out keeps its text.
+    private static void note(Context context, Session<DesignEvent, DesignSession> session) {
+        UnaryOperator<String> field =
+                name -> context.formParam(name) == null ? session.state().written(name) : text(context, name);
+        session.append(new DesignEvent.Note(field.apply("api"), field.apply("data")));
+    }
+
+    private static void estimate(Context context, Session<DesignEvent, DesignSession> session) {
+        String id = FormParams.text(context, "id", 40);
+        String text = text(context, "text");
+        if (!text.equals(session.state().estimates().getOrDefault(id, ""))) {
+            session.append(new DesignEvent.Estimate(id, text));
+        }
+    }
+
+    private static void draw(Session<DesignEvent, DesignSession> session, String text) {
+        if (!text.equals(session.state().drawing())) {
+            session.append(new DesignEvent.Draw(text));
+        }
+    }
+
+    private static String edit(Session<DesignEvent, DesignSession> session, Function<String, Edited> edit) {
+        Edited edited;
+        try {
+            edited = edit.apply(session.state().drawing());
+        } catch (IllegalArgumentException e) {
+            throw HttpErrors.unprocessable("Not changed", String.valueOf(e.getMessage()));
+        }
+        draw(session, edited.text());
+        return edited.at().isEmpty() ? "" : "?at=" + URLEncoder.encode(edited.at(), StandardCharsets.UTF_8);
+    }
+
+    /// Restores the drawing before the last change. Doing it twice restores the change.
+    private static void undo(Session<DesignEvent, DesignSession> session) {
+        List<String> drawings = session.events().stream()
+                .flatMap(each -> switch (each.event()) {
+                    case DesignEvent.Begin begin -> Stream.of(begin.drawing());
+                    case DesignEvent.Draw draw -> Stream.of(draw.text());
+                    default -> Stream.empty();
+                })
+                .toList();
+        if (drawings.size() >= 2) {
+            draw(session, drawings.get(drawings.size() - 2));
+        }
+    }
+
+    /// Records the answer to a multiple-choice question. A second click, or one in a stale tab, is ignored. Practice
+    /// stays open after the interview.
+    private static void choose(Context context, Session<DesignEvent, DesignSession> session) {
+        DesignSession now = session.state();
+        if (now.needsReader()) {
+            choose(context, session, now.practice());
+        } else if (!now.isOver() && now.step() == DesignPhase.DEEP_DIVE) {
+            choose(context, session, now.walkthrough());
+        }
+        context.redirect(
+                session.address() + (now.needsReader() && now.isOver() ? "#practice" : ""), HttpStatus.SEE_OTHER);
+    }
+
+    private static void choose(Context context, Session<DesignEvent, DesignSession> session, WalkthroughQuiz quiz) {
+        String id = FormParams.text(context, "id", 80);
+        String text = FormParams.text(context, "text", WORDS_MAX);
+        quiz.open().filter(it -> it.id().equals(id)).ifPresent(open -> {
+            if (!text.equals(WalkthroughQuiz.UNSURE) && !quiz.choices(open).contains(text)) {
+                throw HttpErrors.unprocessable("No such answer", "Choose one of the answers on the page.");
+            }
+            session.append(new DesignEvent.Choose(id, text, text.equals(open.right())));
+        });
+    }
+
+    /// Moves to another step. An invalid design stays in the editor, which shows the errors.
+    private void go(Context context, Session<DesignEvent, DesignSession> session) {
+        DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
+                .orElseThrow(() -> HttpErrors.unprocessable("No such step", "Choose a step."));
+        Optional<Session<DesignEvent, DesignSession>> ready =
+                step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN
+                        ? run(session, Optional.empty(), Map.of())
+                        : Optional.of(session);
+        ready.ifPresent(now -> now.append(new DesignEvent.Go(step)));
+    }
+
+    /// Simulates the deep dive's event on the candidate's design, and records their predictions.
+    private void run(Context context, Session<DesignEvent, DesignSession> session) {
+        DeepDiveQuestion dive = session.state()
+                .current()
+                .filter(each -> each.event().isPresent())
+                .orElseThrow(
+                        () -> HttpErrors.unprocessable("Nothing to run", "This question has no simulation to run."));
+        var fields = new HashMap<String, String>();
+        for (DeepDiveQuestion.Prediction each : dive.predict()) {
+            fields.put(each.measure().id(), text(context, each.measure().id()).strip());
+        }
+        if (run(session, Optional.of(dive), fields).isEmpty()) {
+            session.append(new DesignEvent.Go(DesignPhase.DESIGN));
+        }
+    }
+
+    /// @return empty if the design is invalid
+    private Optional<Session<DesignEvent, DesignSession>> run(
+            Session<DesignEvent, DesignSession> session,
+            Optional<DeepDiveQuestion> dive,
+            Map<String, String> predicted) {
+        DesignSession now = session.state();
+        Optional<CandidateDesign> drawn = now.drawn((_, _) -> {});
+        if (drawn.isEmpty()) {
+            return Optional.empty();
+        }
+        CandidateDesign drawing = drawn.get();
+        var trial = new DesignSimulator(now.interview(), now.scale(), drawing);
+        SimulationOutcome outcome =
+                simulations.inTurn(() -> dive.map(trial::run).orElseGet(trial::peak));
+        String id = dive.map(DeepDiveQuestion::id).orElse("");
+        return Optional.of(session.append(new DesignEvent.Run(id, outcome, drawing.hint(dive), predicted)));
+    }
+
+    /// Simulates the final design, which takes seconds, and ends the interview.
+    Session<DesignEvent, DesignSession> end(Session<DesignEvent, DesignSession> session) {
+        var measure = new DesignEvent.Measure(simulations.inTurn(session.state()::measure));
+        int points = session.after(List.of(measure)).result().points();
+        return session.appendAll(List.of(measure, new DesignEvent.End(String.valueOf(points))));
+    }
+
+    /// Starts a repair session with an interview's design and numbers, at the deep dive that it failed.
+    private void fix(Context context, Session<DesignEvent, DesignSession> session) {
+        DesignSession over = session.state();
+        var begin = new DesignEvent.Begin(
+                over.interview().slug().text(),
+                Optional.of(over.level()),
+                ScaleRandomizer.text(over.scale()),
+                "",
+                false,
+                List.of(),
+                "",
+                over.drawing().isBlank() ? "components: {}\n" : over.drawing(),
+                text(context, "dive"),
+                false);
+        var repair = session.store().begin(app.newId(), List.of(begin));
+        context.redirect(repair.address(), HttpStatus.SEE_OTHER);
+    }
+}

@@ -1,0 +1,158 @@
+package onsite.app.exercises.systemdesign;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignEvent.ModelTurn;
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.HiddenRequirement;
+
+/// Matches a candidate's free-text message to the interview's facts and scripted replies.
+public final class DesignMessageMatcher {
+    /// Splits a message into clauses.
+    private static final String CLAUSES = "[.;]|,? and |,? or (?=do|is|are|can|should)|, (?=how|what|do|is|are|can)";
+
+    /// Splits only where another question begins, because the model matches a whole question better than its
+    /// clauses.
+    private static final String QUESTIONS =
+            "(?i)[.;] |(?:,? and|,) (?=(?:how|what|what's|where|do|does|is|are|can|should)\\b)";
+
+    /// Ends a sentence, unlike the one in `GET /feed?before=7`.
+    private static final Pattern QUESTION_MARK = Pattern.compile("\\?(?!\\w)");
+
+    private DesignMessageMatcher() {}
+
+    /// @param sure the indices of the confident matches
+    /// @param maybe the possible matches, if there's no confident one
+    private record Meant(Set<Integer> sure, Set<Integer> maybe) {}
+
+    /// For a message that doesn't say what it is. It's a question if it has one, or if it matches a fact before the
+    /// design step.
+    public static DesignEvent.Say match(QuestionMatcher questionMatcher, String text, DesignSession interviewing) {
+        if (QUESTION_MARK.matcher(text).find()) {
+            return question(questionMatcher, text, interviewing);
+        }
+        return Optional.of(interviewing)
+                .filter(now -> now.step().compareTo(DesignPhase.DESIGN) < 0)
+                .map(now -> question(questionMatcher, text, now))
+                .filter(it -> !it.facts().isEmpty()
+                        || !it.maybe().isEmpty()
+                        || !it.reply().isEmpty())
+                .orElseGet(() -> explanation(text, interviewing));
+    }
+
+    static DesignEvent.Say explanation(String text, DesignSession interviewing) {
+        return new DesignEvent.Say(
+                text, List.of(), List.of(), reply(text, interviewing), Optional.of(Intent.EXPLAIN), ModelTurn.NONE);
+    }
+
+    static DesignEvent.Say question(QuestionMatcher questionMatcher, String text, DesignSession interviewing) {
+        boolean meaning = questionMatcher.hasEmbeddings();
+        Map<Integer, Question> questions = questions(interviewing, meaning);
+        Meant meant = meant(text, meaning ? QUESTIONS : CLAUSES, questions, questionMatcher::match);
+        List<HiddenRequirement> facts = interviewing.interview().facts(interviewing.level());
+        String quote = meant.sure().stream()
+                .filter(StatementSentenceAnswers::isQuote)
+                .findFirst()
+                .map(questions::get)
+                .map(Question::answer)
+                .orElse("");
+        return new DesignEvent.Say(
+                text,
+                ids(meant.sure(), facts),
+                ids(meant.maybe(), facts),
+                quote,
+                Optional.of(Intent.ASK),
+                ModelTurn.NONE);
+    }
+
+    /// The facts in order, and the [StatementSentenceAnswers] of the problem.
+    ///
+    /// @param answers whether to include them, which only helps the embedding model
+    public static Map<Integer, Question> questions(DesignSession interviewing, boolean answers) {
+        var questions = new TreeMap<Integer, Question>();
+        for (HiddenRequirement fact : interviewing.interview().facts(interviewing.level())) {
+            String answer = answers ? interviewing.scale().fill(fact.answer()) : "";
+            questions.put(questions.size(), question(fact.asks(), answer));
+        }
+        questions.putAll(StatementSentenceAnswers.of(interviewing.interview().problem()));
+        return questions;
+    }
+
+    /// Matches by keywords alone, because the model's weights are tuned for questions.
+    private static String reply(String text, DesignSession interviewing) {
+        List<DeepDiveQuestion.Reply> replies = interviewing
+                .discussed()
+                .map(interviewing::fitted)
+                .map(DeepDiveQuestion::replies)
+                .orElse(List.of());
+        var said = new TreeMap<Integer, Question>();
+        replies.forEach(reply -> said.put(said.size(), question(reply.to(), "")));
+        return meant(text, CLAUSES, said, KeywordMatcher::match).sure().stream()
+                .findFirst()
+                .map(number -> replies.get(number).say())
+                .orElse("");
+    }
+
+    private static Question question(List<String> ways, String answer) {
+        return new Question(ways.getFirst(), answer, ways.subList(1, ways.size()));
+    }
+
+    /// One message can match several questions: "How many people use it, and how often?"
+    private static Meant meant(
+            String text,
+            String between,
+            Map<Integer, Question> questions,
+            BiFunction<String, Map<Integer, Question>, KeywordMatcher.Match> matching) {
+        var exact = new HashMap<String, Integer>();
+        questions.forEach((number, question) -> {
+            exact.putIfAbsent(letters(question.question()), number);
+            question.phrasings().forEach(way -> exact.putIfAbsent(letters(way), number));
+        });
+        var sure = new TreeSet<Integer>();
+        var maybe = new LinkedHashSet<Integer>();
+        List<String> parts = Stream.of((text + "?" + text.replaceAll(between, "?")).split("\\?"))
+                .filter(part -> !part.isBlank())
+                .distinct()
+                .toList();
+        for (String part : parts) {
+            Integer same = exact.get(letters(part));
+            if (same != null) {
+                sure.add(same);
+            } else {
+                KeywordMatcher.Match meant = matching.apply(part, questions);
+                (meant.sure() ? sure : maybe).addAll(meant.questions());
+            }
+        }
+        return new Meant(sure, sure.isEmpty() ? maybe : Set.of());
+    }
+
+    private static List<String> ids(Set<Integer> numbers, List<HiddenRequirement> facts) {
+        return numbers.stream()
+                .filter(number -> !StatementSentenceAnswers.isQuote(number))
+                .sorted()
+                .map(number -> facts.get(number).id())
+                .toList();
+    }
+
+    private static String letters(String text) {
+        return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+}

@@ -1,0 +1,150 @@
+package onsite.app.exercises.systemdesign;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.modelclient.StoredRemark;
+import onsite.app.platform.session.Session;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.interview.RoundType;
+import onsite.systemdesign.CalculationStep;
+import onsite.systemdesign.DeepDiveQuestion;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Intent;
+import onsite.systemdesign.DesignPhase;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.Estimate;
+import onsite.systemdesign.Quantity;
+
+/// The view model of a design interview in progress.
+///
+/// @param minutes on the clock
+/// @param more whether the round has another question after this interview
+/// @param remarks that a language model made in an older interview, each placed after `turn` lines
+public record DesignRoomView(
+        AppContext app,
+        Session<DesignEvent, DesignSession> session,
+        DiagramEditorView board,
+        int minutes,
+        boolean more,
+        List<StoredRemark> remarks) {
+    private static final int STEP_MINUTES = 5;
+
+    /// A step of the interview, and how long it should take.
+    public record Stage(DesignPhase step, int minutes, boolean current, boolean done) {}
+
+    /// An estimate.
+    ///
+    /// @param text what the candidate typed
+    /// @param result of the last line; empty if there is none
+    public record Sum(
+            String id, String label, boolean counts, String text, List<CalculationStep> steps, String result) {}
+
+    /// @param answered whether the candidate has explained it in words
+    /// @param result of the latest run; empty before the first
+    public record Dive(DeepDiveQuestion dive, String ask, boolean answered, Optional<SimulationResultView> result) {}
+
+    /// The interview's URL, which its forms post to.
+    public String address() {
+        return session.address();
+    }
+
+    public DesignSession now() {
+        return session.state();
+    }
+
+    /// The candidate's message, if that's the last thing they did.
+    private Optional<DesignEvent.Say> justSaid() {
+        return session.events().getLast().event() instanceof DesignEvent.Say message
+                ? Optional.of(message)
+                : Optional.empty();
+    }
+
+    /// Why the model didn't decide about the last message, as a sentence; may be empty.
+    public String failure() {
+        return justSaid().map(it -> it.turn().failure()).orElse("");
+    }
+
+    /// The last message, if it may have been meant the other way: an explanation while people usually ask, or an
+    /// unanswered question while they usually explain.
+    public Optional<DesignEvent.Say> mistakable() {
+        Intent unusual = now().step().compareTo(DesignPhase.DESIGN) < 0 ? Intent.EXPLAIN : Intent.ASK;
+        return justSaid()
+                .filter(it -> it.turn().model().isEmpty()
+                        && it.facts().isEmpty()
+                        && it.intent().equals(Optional.of(unusual)));
+    }
+
+    public long usedSeconds() {
+        return now().used(app.now()).toSeconds();
+    }
+
+    /// The facts that the candidate has discovered.
+    public List<String> confirmed() {
+        return now().confirmed().stream()
+                .map(fact -> now().scale().fill(fact.confirmed()))
+                .toList();
+    }
+
+    /// The current deep dive; empty if there is none.
+    public Optional<Dive> dive() {
+        return now().current()
+                .map(dive -> new Dive(
+                        dive,
+                        now().scale().fill(now().fitted(dive).ask()),
+                        now().isAnswered(dive),
+                        now().last(dive).map(run -> new SimulationResultView(dive, run, now()))));
+    }
+
+    /// The collapsed chat history beside the diagram: everything before the latest exchange.
+    public List<DesignSession.Line> earlier() {
+        List<DesignSession.Line> lines = now().lines();
+        return now().step() == DesignPhase.DESIGN
+                ? lines.stream()
+                        .takeWhile(it -> it.at().isBefore(lines.getLast().at()))
+                        .toList()
+                : List.of();
+    }
+
+    /// Each step's time budget, from the round outline where it has one.
+    public List<Stage> stages() {
+        Iterator<RoundOutline.Stage> frame = Optional.ofNullable(
+                        app.interview().frames().get(RoundType.DESIGN))
+                .map(RoundOutline::stages)
+                .orElse(List.of())
+                .iterator();
+        List<Stage> stages = new ArrayList<>();
+        for (DesignPhase step : DesignPhase.values()) {
+            stages.add(new Stage(
+                    step,
+                    frame.hasNext() ? frame.next().minutes().least() : STEP_MINUTES,
+                    step == now().step(),
+                    step.compareTo(now().step()) < 0));
+        }
+        return stages;
+    }
+
+    public List<Sum> sums() {
+        Map<String, Quantity> names = new HashMap<>();
+        List<Sum> sums = new ArrayList<>();
+        for (Estimate estimate : now().interview().estimates()) {
+            String text = now().estimates().getOrDefault(estimate.id(), "");
+            List<CalculationStep> steps = CalculationStep.steps(text, names);
+            Optional<Quantity> result =
+                    steps.isEmpty() ? Optional.empty() : steps.getLast().result();
+            result.ifPresent(it -> names.put(estimate.id(), estimate.inUnit(it)));
+            sums.add(new Sum(
+                    estimate.id(),
+                    estimate.label(),
+                    now().interview().counts(estimate),
+                    text,
+                    steps,
+                    result.map(estimate::words).orElse("")));
+        }
+        return sums;
+    }
+}

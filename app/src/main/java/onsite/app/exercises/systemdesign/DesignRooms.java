@@ -1,0 +1,97 @@
+package onsite.app.exercises.systemdesign;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import onsite.app.interview.reading.RoomAnswerSource;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.LazyContent;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.session.SessionStore;
+import onsite.app.platform.store.SubmissionId;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Answer;
+import onsite.rubrics.TurnRequest;
+import onsite.systemdesign.DesignAnswers;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignTurns;
+
+/// Opens design interviews by their address, for a reader and for an app that holds the interview. Thread-safe. Keep
+/// one instance, because it reads the designs on first use.
+public final class DesignRooms implements RoomAnswerSource {
+    private static final Pattern ADDRESS = Pattern.compile("/" + SystemDesignType.KIND + "/([^/]+)/([^/]+)");
+
+    private final AppContext app;
+    private final LazyContent<DesignInterviewCatalog> designs =
+            new LazyContent<>(content -> DesignInterviewCatalog.read(content.root()));
+
+    /// An interview as it stands, in plain text.
+    ///
+    /// @param request for a model's next turn; its conversation ends before the candidate's next message
+    /// @param lines oldest first, such as `Interviewer: Noted. Go on.`
+    /// @param screen what the candidate sees and can do at the current step
+    /// @param round the id of its mock round; empty for a repair
+    public record Snapshot(TurnRequest request, List<String> lines, String screen, String round, boolean over) {}
+
+    public DesignRooms(AppContext app) {
+        this.app = app;
+    }
+
+    /// @param address such as `/design/url-shortener/ID`
+    /// @return empty if the person has no such interview
+    public Optional<Snapshot> snapshot(UserContext user, String address) {
+        return find(user, address).map(session -> {
+            DesignSession now = session.state();
+            var room = new DesignRoomView(
+                    app,
+                    session,
+                    DiagramEditorView.of(now, ""),
+                    DesignSessionType.minutes(user, session),
+                    false,
+                    List.of());
+            return new Snapshot(
+                    DesignTurns.request(now, ""),
+                    now.lines().stream()
+                            .map(line -> (line.candidate() ? "Candidate" : line.speaker()) + ": "
+                                    + (line.text() + " " + String.join(" ", line.choices())).strip())
+                            .toList(),
+                    new DesignRoomText(room).text(),
+                    now.mockRound(),
+                    now.isOver());
+        });
+    }
+
+    @Override
+    public List<Answer> answers(UserContext user, RoundExerciseState item) {
+        return find(user, item.room())
+                .map(session -> DesignAnswers.of(session.state()))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<Level> level(UserContext user, RoundExerciseState item) {
+        return find(user, item.room()).map(session -> session.state().level());
+    }
+
+    private Optional<Session<DesignEvent, DesignSession>> find(UserContext user, String address) {
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches() || !Slug.isSlug(parts.group(1))) {
+            return Optional.empty();
+        }
+        var exercise = new ExerciseId(SystemDesignType.KIND, new Slug(parts.group(1)));
+        return Optional.ofNullable(designs.of(app.content()).interviews().get(exercise.slug()))
+                .map(interview -> new SessionStore<>(
+                        DesignSessionType.format(exercise, _ -> interview),
+                        user.journal(),
+                        app.clock(),
+                        Optional.empty()))
+                .flatMap(sessions -> SubmissionId.of(parts.group(2)).flatMap(sessions::find));
+    }
+}

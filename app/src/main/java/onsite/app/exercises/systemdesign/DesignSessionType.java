@@ -1,0 +1,189 @@
+package onsite.app.exercises.systemdesign;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.modelclient.StoredRemark;
+import onsite.app.platform.practice.LessonProgress;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.session.EventCodec;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.session.SessionStore;
+import onsite.app.platform.session.SessionType;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.RequestGuard;
+import onsite.coach.mock.Scorecard;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Begin;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.ScaleParameters;
+import onsite.systemdesign.ScaleRandomizer;
+import onsite.systemdesign.SimulationOutcome;
+import onsite.systemdesign.WalkthroughQuiz;
+
+/// Starts a system design interview, and shows its room and its debrief.
+record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialTaskRunner simulations)
+        implements SessionType<DesignEvent, DesignSession> {
+    /// Unlike `RecordJson`, it accepts infinite and missing numbers, which stored outcomes can have.
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final EventCodec<DesignEvent> CODEC = EventCodec.of(DesignEvent.class, "do")
+            .with(
+                    SimulationOutcome.class,
+                    DesignSessionType::outcome,
+                    outcome -> JSON.valueToTree(outcome).toString());
+
+    private static SimulationOutcome outcome(String json) {
+        try {
+            return JSON.readValue(json, SimulationOutcome.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    @Override
+    public SessionStore.Format<DesignEvent, DesignSession> format(ExerciseInfo exercise) {
+        return format(exercise.id(), interviews);
+    }
+
+    static SessionStore.Format<DesignEvent, DesignSession> format(
+            ExerciseId exercise, Function<Slug, DesignInterview> interviews) {
+        Slug slug = exercise.slug();
+        return new SessionStore.Format<>(
+                exercise,
+                JournalEntryKind.DESIGN_INTERVIEW,
+                CODEC,
+                events -> events.getFirst().event() instanceof Begin begin
+                                && begin.design().equals(slug.text())
+                        ? Optional.of(new DesignSession(interviews.apply(slug), events))
+                        : Optional.empty());
+    }
+
+    @Override
+    public Optional<GuessStep<DesignEvent, DesignSession>> guessStep() {
+        return Optional.of(
+                new GuessStep<>("/guess", DesignDebrief::subject, (_, guess) -> new DesignEvent.Guess(guess)));
+    }
+
+    @Override
+    public void addActions(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
+        new DesignInterviewActions(app, simulations).addTo(routes, runner);
+    }
+
+    /// A mock round passes `level` as a query parameter.
+    @Override
+    public Function<String, List<DesignEvent>> begin(
+            Context request,
+            UserContext user,
+            ExerciseInfo exercise,
+            SessionStore<DesignEvent, DesignSession> sessions) {
+        DesignInterview interview = interviews.apply(exercise.id().slug());
+        Level level = Optional.ofNullable(request.formParam("level"))
+                .or(() -> FormParams.query(request, "level"))
+                .flatMap(Level::of)
+                .orElse(Level.SENIOR);
+        Optional<ScaleParameters> last = sessions.all()
+                .map(Session::state)
+                .filter(it -> !it.isRepair())
+                .findFirst()
+                .map(DesignSession::scale);
+        long seed = app.random().nextLong();
+        String numbers = ScaleRandomizer.text(ScaleRandomizer.draw(interview, level, last, seed));
+        List<String> questions = interview.walkthrough().stream()
+                .map(WalkthroughQuiz.Question::id)
+                .toList();
+        String slug = interview.slug().text();
+        LessonProgress lessons = app.lessons(user);
+        boolean hasReadFirst = sessions.all().noneMatch(each -> each.state().isOver())
+                && lessons.catalog()
+                        .worked(interview.slug())
+                        .filter(lessons::isFinished)
+                        .isPresent();
+        return round -> {
+            // A round that predates readers still relies on the multiple-choice questions.
+            boolean reader =
+                    round(user, round).filter(it -> !it.plan().rubrics()).isEmpty();
+            List<String> graded = reader ? List.of() : questions;
+            var begin = new Begin(
+                    slug, Optional.of(level), numbers, String.valueOf(seed), true, graded, round, "", "", reader);
+            return hasReadFirst ? List.of(begin, new DesignEvent.Rehearse()) : List.of(begin);
+        };
+    }
+
+    static Optional<RoundState> round(UserContext user, String id) {
+        return SessionId.of(id)
+                .flatMap(it -> RoundState.of(user.journal().sessions().of(it)));
+    }
+
+    /// The time that the interview's mock round allows for it, which in a loop is the company's.
+    static int minutes(UserContext user, Session<DesignEvent, DesignSession> session) {
+        return round(user, session.state().mockRound()).stream()
+                .flatMap(round -> round.items().stream())
+                .filter(item -> item.room().equals(session.address()))
+                .map(item -> item.plan().minutes())
+                .findFirst()
+                .orElse(session.state().interview().minutes());
+    }
+
+    private static String summary(DesignSession over) {
+        String points = over.storedPoints();
+        return over.isRepair() ? "A repair" : points.matches("0?") ? "The debrief" : points + " of " + Scorecard.MOST;
+    }
+
+    @Override
+    public Optional<StartPage<DesignSession>> startPage() {
+        return Optional.of(new StartPage<>(
+                "exercises/systemdesign/start",
+                DesignSessionType::summary,
+                (_, start) -> new DesignStartView(
+                        interviews.apply(start.exercise().id().slug()), start)));
+    }
+
+    @Override
+    public void showRoom(Context request, UserContext user, Session<DesignEvent, DesignSession> session) {
+        String at = Objects.requireNonNullElse(request.queryParam("at"), "");
+        boolean more = app.rooms()
+                .apply(user.person())
+                .hasAnotherQuestion(session.state().mockRound());
+        app.understanding().prepare();
+        var remarks = StoredRemark.of(user.journal(), "design/" + session.id().text());
+        var board = DiagramEditorView.of(session.state(), at);
+        var room = new DesignRoomView(app, session, board, minutes(user, session), more, remarks);
+        RequestGuard.allowRecording(request);
+        app.show(
+                request,
+                "exercises/systemdesign/room",
+                session.state().interview().title(),
+                Section.PRACTICE,
+                room);
+    }
+
+    /// An interview that ended without a measurement gets one when it's first opened.
+    @Override
+    public void showDebrief(
+            Context request, UserContext user, Session<DesignEvent, DesignSession> session, Optional<String> onward) {
+        var measured = session.state().storedPoints().isEmpty()
+                ? new DesignInterviewActions(app, simulations).end(session)
+                : session;
+        String title = "Debrief: " + session.state().interview().title();
+        var view = DesignDebrief.of(measured, user, app.rooms().apply(user.person()), onward, app.lessons(user));
+        app.show(request, "exercises/systemdesign/debrief", title, Section.MOCK, view);
+    }
+}

@@ -1,0 +1,25 @@
+package onsite.app.exercises.systemdesign;
+
+import onsite.app.platform.session.SessionStartView;
+import onsite.exercise.interview.Level;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignSession;
+
+/// The view model of a design interview's start page.
+public record DesignStartView(DesignInterview interview, SessionStartView<DesignSession> start) {
+    /// The level that the primary button starts: the last one used.
+    public Level level() {
+        return start.recent().isEmpty()
+                ? Level.SENIOR
+                : start.recent().getFirst().state().level();
+    }
+
+    /// Describes the system's scale at a level. The exact numbers are drawn anew each time.
+    public String size(Level level) {
+        return switch (level) {
+            case JUNIOR -> "An early-stage product, where a few machines are enough";
+            case SENIOR -> "An established product, with thousands of requests a second";
+            case STAFF -> "A global product, which has to survive losing a region";
+        };
+    }
+}

@@ -1,0 +1,186 @@
+package onsite.app.exercises.systemdesign;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.simulation.advice.SuggestedFix;
+import onsite.simulation.design.Architecture;
+import onsite.simulation.design.ArchitectureFile;
+import onsite.simulation.design.Component;
+import onsite.simulation.design.OfferedLoad;
+import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.DiagramEditor;
+
+/// The simulator without an interview. It stores nothing: each form sends the whole design.
+record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements Routes {
+    static final String PATH = "/simulator";
+    private static final String EXAMPLES = "failures";
+    private static final String YAML = ".yaml";
+
+    /// The limit on component visits in an interactive run, which then takes a few seconds.
+    private static final double VISITS_MAX = 3e7;
+
+    /// Enough visits for a steady-state run.
+    private static final double VISITS_ENOUGH = 2e6;
+
+    private static final String FIRST = """
+            load: {rate: 5000/s}
+            objective: {p99: 50ms, errors: 0.1%}
+            budget: $4000
+            run: {warmup: 2s, duration: 20s}
+            entry: balancer
+            components:
+              balancer:
+                kind: balancer
+                machines: 2
+                calls: [web]
+              web:
+                kind: service
+                machines: 2
+                calls: [cache]
+              cache:
+                kind: cache
+                machines: 2
+                hits: 0.9
+                misses: [database]
+              database:
+                kind: database
+                machines: 1
+            """;
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(
+                PATH,
+                context -> show(
+                        context,
+                        FormParams.query(context, "example").map(this::example).orElse(FIRST),
+                        ""));
+        routes.post(PATH, this::act);
+    }
+
+    /// `do` is `add`, `run`, `advise`, or `apply`, which runs the text in `advised`. Without it,
+    /// the design is only drawn.
+    private void act(Context context) {
+        String action = DiagramFormEdits.text(context, "do");
+        String text = DiagramFormEdits.text(context, action.equals("apply") ? "advised" : "text");
+        try {
+            text = action.equals("add")
+                    ? DiagramFormEdits.add(context, text, false).text()
+                    : text;
+        } catch (IllegalArgumentException _) {
+            // The text isn't YAML, and the page says where.
+        }
+        show(context, text, action);
+    }
+
+    private void show(Context context, String text, String action) {
+        var mistakes = new ArrayList<String>();
+        Optional<Architecture> design = ArchitectureFile.read(
+                text, (line, sentence) -> mistakes.add(DiagramEditorView.mistake(line, sentence)));
+        Optional<Architecture> runnable = design.map(SimulatorRoutes::shortened);
+        if (runnable.filter(it -> visits(it) > VISITS_MAX).isPresent()) {
+            mistakes.add(
+                    "This run is too long for the browser, whose limit is " + Math.round(VISITS_MAX / 1e6)
+                            + " million calls. Shorten it, as in run: {warmup: 5s, duration: 30s}, or use onsite design simulate.");
+        }
+        Optional<SimulatorView.Result> result = runnable.filter(_ ->
+                        mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action))
+                .map(it -> simulations.inTurn(() -> result(text, it, action.equals("advise"))));
+        var view = new SimulatorView(
+                text,
+                mistakes,
+                design,
+                result,
+                !text.equals(FIRST),
+                examples().stream().map(this::introduced).toList());
+        app.show(context, "exercises/systemdesign/simulator", "Simulator", Section.PRACTICE, view);
+    }
+
+    private SimulatorView.Example introduced(String name) {
+        String first = example(name).lines().findFirst().orElse("");
+        return new SimulatorView.Example(name, first.startsWith("# ") ? first.substring(2) : "");
+    }
+
+    private static double visits(Architecture design) {
+        double busiest = design.events().stream()
+                .mapToDouble(event -> OfferedLoad.of(design.at(event.at())).total())
+                .reduce(OfferedLoad.of(design).total(), Math::max);
+        return busiest * (design.warmup() + design.duration());
+    }
+
+    private static Architecture shortened(Architecture design) {
+        double seconds = Math.max(20, VISITS_ENOUGH / OfferedLoad.of(design).total());
+        return design.isSteady() && seconds < design.duration()
+                ? design.during(List.of(), Math.min(design.warmup(), seconds / 4), Math.rint(seconds))
+                : design;
+    }
+
+    private static SimulatorView.Result result(String text, Architecture design, boolean advise) {
+        SimulationResult run = Simulation.run(design);
+        if (!advise || run.meetsObjectives()) {
+            return SimulatorView.Result.of(run, Optional.empty());
+        }
+        Optional<SuggestedFix> remedy = SuggestedFix.find(run);
+        String advised = remedy.filter(
+                        it -> it.resized(design).size() == it.changes().size())
+                .map(it -> resized(text, it.resized(design)))
+                .orElse("");
+        return SimulatorView.Result.of(
+                run, Optional.of(new SimulatorView.Advice(SimulationResultSentences.advice(design, remedy), advised)));
+    }
+
+    /// @return empty if the text can't be edited
+    private static String resized(String old, List<Component> parts) {
+        String text = old;
+        try {
+            for (Component part : parts) {
+                boolean isWhole = part.slots() > 1 && part.servers() % part.slots() == 0;
+                text = DiagramEditor.set(
+                        text,
+                        part.name(),
+                        isWhole ? "machines" : "servers",
+                        String.valueOf(isWhole ? part.machines() : part.servers()));
+            }
+            return text;
+        } catch (IllegalArgumentException _) {
+            return "";
+        }
+    }
+
+    private List<String> examples() {
+        try {
+            UntrustedFolder root = UntrustedFolder.open(app.content().root());
+            return !root.has(EXAMPLES)
+                    ? List.of()
+                    : root.folder(EXAMPLES).names().stream()
+                            .filter(name -> name.endsWith(YAML))
+                            .map(name -> name.replace(YAML, ""))
+                            .toList();
+        } catch (UnreadableFileException _) {
+            return List.of();
+        }
+    }
+
+    private String example(String name) {
+        if (!examples().contains(name)) {
+            throw HttpErrors.notFound("No such example", "Choose an example on the simulator's page.");
+        }
+        try {
+            return UntrustedFolder.open(app.content().root()).folder(EXAMPLES).read(name + YAML);
+        } catch (UnreadableFileException e) {
+            throw new IllegalStateException("the example " + name + " can't be read", e);
+        }
+    }
+}

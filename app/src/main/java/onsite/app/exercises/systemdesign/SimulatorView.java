@@ -1,0 +1,100 @@
+package onsite.app.exercises.systemdesign;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.platform.drawing.DesignCanvas;
+import onsite.simulation.advice.Bottleneck;
+import onsite.simulation.design.Architecture;
+import onsite.simulation.run.ResponseStats;
+import onsite.simulation.run.SimulationResult;
+import onsite.systemdesign.DiagramShapeExtractor;
+import onsite.systemdesign.MetricFormat;
+
+/// The view model of the simulator page.
+///
+/// @param design empty if the text has errors
+/// @param result empty before a run
+/// @param changed whether the text differs from the default
+/// @param examples typical failures
+public record SimulatorView(
+        String text,
+        List<String> mistakes,
+        Optional<Architecture> design,
+        Optional<Result> result,
+        boolean changed,
+        List<Example> examples) {
+
+    /// @param about the first line of its file
+    public record Example(String name, String about) {}
+
+    /// @param summary explains the headline
+    /// @param measurements the other findings
+    /// @param busy each component's utilization in the worst phase of the run
+    /// @param advice empty unless it was requested
+    public record Result(
+            boolean met,
+            String headline,
+            List<String> summary,
+            List<String> measurements,
+            Map<String, Double> busy,
+            Optional<Advice> advice) {
+
+        static Result of(SimulationResult run, Optional<Advice> advice) {
+            Bottleneck bottleneck = Bottleneck.of(run);
+            var busy = new HashMap<String, Double>();
+            bottleneck.phase().components().forEach((name, visits) -> busy.put(name, visits.utilization()));
+            var findings = new ArrayList<>(SimulationResultSentences.of(run, bottleneck));
+            ResponseStats all = run.whole().all();
+            if (run.meetsObjectives()) {
+                findings.addFirst("In %s, it served %s with a p99 of %s."
+                        .formatted(
+                                SimulationUnitFormat.time(run.architecture().duration()),
+                                SimulationUnitFormat.rate(all.throughput()),
+                                SimulationUnitFormat.time(all.latency(99).value())));
+            }
+            double arrivals = bottleneck.visits().arrivalRate();
+            if (!run.misses().isEmpty()
+                    && bottleneck.isFull()
+                    && bottleneck.component().servers() > 0
+                    && arrivals > bottleneck.capacity()) {
+                String cause = "It gets %s, but can only serve %s."
+                        .formatted(
+                                SimulationUnitFormat.rate(arrivals), SimulationUnitFormat.rate(bottleneck.capacity()));
+                findings.removeLast(); // the same cause, in other words
+                String headline = MetricFormat.label(bottleneck.component().name()) + " can't keep up";
+                return new Result(false, headline, List.of(cause), findings, busy, advice);
+            }
+            var summary = Stream.of(findings.getFirst(), findings.getLast())
+                    .distinct()
+                    .toList();
+            findings.removeAll(summary);
+            return new Result(
+                    run.meetsObjectives(), SimulationResultSentences.verdict(run), summary, findings, busy, advice);
+        }
+    }
+
+    /// @param advised the text with the changes; empty if they aren't only about servers
+    public record Advice(List<String> sentences, String advised) {}
+
+    public SimulatorView {
+        mistakes = List.copyOf(mistakes);
+        examples = List.copyOf(examples);
+    }
+
+    public DesignCanvas canvas() {
+        return DesignCanvas.of(text, "", result.map(Result::busy).orElse(Map.of()));
+    }
+
+    public List<String> names() {
+        return DiagramShapeExtractor.names(text);
+    }
+
+    /// Empty unless every price is known.
+    public String cost() {
+        return design.flatMap(Architecture::cost).map(MetricFormat::dollars).orElse("");
+    }
+}

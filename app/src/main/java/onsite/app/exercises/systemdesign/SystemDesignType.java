@@ -1,0 +1,95 @@
+package onsite.app.exercises.systemdesign;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.practice.ContentCheckTask.Found;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.session.SessionType;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.app.platform.web.Routes;
+import onsite.app.platform.web.Tab;
+import onsite.catalog.interview.QuestionBank;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+import onsite.systemdesign.DesignInterview;
+import onsite.systemdesign.DesignInterviewCatalog;
+import onsite.systemdesign.SampleDesignVerifier;
+
+/// System design interviews, which simulate the candidate's drawing.
+public final class SystemDesignType implements ExerciseType<DesignInterview> {
+    static final String KIND = ExerciseRegistry.SYSTEM_DESIGN;
+
+    private final SerialTaskRunner simulations = new SerialTaskRunner();
+
+    @Override
+    public Names names() {
+        return new Names(KIND, "designs", "System design", "");
+    }
+
+    @Override
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.SYSTEMS
+                .inChapter("Design one")
+                .linking(new Tab("Simulator", SimulatorRoutes.PATH));
+    }
+
+    @Override
+    public Loaded<DesignInterview> read(Path content) {
+        DesignInterviewCatalog read = DesignInterviewCatalog.read(content);
+        return new Loaded<>(read.interviews().values(), read.diagnostics());
+    }
+
+    @Override
+    public Slug slug(DesignInterview interview) {
+        return interview.slug();
+    }
+
+    /// Takes the theme from the interview question about the same system.
+    @Override
+    public ExerciseInfo describe(DesignInterview interview, LoadedContent content) {
+        QuestionBank questions = content.interview().questions();
+        Optional<Question> question = Optional.ofNullable(questions.questions().get(interview.slug()))
+                .filter(each -> each.round() == RoundType.DESIGN);
+        return new ExerciseInfo(
+                new ExerciseId(KIND, interview.slug()),
+                interview.title(),
+                List.of(),
+                Difficulty.MEDIUM,
+                question.map(questions::theme).orElse("System design"),
+                question.map(Question::theme).stream().toList(),
+                List.of(RoundType.DESIGN),
+                Duration.ofMinutes(interview.minutes()),
+                Optional.empty(),
+                interview.problem());
+    }
+
+    @Override
+    public Verifier<DesignInterview> verifier(Path content, SharedProgramRunner shared) {
+        return (interview, _) -> new Found(
+                SampleDesignVerifier.complaints(interview), List.of(SampleDesignVerifier.contents(interview)));
+    }
+
+    @Override
+    public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, DesignInterview> interviews) {
+        return Optional.of(new DesignSessionType(app, interviews, simulations));
+    }
+
+    @Override
+    public Routes pages(AppContext app, Supplier<SequencedMap<Slug, DesignInterview>> interviews) {
+        return new SimulatorRoutes(app, simulations);
+    }
+}

@@ -1,0 +1,48 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.exercises.systemdesign.DesignStartView
+@import onsite.exercise.interview.Level
+@param PageLayout chrome
+@param DesignStartView view
+!{var interview = view.interview(); var start = view.start();}
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside">
+  <section class="next" aria-labelledby="next">
+    <div>
+      <p class="eyebrow">System design interview <span>${interview.minutes()} min</span></p>
+      <h1 id="next">${interview.title()}</h1>
+      <p>${interview.problem()}</p>
+      @if(start.open().isPresent())
+      <div class="row"><a class="button primary big" href="${start.open().get().address()}">Continue</a></div>
+      @else
+      <form class="row" method="post"><input type="hidden" name="level" value="${view.level().id()}"><button class="primary big">Start</button></form>
+      @endif
+    </div>
+    @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.of(start.exercise()))
+  </section>
+  <section aria-labelledby="how">
+    <div class="list-head"><h2 id="how">How it works</h2></div>
+    <ul class="steps">
+      <li><b>Ask and estimate.</b> The numbers are new each time.</li>
+      <li><b>Draw a design.</b> It has to work before anything else counts.</li>
+      <li><b>Predict what breaks.</b> Onsite runs your design, and you can repair it.</li>
+      <li><b>Explain it.</b> Your API, tables and explanations get a vote once a language model or a friend has read them.</li>
+    </ul>
+  </section>
+  <section aria-labelledby="levels">
+    <div class="list-head"><h2 id="levels">${start.open().isPresent() ? "Start another one" : "Or choose a level"}</h2></div>
+    <ul class="tasks rounds">
+      @for(Level level : Level.values())
+      <li><div><p><span class="name">${level.label()}</span> <span class="hint-line">${view.size(level)}</span></p><form method="post"><input type="hidden" name="level" value="${level.id()}"><button aria-label="Start as ${level.label()}">Start</button></form></div></li>
+      @endfor
+    </ul>
+  </section>
+  <aside aria-labelledby="past">
+    <div class="list-head"><h2 id="past">${start.past().isEmpty() ? "Prepare" : "Look back"}</h2></div>
+    <ul class="shortcuts">
+      @for(var past : start.past())<li><a href="${past.address()}">${past.summary()}</a> <span>${past.state().level().label()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></span></li>@endfor
+      <li><a href="/questions/${interview.slug().text()}">What a good answer covers</a></li>
+      <li><a href="/simulator">The simulator, without an interview</a></li>
+    </ul>
+  </aside>
+</div>
+`)

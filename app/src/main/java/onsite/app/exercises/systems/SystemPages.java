@@ -1,0 +1,193 @@
+package onsite.app.exercises.systems;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.RouteAccess;
+import onsite.app.platform.web.Routes;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.systems.run.RunningSystem;
+import onsite.systems.run.SystemGuide;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Routes to start, load-test and break a system, and to read its source.
+public record SystemPages(AppContext app, LiveSystemRegistry systems) implements Routes {
+    private static final Logger log = LoggerFactory.getLogger(SystemPages.class);
+    private static final String SYSTEM = "/systems/{slug}";
+
+    /// Proxies and browsers close idle connections.
+    private static final long HEARTBEAT_MILLIS = 15_000;
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(SYSTEM, this::show);
+        routes.get(SYSTEM + "/events", this::follow, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/start", this::start, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/stop", this::stop, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/load", this::load, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/faults/{number}", this::turn, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/experiments/{number}", this::experiment, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/repair", this::repair, RouteAccess.OWN_COMPUTER);
+    }
+
+    private void show(Context context) {
+        show(context, "");
+    }
+
+    private void show(Context context, String failure) {
+        UserContext user = app.user(context);
+        SystemGuide guide = guide(context);
+        ExerciseId question = ExerciseId.question(new Slug(guide.slug()));
+        var view = new SystemView(
+                guide,
+                systems.current(guide.slug()).map(LiveSystemView::of),
+                systems.inUse().map(LiveSystem::guide),
+                CodeWalkthroughBuilder.of(systems.current(guide.slug())
+                        .map(live -> guide.on(URI.create(live.address()).getPort()))
+                        .orElse(guide)),
+                user.exercises()
+                        .find(question)
+                        .map(each -> ExerciseRegistry.address(each.id()))
+                        .orElse(""),
+                failure);
+        app.show(context, "exercises/systems/system", guide.name(), Section.PRACTICE, view);
+    }
+
+    private void start(Context context) throws IOException {
+        try {
+            systems.start(guide(context));
+            back(context);
+        } catch (RunningSystem.StartFailed e) {
+            log.warn("the {} didn't start: {}", guide(context).name(), e.getMessage());
+            if (!String.valueOf(context.header("Accept")).contains("text/html")) {
+                throw failed(e);
+            }
+            show(context.status(500), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static HttpErrorException failed(RunningSystem.StartFailed e) {
+        return new HttpErrorException(500, "A server didn't start", e.getMessage() + " Try again.");
+    }
+
+    private void stop(Context context) {
+        if (systems.current(guide(context).slug()).isPresent()) {
+            systems.stop();
+        }
+        back(context);
+    }
+
+    private void load(Context context) {
+        int rate = FormParams.integer(context, "rate");
+        if (rate < 0 || rate > LiveSystemView.RATE_MAX) {
+            throw HttpErrors.unprocessable(
+                    "Too much load", "Choose 0 to " + LiveSystemView.RATE_MAX + " requests a second.");
+        }
+        running(context).rate(rate);
+        back(context);
+    }
+
+    private void turn(Context context) throws IOException {
+        LiveSystem system = running(context);
+        String number = context.pathParam("number");
+        var faults = system.guide().faults();
+        if (!number.matches("\\d") || Integer.parseInt(number) >= faults.size()) {
+            throw HttpErrors.notFound("No such switch", "This system has no switch " + number + ".");
+        }
+        change(
+                context,
+                () -> system.turn(faults.get(Integer.parseInt(number)), FormParams.integer(context, "on") == 1));
+    }
+
+    private void experiment(Context context) throws IOException {
+        LiveSystem system = running(context);
+        String number = context.pathParam("number");
+        var all = system.guide().experiments();
+        if (!number.matches("\\d")
+                || Integer.parseInt(number) >= all.size()
+                || all.get(Integer.parseInt(number)).setup().isEmpty()) {
+            throw HttpErrors.notFound("No such experiment", "The page can't run experiment " + number + ".");
+        }
+        change(context, () -> system.tryExperiment(Integer.parseInt(number)));
+    }
+
+    private void repair(Context context) throws IOException {
+        change(context, running(context)::repair);
+    }
+
+    private interface Change {
+        void apply() throws IOException, RunningSystem.StartFailed;
+    }
+
+    private static void change(Context context, Change change) throws IOException {
+        try {
+            change.apply();
+        } catch (RunningSystem.StartFailed e) {
+            throw failed(e);
+        }
+        back(context);
+    }
+
+    /// Streams an update each second as server-sent events, until the system stops or the client disconnects.
+    private void follow(Context context) throws InterruptedException {
+        Optional<LiveSystem> system = systems.current(guide(context).slug());
+        var response = context.res();
+        response.setContentType("text/event-stream");
+        response.setCharacterEncoding(StandardCharsets.UTF_8.name());
+        response.setHeader("Cache-Control", "no-store");
+        try {
+            long known = 0;
+            while (known >= 0) {
+                long seconds = system.isPresent() ? system.get().await(known, HEARTBEAT_MILLIS) : -1;
+                String event = seconds < 0
+                        ? "event: end\ndata:\n\n"
+                        : seconds == known ? ": still there\n\n" : live(system.get());
+                response.getOutputStream().write(event.getBytes(StandardCharsets.UTF_8));
+                response.flushBuffer();
+                known = seconds;
+            }
+        } catch (IOException e) {
+            log.debug("the client is gone", e);
+        }
+    }
+
+    private String live(LiveSystem system) {
+        return app.templates()
+                .text("exercises/systems/live", Map.of("live", LiveSystemView.of(system)))
+                .lines()
+                .map(line -> "data: " + line + "\n")
+                .collect(Collectors.joining("", "event: live\n", "\n"));
+    }
+
+    private LiveSystem running(Context context) {
+        SystemGuide guide = guide(context);
+        return systems.current(guide.slug())
+                .orElseThrow(() ->
+                        HttpErrors.conflict("Not running", "The " + guide.name() + " has stopped. Start it first."));
+    }
+
+    private static SystemGuide guide(Context context) {
+        return SystemGuide.find(context.pathParam("slug"))
+                .orElseThrow(
+                        () -> HttpErrors.notFound("No such system", "The Systems page lists everything you can run."));
+    }
+
+    private static void back(Context context) {
+        context.redirect("/systems/" + context.pathParam("slug"), HttpStatus.SEE_OTHER);
+    }
+}

@@ -1,0 +1,115 @@
+package onsite.app.group.people;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import onsite.app.platform.store.AuthToken;
+import onsite.app.platform.store.Classroom;
+import onsite.app.platform.store.ClassroomStore;
+import onsite.app.platform.store.Member;
+import onsite.app.platform.store.Role;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.web.HttpErrors;
+
+/// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
+public record InvitationService(Store store, Clock clock) {
+    public static final int AT_ONCE_MAX = 500;
+    static final String PATH = "/join/";
+    private static final String FIRST = "The first administrator";
+
+    /// The path of a new administrator invitation; empty once the group has an administrator.
+    public Optional<String> first() {
+        return store.members().all().stream().anyMatch(each -> each.role() == Role.ADMINISTRATOR)
+                ? Optional.empty()
+                : Optional.of(send(Optional.empty(), Role.ADMINISTRATOR, FIRST));
+    }
+
+    /// The path of a new invitation that no member sent.
+    public String fromCommandLine(Role role) {
+        return send(Optional.empty(), role, "From the command line");
+    }
+
+    /// @param sender empty for the command line
+    /// @return the path of the invitation
+    String send(Optional<Member> sender, Role role, String note) {
+        return PATH + store.authTokens().invite(sender.map(Member::person), role, note, clock.instant());
+    }
+
+    /// @return the path of the invitation
+    String send(Member sender, Classroom classroom, String note) {
+        return PATH + store.authTokens().invite(sender.person(), classroom, note, clock.instant());
+    }
+
+    /// The pending invitations to a class, whoever sent them.
+    List<AuthToken> to(Classroom classroom) {
+        return store.authTokens().invitations(clock.instant()).stream()
+                .filter(invitation -> invitation.classroom().equals(Optional.of(classroom.n())))
+                .toList();
+    }
+
+    /// The pending invitations that a member may see and revoke: a teacher's own, or all for an administrator.
+    List<AuthToken> managedBy(Member member) {
+        return member.role() == Role.ADMINISTRATOR
+                ? store.authTokens().invitations(clock.instant())
+                : store.authTokens().of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
+    }
+
+    /// Why a name can't be used yet; empty unless somebody else was invited under it.
+    ///
+    /// @param own the invitation of the person who wants the name
+    Optional<String> objection(String name, Optional<AuthToken> own) {
+        String key = DisplayNames.key(name);
+        Predicate<AuthToken> named = invitation ->
+                DisplayNames.key(Invitee.of(invitation.note()).name()).equals(key);
+        boolean reserved = own.filter(named).isEmpty()
+                && store.authTokens().invitations(clock.instant()).stream().anyMatch(named);
+        return reserved
+                ? Optional.of("Somebody was invited under this name. If that's you, use that invitation's link.")
+                : Optional.empty();
+    }
+
+    Optional<AuthToken> find(String secret) {
+        return store.authTokens().find(AuthToken.Kind.INVITATION, secret, clock.instant());
+    }
+
+    /// @throws HttpErrorException if it's malformed, used, revoked or expired
+    AuthToken open(String secret) {
+        return find(AccountFormParser.whole(secret))
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "This invitation no longer works",
+                        "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
+                                .formatted(AuthToken.Kind.INVITATION.life().toDays())));
+    }
+
+    /// Consumes the invitation. Call this inside a transaction that also stores the member's credentials.
+    Member accept(String secret, String name) {
+        AuthToken invitation = open(secret);
+        store.authTokens().withdraw(invitation);
+        if (invitation.role() == Role.ADMINISTRATOR) {
+            // Revoke the other bootstrap invitations: every start logged one, and logs are kept for a long time.
+            store.authTokens().invitations(clock.instant()).stream()
+                    .filter(other -> other.person().isEmpty() && other.note().equals(FIRST))
+                    .forEach(store.authTokens()::withdraw);
+        }
+        Member member = store.members().add(name, invitation.role(), clock.instant());
+        invitation.classroom().ifPresent(n -> new ClassroomStore(store).enroll(n, member.person()));
+        return member;
+    }
+
+    /// Consumes an invitation to a class for a student who has an account already. Leaves any other invitation unused.
+    void enroll(String secret, Member member) {
+        store.inTransaction(() -> find(secret)
+                .filter(invitation -> enrolls(invitation, member))
+                .ifPresent(invitation -> {
+                    store.authTokens().withdraw(invitation);
+                    new ClassroomStore(store).enroll(invitation.classroom().orElseThrow(), member.person());
+                }));
+    }
+
+    /// A teacher who tries a student's link doesn't use it up.
+    static boolean enrolls(AuthToken invitation, Member member) {
+        return invitation.classroom().isPresent() && member.role() == Role.MEMBER;
+    }
+}

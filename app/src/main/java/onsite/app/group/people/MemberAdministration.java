@@ -1,0 +1,75 @@
+package onsite.app.group.people;
+
+import java.text.Collator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import onsite.app.platform.store.AuthToken;
+import onsite.app.platform.store.Member;
+import onsite.app.platform.store.Role;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.web.Form;
+import onsite.app.platform.web.HttpErrors;
+
+/// Changes names and roles, and removes members, ensuring that at least one administrator remains.
+record MemberAdministration(Store store) {
+    /// Reads the field `name`; adds a form error if the member can't have it. Anyone may keep the name they have.
+    void rename(Member member, Form form, InvitationService invitations) {
+        String name = form.value("name");
+        if (name.equals(member.name())) {
+            return;
+        }
+        store.inTransaction(() -> {
+            List<Member> others = store.members().all().stream()
+                    .filter(other -> !other.person().equals(member.person()))
+                    .toList();
+            DisplayNames.objection(name, others)
+                    .or(() -> invitations.objection(name, Optional.empty()))
+                    .ifPresentOrElse(
+                            why -> form.complain("name", why),
+                            () -> store.members().setName(member.person(), name));
+        });
+    }
+
+    void setRole(Member member, Role role) {
+        store.inTransaction(() -> {
+            store.members().setRole(member.person(), role);
+            if (!role.includes(member.role())) {
+                // Otherwise they could regain their old role through one of their invitations.
+                store.authTokens().withdrawAll(member.person(), AuthToken.Kind.INVITATION);
+                withdrawResetLinks(member);
+            }
+            requireAdministrator(member);
+        });
+    }
+
+    /// @param confirmation the member's name, typed to confirm
+    void remove(Member member, String confirmation) {
+        Collator letters = Collator.getInstance(Locale.US);
+        letters.setStrength(Collator.PRIMARY); // not every keyboard has an í
+        if (confirmation.isBlank() || !letters.equals(confirmation, member.name())) {
+            throw HttpErrors.unprocessable(
+                    "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
+        }
+        store.inTransaction(() -> {
+            store.members().remove(member.person());
+            withdrawResetLinks(member);
+            requireAdministrator(member);
+        });
+    }
+
+    /// A former administrator may have kept a reset link to someone else's account. Links don't record who issued
+    /// them, so this revokes all of them.
+    private void withdrawResetLinks(Member former) {
+        if (former.role() == Role.ADMINISTRATOR) {
+            store.authTokens().withdrawAll(AuthToken.Kind.RESET);
+        }
+    }
+
+    private void requireAdministrator(Member changed) {
+        if (changed.role() == Role.ADMINISTRATOR
+                && store.members().all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
+            throw HttpErrors.conflict("The last administrator", "Make somebody else an administrator first.");
+        }
+    }
+}

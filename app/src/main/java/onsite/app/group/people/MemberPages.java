@@ -1,0 +1,162 @@
+package onsite.app.group.people;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.store.Member;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.Role;
+import onsite.app.platform.web.Form;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.RequestIdentity;
+import onsite.app.platform.web.RouteAccess;
+import onsite.app.platform.web.Routes;
+
+/// Routes for teachers to invite people, and for administrators to manage accounts.
+public final class MemberPages implements Routes {
+    static final String PATH = "/people";
+    private static final String ONE = PATH + "/{n}";
+
+    private final AppContext app;
+    private final AuthService auth;
+    private final InvitationService invitations;
+    private final MemberAdministration roster;
+
+    /// @param links newly created invitations, each after its name if there are several; shown only once
+    public record Everybody(Form form, List<Member> members, List<AuthTokenListItem> invitations, List<String> links) {}
+
+    /// @param link to reset the password, if one was just made
+    public record One(Member member, Form form, String link) {}
+
+    MemberPages(AppContext app, AuthService auth) {
+        this.app = app;
+        this.auth = auth;
+        this.invitations = new InvitationService(app.store(), app.clock());
+        this.roster = new MemberAdministration(app.store());
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(PATH, context -> list(context, new Form(Map.of()), List.of()), RouteAccess.TEACHER);
+        routes.post(PATH + "/invitations", this::invite, RouteAccess.TEACHER);
+        routes.post(PATH + "/invitations/{n}/withdraw", this::withdraw, RouteAccess.TEACHER);
+        routes.get(ONE, context -> show(context, ""), RouteAccess.ADMINISTRATOR);
+        routes.post(ONE + "/role", this::setRole, RouteAccess.ADMINISTRATOR);
+        routes.post(ONE + "/email", this::changeEmail, RouteAccess.ADMINISTRATOR);
+        routes.post(ONE + "/reset", this::offerReset, RouteAccess.ADMINISTRATOR);
+        routes.post(ONE + "/remove", this::remove, RouteAccess.ADMINISTRATOR);
+    }
+
+    private void list(Context context, Form form, List<String> links) {
+        var view = new Everybody(
+                form,
+                app.store().members().all(),
+                AuthTokenListItem.of(
+                        invitations.managedBy(RequestIdentity.of(context).signedIn()), app),
+                links);
+        app.show(context, "group/people/people", "People", Section.SETUP, view);
+        context.header("Cache-Control", "no-store");
+    }
+
+    private void invite(Context context) {
+        Member sender = RequestIdentity.of(context).signedIn();
+        Role role = FormParams.field(context, "role").isEmpty() ? Role.MEMBER : role(context);
+        if (role != Role.MEMBER && sender.role() != Role.ADMINISTRATOR) {
+            throw HttpErrors.forbidden(
+                    "For administrators", "Only an administrator can invite teachers and administrators.");
+        }
+        var form = new Form(Map.of("names", FormParams.field(context, "names"), "role", role.id()));
+        List<Invitee> people = RosterParser.read(form);
+        if (form.hasComplaints()) {
+            list(context.status(HttpStatus.UNPROCESSABLE_CONTENT), form, List.of());
+            return;
+        }
+        List<String> links = app.store()
+                .callInTransaction(() -> links(
+                        context, people, people.size() > 1, note -> invitations.send(Optional.of(sender), role, note)));
+        list(context, new Form(Map.of()), links);
+    }
+
+    /// Invites everyone. The lines have tabs, so that they can be pasted into a spreadsheet for a mail merge.
+    ///
+    /// @param named whether each link follows its name and email
+    /// @param send turns a note into the path of an invitation
+    static List<String> links(Context context, List<Invitee> people, boolean named, UnaryOperator<String> send) {
+        boolean emails = people.stream().anyMatch(person -> !person.email().isEmpty());
+        return people.stream()
+                .map(person -> (named ? person.name() + "\t" + (emails ? person.email() + "\t" : "") : "")
+                        + RequestIdentity.link(context, send.apply(person.note())))
+                .toList();
+    }
+
+    private void withdraw(Context context) {
+        Member member = RequestIdentity.of(context).signedIn();
+        app.store().authTokens().withdraw(AuthTokenListItem.named(context, invitations.managedBy(member)));
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    private static Role role(Context context) {
+        return Role.of(FormParams.field(context, "role"))
+                .orElseThrow(
+                        () -> HttpErrors.unprocessable("No such role", "Choose member, teacher or administrator."));
+    }
+
+    private Member member(Context context) {
+        return Optional.of(context.pathParam("n"))
+                .filter(n -> n.matches("\\d{1,18}"))
+                .flatMap(n -> app.store().members().find(new PersonId(Long.parseLong(n))))
+                .orElseThrow(() -> HttpErrors.notFound("No such member", "No member has this ID."));
+    }
+
+    private void show(Context context, String link) {
+        show(context, new Form(Map.of("email", member(context).email().orElse(""))), link);
+    }
+
+    private void show(Context context, Form form, String link) {
+        Member member = member(context);
+        app.show(context, "group/people/member", member.name(), Section.SETUP, new One(member, form, link));
+        context.header("Cache-Control", "no-store");
+    }
+
+    private void setRole(Context context) {
+        roster.setRole(member(context), role(context));
+        back(context);
+    }
+
+    private void changeEmail(Context context) {
+        Member member = member(context);
+        Form form = AccountFormParser.form(context);
+        var _ = AccountFormParser.email(form);
+        if (!form.hasComplaints()) {
+            auth.changeEmail(member, form);
+        }
+        if (form.hasComplaints()) {
+            show(context.status(HttpStatus.UNPROCESSABLE_CONTENT), form, "");
+        } else {
+            context.redirect(PATH + "/" + member.person().n(), HttpStatus.SEE_OTHER);
+        }
+    }
+
+    private void offerReset(Context context) {
+        show(context, RequestIdentity.link(context, SignInPages.RESET + auth.offerReset(member(context))));
+    }
+
+    private void remove(Context context) {
+        roster.remove(member(context), FormParams.field(context, "confirmation"));
+        back(context);
+    }
+
+    /// After changing their own account, a member may no longer have access to the list.
+    private static void back(Context context) {
+        String own =
+                String.valueOf(RequestIdentity.of(context).signedIn().person().n());
+        context.redirect(own.equals(context.pathParam("n")) ? AccountPages.PATH : PATH, HttpStatus.SEE_OTHER);
+    }
+}

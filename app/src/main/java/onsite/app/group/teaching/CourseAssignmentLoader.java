@@ -1,0 +1,129 @@
+package onsite.app.group.teaching;
+
+import java.text.Collator;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.store.Assignment;
+import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
+import onsite.app.platform.store.AssignmentStore;
+import onsite.app.platform.store.ClassroomStore;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.Role;
+import onsite.career.application.DateLabels;
+import onsite.catalog.InputNotation;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Problem;
+import onsite.exercise.Signature;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
+import onsite.exercise.text.HumanFormat;
+
+/// Loads the group's current assignments, and formats them for teachers and members.
+final class CourseAssignmentLoader {
+    /// After this many days, an assignment disappears for everybody, including teachers.
+    static final int DAYS_AFTER_DUE = 14;
+
+    private final AppContext app;
+    private final AssignmentStore assignments;
+    private final List<CuratedProblemList> lists;
+
+    CourseAssignmentLoader(AppContext app) {
+        this.app = app;
+        this.assignments = new AssignmentStore(app.store());
+        this.lists = CuratedProblemList.of(app.content());
+    }
+
+    AssignmentStore assignments() {
+        return assignments;
+    }
+
+    List<CuratedProblemList> lists() {
+        return lists;
+    }
+
+    LocalDate today() {
+        return app.today();
+    }
+
+    /// Sorted by due date.
+    List<Assignment> current() {
+        return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE));
+    }
+
+    /// Those that a member gets, sorted by due date.
+    List<Assignment> current(PersonId person) {
+        return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE), person);
+    }
+
+    ClassroomStore classrooms() {
+        return new ClassroomStore(app.store());
+    }
+
+    /// The students and classes as they are now.
+    Enrollment enrollment() {
+        return new Enrollment(
+                app.store().members().all().stream()
+                        .filter(member -> member.role() == Role.MEMBER)
+                        .toList(),
+                classrooms().all());
+    }
+
+    /// @param n the assignment number from the URL
+    static Optional<Assignment> find(List<Assignment> among, String n) {
+        return among.stream().filter(each -> String.valueOf(each.n()).equals(n)).findFirst();
+    }
+
+    /// Such as `Due on Friday`.
+    String due(Assignment assignment) {
+        return (assignment.due().isBefore(today()) ? "Was due " : "Due ") + DateLabels.in(assignment.due(), today());
+    }
+
+    /// Such as `Mock loop: Google, senior`.
+    String about(Assignment.Task task) {
+        return switch (task) {
+            case Assignment.ExerciseList list ->
+                HumanFormat.count(list.exercises().size(), "exercise");
+            case Assignment.Plan plan -> "Plan: " + goal(plan.company(), plan.level(), plan.list());
+            case Assignment.Loop loop ->
+                "Mock loop: " + goal(Optional.of(loop.company()), loop.level(), Optional.empty());
+        };
+    }
+
+    /// Such as `Google, senior, Blind 75`.
+    String goal(Optional<Slug> company, Level level, Optional<String> list) {
+        List<String> words = new ArrayList<>();
+        words.add(company.flatMap(app.interview()::company).map(Company::name).orElse("a typical company"));
+        words.add(level.id());
+        list.flatMap(this::list).map(CuratedProblemList::name).ifPresent(words::add);
+        return String.join(", ", words);
+    }
+
+    /// Formats a failed test in the problem page's notation, such as `nums = [1,2]`.
+    FailedTest shown(ExerciseId exercise, FailedTest test) {
+        Optional<Signature> signature = app.catalog().problem(exercise).map(Problem::signature);
+        if (signature.isEmpty() || test.input().isEmpty()) {
+            return test;
+        }
+        String input = test.input().get();
+        return new FailedTest(
+                test.name(),
+                Optional.of(InputNotation.showInput(signature.get(), input)),
+                test.expected().map(answer -> InputNotation.showAnswer(signature.get(), input, answer)));
+    }
+
+    Optional<CuratedProblemList> list(String id) {
+        return lists.stream().filter(list -> list.id().equals(id)).findFirst();
+    }
+
+    /// Joins names alphabetically, so that the order implies no ranking: `Ana, Ben and Cy`.
+    static String names(List<String> names) {
+        return HumanFormat.list(
+                names.stream().sorted(Collator.getInstance(Locale.US)).toList());
+    }
+}

@@ -1,0 +1,82 @@
+package onsite.app.group.teaching;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.store.AssignmentProgressQueries.FailedTest;
+import onsite.app.platform.store.Classroom;
+import onsite.exercise.text.HumanFormat;
+
+/// The view model of the teacher's page. Every number but `members` counts only members who consented.
+///
+/// @param group its name, or the chosen class's
+/// @param chosen the class that the page is about; empty for the whole group
+/// @param topic empty if nobody is stuck
+/// @param withdrawn the number of an assignment that was just withdrawn
+public record TeacherView(
+        String group,
+        Optional<Classroom> chosen,
+        List<Classroom> classrooms,
+        Optional<Topic> topic,
+        List<Block> assignments,
+        int sharing,
+        int members,
+        Optional<Long> withdrawn) {
+    public TeacherView {
+        classrooms = List.copyOf(classrooms);
+        assignments = List.copyOf(assignments);
+    }
+
+    /// Carries the chosen class to the form for a new assignment.
+    public String query() {
+        return chosen.map(classroom -> "?class=" + classroom.n()).orElse("");
+    }
+
+    /// The suggested topic for class: the exercise that most members are stuck on.
+    ///
+    /// @param test that most of them fail in the same way
+    public record Topic(String title, String text, String address, Optional<FailedTest> test) {}
+
+    /// @param summary for a plan or a loop; may be empty
+    /// @param folded in a long list, the collapsed exercises that nobody is stuck on
+    public record Block(
+            long n, String title, String about, String due, String summary, List<Row> rows, List<Row> folded) {
+        public Block {
+            rows = List.copyOf(rows);
+            folded = List.copyOf(folded);
+        }
+    }
+
+    public record Row(String name, String address, Counts counts, List<Stuck> stuck) {
+        public Row {
+            stuck = List.copyOf(stuck);
+        }
+    }
+
+    /// The members who are stuck with the same verdict.
+    public record Stuck(String verdict, String names) {}
+
+    public record Counts(int done, int working, int stuck, int nothing) {
+        /// Such as `9 done, 5 stuck`.
+        public String words() {
+            List<String> words = new ArrayList<>();
+            add(words, done, "done");
+            add(words, working, "working on it");
+            add(words, stuck, "stuck");
+            if (nothing > 0) {
+                words.add("nothing yet from " + HumanFormat.count(nothing, "person", "people"));
+            }
+            return words.isEmpty() ? "" : HumanFormat.capitalize(String.join(", ", words));
+        }
+
+        private static void add(List<String> words, int count, String state) {
+            if (count > 0) {
+                words.add(count + " " + state);
+            }
+        }
+
+        public int all() {
+            return done + working + stuck + nothing;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+@import onsite.app.group.teaching.TeacherView
+@import onsite.app.platform.web.PageLayout
+@param PageLayout chrome
+@param TeacherView view
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside teaching">
+  @if(view.chosen().isPresent())
+  <header class="whole"><p class="trail"><a href="/teaching">Teaching</a></p><h1>${view.group()}</h1></header>
+  @else
+  <h1 class="unseen">Teaching</h1>
+  @endif
+  @if(view.withdrawn().isPresent())
+  <form class="notice whole row" method="post" action="/teaching/${view.withdrawn().get()}/restore"><span role="status">You withdrew the assignment.</span> <button class="link">Undo</button></form>
+  @endif
+  @if(view.topic().isPresent())
+  !{var topic = view.topic().get();}
+  <section class="next whole" aria-labelledby="topic">
+    <div>
+      <p class="eyebrow">${view.group()} <span>to talk about in class</span></p>
+      <h2 class="title" id="topic">${topic.title()}</h2>
+      <p>${topic.text()}</p>
+      @if(topic.test().isPresent())
+      !{var test = topic.test().get();}
+      <dl class="failed-test">
+        <dt>Test</dt><dd>${test.name()}</dd>
+        @if(test.input().isPresent())<dt>Input</dt><dd><code>${test.input().get()}</code></dd>@endif
+        @if(test.expected().isPresent())<dt>Expected</dt><dd><code>${test.expected().get()}</code></dd>@endif
+      </dl>
+      @endif
+      <div class="row"><a class="button primary big" href="${topic.address()}">Open the exercise</a></div>
+    </div>
+  </section>
+  @elseif(view.assignments().isEmpty())
+  @template.platform.web.panel(eyebrow = view.chosen().isPresent() ? "No assignments" : view.group(), size = "whole", title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do", text = "People see assignments on their Today page. If they agree, you see here where they get stuck.", actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
+  @elseif(view.sharing() == 0)
+  <div class="whole">@template.platform.web.empty(title = "Nobody shares with you yet", text = "Onsite asks each person on their Today page. Until somebody agrees, there's nothing to see here.")</div>
+  @else
+  <div class="whole">@template.platform.web.empty(title = "Nobody who shares with you is stuck", text = "When somebody is, this page names the exercise and the kind of mistake.")</div>
+  @endif
+  <div class="stack wide">
+    @for(var block : view.assignments())
+    <section aria-labelledby="assignment-${block.n()}">
+      <div class="list-head">
+        <h2 id="assignment-${block.n()}">${block.title()}</h2>
+        <form class="row" method="post" action="/teaching/${block.n()}/withdraw"><a href="/teaching/${block.n()}/due" title="Change the due date">${block.due()}</a> <button class="small" aria-label="Withdraw ${block.title()}">Withdraw</button></form>
+      </div>
+      <p class="about"><span class="muted">${block.about()}.</span> ${block.summary()} <a href="/teaching/${block.n()}/finished" aria-label="Who has finished ${block.title()}">Who has finished</a></p>
+      @template.group.teaching.tallies(rows = block.rows())
+      @if(!block.folded().isEmpty())
+      <details class="more"><summary>${block.rows().isEmpty() ? "Show the exercises" : "Show the other exercises"}</summary>@template.group.teaching.tallies(rows = block.folded())</details>
+      @endif
+    </section>
+    @endfor
+  </div>
+  <aside class="stack" aria-labelledby="assign">
+    <h2 id="assign">Assign</h2>
+    <ul class="shortcuts"><li><a href="/teaching/list${view.query()}">A list of exercises</a></li><li><a href="/teaching/plan${view.query()}">A plan until a date</a></li><li><a href="/teaching/loop${view.query()}">A mock loop</a></li></ul>
+    <h2>Classes</h2>
+    <ul class="shortcuts">
+      @for(var each : view.classrooms())<li><a href="/teaching?class=${each.n()}" aria-current="${view.chosen().filter(it -> it.n() == each.n()).isPresent() ? "page" : null}">${each.name()}</a></li>@endfor
+      <li><a href="/teaching/classes">New class</a></li>
+    </ul>
+    <h2>People</h2>
+    @if(view.members() == 0)<p>The ${view.chosen().isPresent() ? "class" : "group"} has no members yet.</p>
+    @elseif(view.sharing() == view.members())<p>Everyone shares their progress with you.</p>
+    @elseif(view.sharing() > 0)<p>${view.sharing()} of ${view.members()} members ${view.sharing() == 1 ? "shares" : "share"} their progress with you. This page leaves out the others.</p>@endif
+    <p>@if(view.chosen().isPresent())<a href="/teaching/classes/${view.chosen().get().n()}">Add or remove people</a>@else<a href="/people">Invite someone</a>@endif</p>
+    @template.group.teaching.meanings()
+  </aside>
+</div>
+`)

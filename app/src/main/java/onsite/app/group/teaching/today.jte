@@ -1,0 +1,12 @@
+@param onsite.app.group.teaching.MemberAssignmentsView view
+<section class="assigned teaching" aria-labelledby="assigned">
+  <div class="list-head"><h2 id="assigned">Assignments</h2><a href="/assignments">${view.shares() ? "What your teachers see" : "See all"}</a></div>
+  @if(view.open().isEmpty())<p class="muted">Nothing left to do here.</p>@else
+  <ul>
+    @for(var card : view.open())
+    <li><p><a href="/assignments#assignment-${card.n()}">${card.title()}</a> <small>${card.progress().isEmpty() ? card.about() : card.progress()}. ${card.due()}.</small></p>@template.group.teaching.action(card = card)</li>
+    @endfor
+  </ul>
+  @endif
+  @if(view.consent().isEmpty())@template.group.teaching.consent(view = view, from = "today")@endif
+</section>

@@ -1,0 +1,268 @@
+package onsite.app.group.workers;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import onsite.app.platform.store.DatabaseDownException;
+import onsite.app.platform.store.DatabasePubSub;
+import onsite.app.platform.store.JudgeJobQueue;
+import onsite.app.platform.store.ServerHeartbeatRegistry;
+import onsite.app.platform.store.ServerHeartbeatRegistry.Machine;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.JudgingNotifications;
+import onsite.app.platform.submissions.ProcessPauseDetector;
+import onsite.app.platform.submissions.SharedProgramRunner;
+import onsite.app.platform.submissions.SubmissionEvent;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Language;
+import onsite.runner.JudgeEnvironment;
+import onsite.runner.language.Toolchain;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Judges jobs from a group's database until it's closed. Thread-safe.
+public final class JudgeWorker implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(JudgeWorker.class);
+
+    private static final Duration STEP_PAUSE = Duration.ofMillis(100);
+    private static final Duration CONTENT_PAUSE = Duration.ofSeconds(15);
+
+    /// Concurrent untimed programs per core, as in the program runner.
+    private static final int UNTIMED = 2;
+
+    private final Store store;
+    private final Function<ExerciseId, Optional<Grader>> graders;
+    private final BuildFingerprint edition;
+    private final Set<Language> languages;
+    private final int cores;
+    private final Clock clock;
+    private final String name = "worker " + UUID.randomUUID().toString().substring(0, 8);
+    private final JobPoller timed;
+    private final JobPoller untimed;
+    private final List<DatabasePubSub.SignalSubscription> listening = new ArrayList<>();
+
+    /// Each job's latest unsent progress event, so that judging never waits for a signal.
+    private final Map<SubmissionId, SubmissionEvent> unsent = new ConcurrentHashMap<>();
+
+    private final ScheduledThreadPoolExecutor signaling = thread("signaling");
+    private final ScheduledThreadPoolExecutor preparing = thread("preparing");
+    private final ScheduledThreadPoolExecutor ticking = thread("ticking");
+    private final ProcessPauseDetector stalls;
+
+    /// How far the database's clock is ahead. Workers use that clock to compare heartbeats.
+    private volatile Duration skew = Duration.ZERO;
+
+    private volatile int beatsInARow;
+    private volatile boolean current = true;
+    private volatile boolean closing;
+    private boolean mismatched;
+
+    JudgeWorker(
+            Store store,
+            Function<ExerciseId, Optional<Grader>> graders,
+            BuildFingerprint edition,
+            Set<Language> languages,
+            int cores,
+            Clock clock) {
+        this.store = store;
+        this.graders = graders;
+        this.edition = edition;
+        this.languages = Set.copyOf(languages);
+        this.cores = cores;
+        this.clock = clock;
+        this.stalls = new ProcessPauseDetector(clock);
+        timed = new JobPoller(this, store.jobs(), condition(true), cores);
+        untimed = new JobPoller(this, store.jobs(), condition(false), UNTIMED * cores);
+    }
+
+    /// Waits until the program runner is open. The worker takes no jobs before [#start].
+    ///
+    /// @param graders empty for an exercise that doesn't exist
+    /// @param cores how many programs to time at once; at most the program runner's limit
+    /// @throws BadInputException if there is no sandbox, even if the user has waived it
+    public static JudgeWorker of(
+            Store store,
+            Function<ExerciseId, Optional<Grader>> graders,
+            SharedProgramRunner shared,
+            BuildFingerprint edition,
+            int cores,
+            Clock clock) {
+        JudgeEnvironment here = shared.environment();
+        if (!here.isolates()) {
+            throw new BadInputException("This machine can't judge for a group, because it has no sandbox. Run ./onsite"
+                    + " doctor to see what's missing.");
+        }
+        Set<Language> languages = here.toolchains().stream()
+                .filter(Toolchain::isPresent)
+                .map(Toolchain::language)
+                .collect(Collectors.toSet());
+        return new JudgeWorker(store, graders, edition, languages, cores, clock);
+    }
+
+    JudgeWorker start() {
+        DatabasePubSub signals = store.signals();
+        listening.add(signals.listen(
+                JudgeJobQueue.ADDED, isTimed -> (Boolean.parseBoolean(isTimed) ? timed : untimed).wake(), this::wake));
+        listening.add(signals.listen(
+                JudgingNotifications.PREPARE, text -> preparing.execute(() -> attempt(() -> prepare(text))), () -> {}));
+        attempt(this::beat);
+        repeat(signaling, this::beat, ServerHeartbeatRegistry.BEAT);
+        repeat(signaling, this::sendSteps, STEP_PAUSE);
+        repeat(preparing, this::checkContent, CONTENT_PAUSE);
+        repeat(ticking, stalls::count, ProcessPauseDetector.TICK);
+        timed.start();
+        untimed.start();
+        return this;
+    }
+
+    private String condition(boolean isTimed) {
+        return JudgeJobQueue.condition(edition.text(), languages, isTimed);
+    }
+
+    String name() {
+        return name;
+    }
+
+    Set<Language> languages() {
+        return languages;
+    }
+
+    /// The database's time.
+    Instant now() {
+        return Instant.now().plus(skew);
+    }
+
+    boolean takesJobs() {
+        return current && !closing;
+    }
+
+    /// Whether the database has been up long enough for every live worker to send a heartbeat.
+    boolean isSettled() {
+        return beatsInARow >= 3;
+    }
+
+    private void wake() {
+        timed.wake();
+        untimed.wake();
+    }
+
+    /// Wakes every worker of the group.
+    void wakeAll() {
+        store.signals().send(JudgeJobQueue.ADDED, "true");
+        store.signals().send(JudgeJobQueue.ADDED, "false");
+    }
+
+    /// @return false if another worker has to judge it
+    boolean judge(SubmissionId id, int failures, Runnable leave) {
+        // Tells the servers immediately that the wait is over.
+        unsent.put(id, new SubmissionEvent.Compiling());
+        signaling.execute(() -> attempt(this::sendSteps));
+        int before = stalls.count();
+        BooleanSupplier disturbed = () -> closing || stalls.count() > before;
+        try {
+            return new JudgingJobAttempt(id, store, clock, step -> unsent.put(id, step), leave, disturbed)
+                    .run(graders, failures);
+        } finally {
+            unsent.remove(id);
+        }
+    }
+
+    private void sendSteps() {
+        for (SubmissionId id : List.copyOf(unsent.keySet())) {
+            SubmissionEvent step = unsent.remove(id);
+            if (step != null) {
+                store.signals().send(JudgingNotifications.TOPIC, JudgingNotifications.write(id, step));
+            }
+        }
+    }
+
+    private void prepare(String text) {
+        for (Language language : languages) {
+            if (text.endsWith(" " + language.id()) && takesJobs()) {
+                graders.apply(ExerciseId.of(text.substring(0, text.indexOf(' '))))
+                        .ifPresent(grader -> grader.prepare(language));
+            }
+        }
+    }
+
+    private void beat() {
+        double busy = Math.max(timed.busy(), untimed.busy());
+        var self = new Machine(name, edition.text(), current ? languages : Set.of(), cores, busy);
+        Instant there = store.machines().heartbeat(self);
+        skew = Duration.between(Instant.now(), there);
+        beatsInARow = Math.min(beatsInARow + 1, 100);
+        var servers = store.machines().living().stream()
+                .filter(each -> each.cores() == 0)
+                .map(Machine::edition)
+                .collect(Collectors.toSet());
+        boolean alone = !servers.isEmpty() && !servers.contains(edition.text());
+        if (alone && !mismatched) {
+            log.warn(
+                    "this worker gets no jobs, because its version or its content differs from the"
+                            + " servers': it has edition {}, they have {}",
+                    edition.text(),
+                    String.join(" and ", servers));
+        }
+        mismatched = alone;
+    }
+
+    void checkContent() {
+        boolean now = edition.isCurrent();
+        if (current && !now) {
+            log.warn("the content has changed, so no jobs are judged here until Onsite is restarted");
+        }
+        current = now;
+    }
+
+    private static ScheduledThreadPoolExecutor thread(String name) {
+        return new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    private void repeat(ScheduledThreadPoolExecutor thread, Runnable work, Duration pause) {
+        var _ = thread.scheduleWithFixedDelay(
+                () -> attempt(work), pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void attempt(Runnable work) {
+        try {
+            work.run();
+        } catch (DatabaseDownException e) {
+            beatsInARow = 0;
+        } catch (RuntimeException e) {
+            if (!closing) {
+                log.warn("{}", e.toString());
+            }
+        }
+    }
+
+    /// Gives unfinished jobs back, so that other workers take them immediately.
+    @Override
+    public void close() {
+        closing = true;
+        listening.forEach(DatabasePubSub.SignalSubscription::close);
+        preparing.shutdownNow();
+        timed.stop();
+        untimed.stop();
+        signaling.shutdownNow();
+        ticking.shutdownNow();
+        attempt(() -> store.machines().leave(name));
+        attempt(this::wakeAll);
+    }
+}

@@ -1,0 +1,147 @@
+package onsite.app.group.workers;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import onsite.app.platform.store.DatabaseDownException;
+import onsite.app.platform.store.DiskFullException;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.StoreBusyException;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.PauseRetryingGrader;
+import onsite.app.platform.submissions.SubmissionEvent;
+import onsite.app.platform.submissions.VerdictOnlyGrader;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+
+/// One attempt to judge a submission.
+///
+/// @param steps receives progress events before the verdict
+/// @param leave releases the slot, so that the next job can start
+/// @param disturbed whether the worker is shutting down, or has stalled since the attempt began
+record JudgingJobAttempt(
+        SubmissionId id,
+        Store store,
+        Clock clock,
+        Consumer<SubmissionEvent> steps,
+        Runnable leave,
+        BooleanSupplier disturbed)
+        implements JudgingListener {
+
+    static final int TRIES = 3;
+
+    private static final Duration PAUSE = Duration.ofMillis(300);
+
+    /// @param failures how many earlier attempts ended without a judgement
+    /// @return false if it has to be judged again, because of a shutdown or a stall
+    boolean run(Function<ExerciseId, Optional<Grader>> graders, int failures) {
+        try {
+            Optional<StoredSubmission> stored =
+                    persist(() -> store.submissions().find(id));
+            Optional<Judgement> judgement =
+                    stored.isPresent() ? Optional.of(judge(stored.get(), graders, failures)) : Optional.empty();
+            if (judgement.isPresent() && !isTrusted(judgement.get())) {
+                return false;
+            }
+            return persist(() -> {
+                store.jobs().finish(id, judgement, clock.instant());
+                return true;
+            });
+        } catch (InterruptedException e) {
+            return false;
+        } catch (RuntimeException e) {
+            if (disturbed.getAsBoolean()) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private Judgement judge(StoredSubmission stored, Function<ExerciseId, Optional<Grader>> graders, int failures)
+            throws InterruptedException {
+        Submission submission = stored.submission();
+        if (failures >= TRIES) {
+            return stored.judgement()
+                    .orElseGet(() -> error(submission, TRIES + " tries to judge it ended without a result."));
+        }
+        Optional<Grader> grader = graders.apply(submission.exercise());
+        return grader.isPresent()
+                ? new PauseRetryingGrader(VerdictOnlyGrader.ifImported(id, grader.get()), Clock.systemUTC())
+                        .grade(submission, stored.scope(), this)
+                : error(submission, "this exercise no longer exists.");
+    }
+
+    /// A shutdown may kill the sandboxed program, which looks like a crash. A program starved of CPU looks as if it
+    /// slept.
+    private boolean isTrusted(Judgement judgement) {
+        return !disturbed.getAsBoolean() || judgement.verdict() == Verdict.ACCEPTED;
+    }
+
+    private static Judgement error(Submission submission, String reason) {
+        return Judgement.error(submission, "Onsite couldn't judge this submission: " + reason, "");
+    }
+
+    /// Retries until the database is available, so that an outage loses no verdict.
+    private <T> T persist(Supplier<T> work) throws InterruptedException {
+        while (true) {
+            try {
+                return work.get();
+            } catch (DatabaseDownException | DiskFullException | StoreBusyException e) {
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    @Override
+    public boolean isScored() {
+        try {
+            return store.submissions().isOfRound(id);
+        } catch (DatabaseDownException | StoreBusyException _) {
+            return true; // measuring does no harm
+        }
+    }
+
+    @Override
+    public void compiling() {
+        steps.accept(new SubmissionEvent.Compiling());
+    }
+
+    @Override
+    public void running(int testsTotal) {
+        tested(0, testsTotal);
+    }
+
+    @Override
+    public void tested(int done, int testsTotal) {
+        steps.accept(new SubmissionEvent.Running(done, testsTotal));
+    }
+
+    @Override
+    public void remeasuring() {
+        steps.accept(new SubmissionEvent.Remeasuring());
+    }
+
+    @Override
+    public void explaining(Judgement verdict) {
+        try {
+            if (isTrusted(verdict)) {
+                persist(() -> {
+                    store.jobs().announce(id, verdict, clock.instant());
+                    return true;
+                });
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        leave.run();
+    }
+}

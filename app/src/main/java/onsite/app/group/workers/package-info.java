@@ -1,0 +1,14 @@
+/// Judges a group's submissions: in `onsite worker`, and inside a group's server.
+///
+/// In: jobs from PostgreSQL ([onsite.app.platform.store.JudgeJobQueue]), through db-scheduler. Out: progress signals,
+/// and judgements in the database. A worker reads code, but never learns whose it is.
+///
+/// Start with [JudgeWorker]. It has one [JobPoller] for timed programs and one for the others, and runs each job as a
+/// [JudgingJobAttempt].
+///
+/// Refuses to run without a sandbox, and never takes a job of another [BuildFingerprint] or in a language that it
+/// lacks.
+@NullMarked
+package onsite.app.group.workers;
+
+import org.jspecify.annotations.NullMarked;

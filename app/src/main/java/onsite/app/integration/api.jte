@@ -1,2 +1,0 @@
-@param onsite.integration.IntegrationExercise view
-<div class="prose">${onsite.app.web.Markdown.render(view.api().replaceAll("(?m)^#", "##"))}</div>

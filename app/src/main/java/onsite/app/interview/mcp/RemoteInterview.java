@@ -1,0 +1,244 @@
+package onsite.app.interview.mcp;
+
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.interview.mcp.RoundBriefing.Kind;
+import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.RecordJson;
+import onsite.exercise.text.HumanFormat;
+
+/// Carries out an assistant's tool calls on the running server, and returns what's new as text. Thread-safe.
+final class RemoteInterview {
+    private static final Pattern ROUND = Pattern.compile("(?:/interview/session/|[?&]round=)([\\w-]+)");
+
+    /// The form behind each action.
+    private static final Map<Kind, Map<String, String>> ACTIONS = Map.of(
+            Kind.CODING, Map.of("approach", "/approach", "test", "/test", "hint", "/hint", "complexity", "/complexity"),
+            Kind.DESIGN,
+                    Map.of(
+                            "go",
+                            "/go",
+                            "estimate",
+                            "/estimate",
+                            "note",
+                            "/note",
+                            "predict",
+                            "/run",
+                            "next_dive",
+                            "/next"));
+
+    private final LocalServer server;
+
+    /// What the assistant has been told about each round, so that it isn't told twice.
+    private final Map<String, RoundBriefing> told = new ConcurrentHashMap<>();
+
+    RemoteInterview(LocalServer server) {
+        this.server = server;
+    }
+
+    String startSingle(String kind) {
+        return begin("/mocks/single", Map.of("type", kind));
+    }
+
+    String startLoop(String company, String level, String seed) {
+        return begin(
+                location(server.post("/mocks", Map.of("company", company, "level", level, "seed", seed))) + "/rounds/1",
+                Map.of());
+    }
+
+    String startAfter(String round) {
+        RoundBriefing now = briefing(round);
+        return now.nextRound().isEmpty()
+                ? "That was the last round. " + now.screen()
+                : begin(now.nextRound(), Map.of());
+    }
+
+    private String begin(String path, Map<String, String> form) {
+        String round = ROUND.matcher(location(server.post(path, form)))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        told.remove(round);
+        return "The round's id is " + round + ".\n\n" + news(round);
+    }
+
+    private static String location(HttpResponse<String> response) {
+        return response.headers().firstValue("Location").orElseThrow();
+    }
+
+    String say(String round, String words, String turn) {
+        RoundBriefing now = running(round);
+        String form = switch (now.kind()) {
+            case CODING -> "/ask";
+            case QUESTION -> "/answer";
+            case DESIGN -> "/say";
+            case ELSEWHERE, OVER -> throw new BadInputException(now.setup());
+        };
+        post(now, form, Map.of("text", words, "turn", turn));
+        return news(round);
+    }
+
+    String act(String round, String action, Map<String, String> fields) {
+        if (action.equals("look")) {
+            told.remove(round);
+            return news(round);
+        }
+        RoundBriefing now = running(round);
+        if (!action.equals("next_question")) {
+            post(
+                    now,
+                    Optional.ofNullable(
+                                    ACTIONS.getOrDefault(now.kind(), Map.of()).get(action))
+                            .orElseThrow(() -> new BadInputException("This question has no action " + action + ".")),
+                    fields);
+        } else if (now.kind() == Kind.DESIGN) {
+            post(now, "/end", Map.of());
+        } else if (now.item() + 1 < now.items()) {
+            server.post(now.forms() + "/item", Map.of("item", String.valueOf(now.item() + 1)));
+        } else {
+            return "That was the round's last question. Call end_round.";
+        }
+        return news(round);
+    }
+
+    /// @param source empty for what's in Onsite's editor
+    String run(String round, String language, String source, boolean submit) {
+        RoundBriefing now = running(round);
+        if (now.kind() == Kind.DESIGN) {
+            if (!source.isBlank()) {
+                post(now, "/go", Map.of("step", "design"));
+                post(now, "/draw", Map.of("text", source));
+            }
+            if (submit) {
+                post(now, "/go", Map.of("step", "deep-dive"));
+            }
+            return news(round);
+        }
+        if (now.kind() != Kind.CODING) {
+            throw new BadInputException("This question has nothing to run.");
+        }
+        RoundBriefing.Code code = source.isBlank()
+                ? now.draft()
+                        .orElseThrow(() -> new BadInputException(
+                                "Onsite's editor is empty, so pass the candidate's code as source."))
+                : new RoundBriefing.Code(language, source);
+        String sent = server.postJson(
+                now.forms() + (submit ? "/submit" : "/run"),
+                Map.of("item", now.item(), "language", code.language(), "source", code.source()));
+        String submission = "/api/v1/submissions/" + LocalServer.field(sent, "id");
+        server.get(submission + "/events"); // ends with the verdict
+        // A submission has hundreds of cases, and its measured complexity would answer the interviewer's next question.
+        List<String> shown =
+                List.of("verdict", "tests", "failure", "diagnostics", "printed", submit ? "followUp" : "cases");
+        return LocalServer.only(server.get(submission), shown) + "\n\n" + news(round);
+    }
+
+    String end(String round) {
+        RoundBriefing now = briefing(round);
+        if (now.kind() == Kind.DESIGN) {
+            post(now, "/end", Map.of());
+        }
+        server.post("/interview/session/" + round + "/end", Map.of());
+        return withOnward(round, step(round));
+    }
+
+    String submitReading(String round, String reply) {
+        String step =
+                server.post(path(round) + "/reading", Map.of("reply", reply)).body();
+        return withOnward(round, RecordJson.read(step, ReadingBriefer.Step.class));
+    }
+
+    String answerFollowUps(String round, List<String> replies) {
+        ReadingBriefer.Step open = step(round);
+        if (replies.size() != open.questions()) {
+            throw new BadInputException("Onsite has " + HumanFormat.count(open.questions(), "open question")
+                    + ", and needs one reply for each, but got " + replies.size() + ".");
+        }
+        Map<String, String> form = new HashMap<>(Map.of("version", open.version()));
+        for (int i = 0; i < replies.size(); i++) {
+            form.put("reply-" + i, replies.get(i));
+        }
+        server.post(ReadingView.address(RoundState.SUBJECT + "/" + round) + "/follow-ups", form);
+        return withOnward(round, step(round));
+    }
+
+    private ReadingBriefer.Step step(String round) {
+        return RecordJson.read(server.get(path(round) + "/reading"), ReadingBriefer.Step.class);
+    }
+
+    private String withOnward(String round, ReadingBriefer.Step step) {
+        return step.text()
+                + (briefing(round).nextRound().isEmpty()
+                        ? ""
+                        : "\n\nOnce that's done, start_round with after = " + round + " begins the loop's next round.");
+    }
+
+    private void post(RoundBriefing now, String form, Map<String, String> fields) {
+        Map<String, String> all = new HashMap<>(fields);
+        all.put("item", String.valueOf(now.item()));
+        server.post(now.forms() + form, all);
+    }
+
+    private static String path(String round) {
+        return BriefingRoutes.PATH
+                + SessionId.of(round)
+                        .orElseThrow(
+                                () -> new BadInputException("That isn't the id of a round. start_round returns one."))
+                        .text();
+    }
+
+    /// Opens the current exercise, if it has a room of its own.
+    private RoundBriefing briefing(String round) {
+        RoundBriefing now = RecordJson.read(server.get(path(round)), RoundBriefing.class);
+        if (now.entrance().isEmpty()) {
+            return now;
+        }
+        server.post(now.entrance(), Map.of());
+        return RecordJson.read(server.get(path(round)), RoundBriefing.class);
+    }
+
+    private RoundBriefing running(String round) {
+        RoundBriefing now = briefing(round);
+        if (now.kind() == Kind.OVER) {
+            throw new BadInputException("The round is over. Call end_round to read it.");
+        }
+        return now;
+    }
+
+    /// The interviewer's new lines, and whatever else has changed. Parallel calls report each line once.
+    private synchronized String news(String round) {
+        RoundBriefing now = briefing(round);
+        Optional<RoundBriefing> before =
+                Optional.ofNullable(told.put(round, now)).filter(it -> it.item() == now.item());
+        List<String> lines = new ArrayList<>(now.lines());
+        before.ifPresent(it -> {
+            it.lines().forEach(lines::remove);
+            lines.removeIf(line -> line.startsWith(RoundBriefing.CANDIDATE));
+        });
+        List<String> known =
+                before.map(it -> paragraphs(it.setup(), it.screen())).orElse(List.of());
+        String text = Stream.concat(
+                        paragraphs(now.setup(), now.screen()).stream().filter(each -> !known.contains(each)),
+                        lines.stream())
+                .collect(Collectors.joining("\n\n"));
+        return text.isEmpty() ? "Recorded. The interviewer says nothing new." : text;
+    }
+
+    private static List<String> paragraphs(String setup, String screen) {
+        return Stream.of((setup + "\n\n" + screen).split("\n\n", -1))
+                .filter(each -> !each.isBlank())
+                .toList();
+    }
+}

@@ -1,0 +1,143 @@
+package onsite.app.interview.mcp;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.exercises.systemdesign.DesignRooms;
+import onsite.app.interview.mcp.RoundBriefing.Kind;
+import onsite.app.interview.mock.InterviewSnapshot;
+import onsite.app.interview.mock.MockContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.DraftKey;
+import onsite.exercise.ComplexityClass;
+import onsite.rubrics.TurnRequest;
+
+/// Describes a round for an assistant. It says no more than the round's page shows, apart from the prepared questions.
+///
+/// @param site the server's URL, for links
+record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, RoundState round, String site) {
+    private static final String CODING = """
+            Actions:
+            - approach: text, time, space. The candidate's plan and its complexity, from the list below.
+            - test: input, expected. A test of the candidate's own, written like the examples.
+            - hint: no fields. Only when the candidate asks for one; it costs points.
+            - complexity: time, space. Once the code is accepted.
+            In a coding round, Onsite asks its own question about the topic of your probe.
+            Code can run once there is an approach and a test. Never write or fix the candidate's code.""";
+
+    private static final String DESIGN = """
+            Actions:
+            - go: step (estimate, design, deep-dive or wrap-up).
+            - estimate: id, text. One calculation, as the candidate states it.
+            - note: api, data. The candidate's API, or their tables and keys, in their own words.
+            - predict: the fields that the deep dive lists. This runs its simulation.
+            - next_dive: no fields.
+            Save a drawing with `run`. You may turn the candidate's description into YAML, but add nothing to it.""";
+
+    RoundBriefing briefing() {
+        Optional<RoundExerciseState> current = round.current().filter(_ -> !round.ended());
+        if (current.isEmpty()) {
+            String result = round.plan()
+                    .loop()
+                    .map(loop -> "The hiring decision will be at " + site + "/mocks/" + loop + ".")
+                    .orElse("The debrief is at " + site + round.address() + ".");
+            return briefing(Kind.OVER, round.address(), "", List.of(), result);
+        }
+        RoundExerciseState item = current.get();
+        Optional<DesignRooms.Snapshot> design = designs.snapshot(user, item.room());
+        if (design.isPresent()) {
+            DesignRooms.Snapshot it = design.get();
+            return briefing(Kind.DESIGN, item.room(), setup(it.request(), DESIGN), it.lines(), it.screen());
+        }
+        InterviewSnapshot talk = InterviewSnapshot.of(mocks, user, round).orElseThrow();
+        if (talk.request().isEmpty()) {
+            String elsewhere = "This exercise needs the browser. Ask the candidate to open " + site + round.address()
+                    + ", and to tell you when they're done.";
+            return briefing(Kind.ELSEWHERE, round.address(), elsewhere, List.of(), "");
+        }
+        List<String> lines = talk.lines().stream()
+                .map(line -> (line.candidate() ? RoundBriefing.CANDIDATE : "Interviewer: ") + line.text())
+                .toList();
+        String actions = item.isProblem()
+                ? talk.starters() + "\n\n" + CODING + "\nComplexities: " + ComplexityClass.notations() + "."
+                : "";
+        return briefing(
+                item.isProblem() ? Kind.CODING : Kind.QUESTION,
+                round.address(),
+                setup(talk.request().get(), actions),
+                lines,
+                "");
+    }
+
+    private RoundBriefing briefing(Kind kind, String forms, String setup, List<String> lines, String screen) {
+        return new RoundBriefing(
+                kind,
+                round.item(),
+                round.items().size(),
+                forms,
+                entrance(),
+                setup,
+                lines,
+                screen,
+                draft(),
+                nextRound());
+    }
+
+    private String entrance() {
+        return round.current()
+                .filter(item -> item.exercise().is(ExerciseRegistry.SYSTEM_DESIGN))
+                .flatMap(_ -> InterviewSnapshot.of(mocks, user, round))
+                .flatMap(InterviewSnapshot::entrance)
+                .orElse("");
+    }
+
+    private String setup(TurnRequest request, String actions) {
+        String head = "%s, question %d of %d, about %d minutes. The candidate can follow along at %s."
+                .formatted(
+                        round.plan().title(),
+                        round.item() + 1,
+                        round.items().size(),
+                        round.items().get(round.item()).plan().minutes(),
+                        site + round.address());
+        return Stream.of(
+                        head,
+                        request.statement(),
+                        list("Prepared questions, by FACT_ID. Don't show them:", request.facts()),
+                        list("Topics, by TOPIC_ID. Don't show them:", request.topics()),
+                        actions)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static String list(String title, Map<String, String> items) {
+        return items.isEmpty()
+                ? ""
+                : items.entrySet().stream()
+                        .map(each -> "\n- " + each.getKey() + ": " + each.getValue())
+                        .collect(Collectors.joining("", title, ""));
+    }
+
+    private Optional<RoundBriefing.Code> draft() {
+        return mocks.sessions().of(user).codes(round.id()).stream()
+                .flatMap(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == round.item()
+                        ? Stream.of(new RoundBriefing.Code(
+                                editor.language().id(), draft.text().source()))
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private String nextRound() {
+        int next = round.plan().number() + 1;
+        return round.plan()
+                .loop()
+                .flatMap(mocks.sessions().of(user)::loop)
+                .filter(loop -> next <= loop.loop().rounds().size())
+                .map(loop -> "/mocks/" + loop.id() + "/rounds/" + next)
+                .orElse("");
+    }
+}

@@ -1,0 +1,39 @@
+package onsite.app.interview.mcp;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.KebabCaseEnum;
+
+/// A round as it stands, for `onsite mcp`.
+///
+/// @param forms the path below which the current exercise's forms are
+/// @param entrance the path to post to before the exercise can begin; usually empty
+/// @param setup the exercise, its prepared questions, and the possible actions; it rarely changes
+/// @param lines the conversation, each with its speaker
+/// @param screen what else the candidate sees; may be empty
+/// @param draft the code in Onsite's editor
+/// @param nextRound the path that starts the next round of its loop; empty if there is none
+record RoundBriefing(
+        Kind kind,
+        int item,
+        int items,
+        String forms,
+        String entrance,
+        String setup,
+        List<String> lines,
+        String screen,
+        Optional<Code> draft,
+        String nextRound) {
+    static final String CANDIDATE = "Candidate: ";
+
+    enum Kind implements KebabCaseEnum {
+        CODING,
+        QUESTION,
+        DESIGN,
+        /// An exercise that needs the browser, such as an object design.
+        ELSEWHERE,
+        OVER
+    }
+
+    record Code(String language, String source) {}
+}

@@ -1,0 +1,206 @@
+package onsite.app.interview.mock;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.exercises.coding.ProblemView;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Draft;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.submissions.InitialEditorCode;
+import onsite.app.platform.submissions.InputFormatHelp;
+import onsite.app.platform.submissions.ProblemStatement;
+import onsite.app.platform.submissions.SubmissionResultView;
+import onsite.app.platform.submissions.VerdictBadge;
+import onsite.app.platform.web.Html;
+import onsite.catalog.InputNotation;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundType;
+import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.runner.language.StarterCode;
+
+/// The view model of a coding problem in a mock round.
+///
+/// @param drafts most recently edited first
+/// @param sent the runs and submissions, newest first
+public record CodingView(
+        MockUserContext mock,
+        RoundExerciseState item,
+        Problem problem,
+        List<Draft> drafts,
+        List<StoredSubmission> sent) {
+
+    /// @param input in the notation of the examples
+    public record OwnTest(String input, String expected) {}
+
+    public record Run(String id, String title, VerdictBadge verdict) {}
+
+    public List<ProblemView.ComplexityOption> growths() {
+        return ProblemView.ComplexityOption.all();
+    }
+
+    /// The editor's configuration, as JSON that's safe inside a script element.
+    public Html json(String session, int item, boolean live) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        json.put("session", session)
+                .put("item", item)
+                .put("live", live)
+                .put("slug", problem.slug().text())
+                .put("language", language());
+        return InitialEditorCode.script(json, codes());
+    }
+
+    /// @return empty if the item isn't a coding problem, or is no longer in the catalog
+    static Optional<CodingView> of(MockUserContext mock, RoundState round, RoundExerciseState item) {
+        List<StoredSubmission> sent = item.sent()
+                .flatMap(each -> mock.user().journal().history().find(each.id()).stream())
+                .sorted(Comparator.comparing(StoredSubmission::at).reversed())
+                .toList();
+        List<Draft> drafts = mock.sessions().codes(round, item);
+        return mock.problem(item).map(problem -> new CodingView(mock, item, problem, drafts, sent));
+    }
+
+    /// Without the constraints, because the candidate has to ask for them.
+    public ProblemStatement statement() {
+        return ProblemStatement.of(problem, ClarifyingQuestions.statement(problem));
+    }
+
+    public int hintsLeft() {
+        return problem.interview().hints().size() - item.hints().size();
+    }
+
+    /// Whether the interviewer is waiting for a better approach, and not for the reply to a probe.
+    public boolean doubted() {
+        return sent.isEmpty()
+                && new ScriptedInterviewerReplies(problem, item).doubts()
+                && item.reply(item.approaches().getLast().seq()).probe().isEmpty();
+    }
+
+    /// The prepared questions that the candidate hasn't asked yet.
+    public List<ConversationLine.Choice> suggestions() {
+        var questions = ClarifyingQuestions.of(problem);
+        return ClarificationTranscript.choices(
+                questions,
+                questions.keySet().stream()
+                        .filter(n -> !StatementSentenceAnswers.isQuote(n) && !item.hasAsked(n))
+                        .toList());
+    }
+
+    /// Whether the candidate picked the latest question from the suggestions.
+    public boolean browsing() {
+        return !item.asked().isEmpty() && item.asked().getLast().text().isEmpty();
+    }
+
+    /// Whether the interviewer has asked for the code's complexity.
+    public boolean askedForCosts() {
+        return item.stage() == CodingTranscript.COMPLEXITY && item.plan().type() == RoundType.CODING;
+    }
+
+    /// Whether the interviewer asks for the time per call.
+    public boolean perCall() {
+        return TargetComplexity.of(problem).perCall();
+    }
+
+    public List<OwnTest> tests() {
+        return item.tests().stream()
+                .map(test -> new OwnTest(InputNotation.showInput(problem.signature(), test.input()), test.expected()))
+                .toList();
+    }
+
+    /// How to write an input; empty if the sample says enough.
+    public String inputHelp() {
+        return InputFormatHelp.of(problem.signature());
+    }
+
+    /// The result of the newest run or submission.
+    public Optional<SubmissionResultView> result() {
+        return sent.stream().findFirst().map(run -> mock.app().results().view(run, Optional.of(problem)));
+    }
+
+    /// The first example's input; empty without one.
+    public static String sampleInput(Problem problem) {
+        return problem.examples().isEmpty()
+                ? ""
+                : InputNotation.showInput(
+                        problem.signature(), problem.examples().getFirst().input());
+    }
+
+    public List<Run> runs() {
+        return sent.stream()
+                .map(run -> new Run(
+                        run.id().text(),
+                        run.counts() ? "Submission" : "Test run",
+                        run.judgement()
+                                .map(Judgement::verdict)
+                                .map(VerdictBadge::of)
+                                .orElse(VerdictBadge.WAITING)))
+                .toList();
+    }
+
+    public List<InitialEditorCode> codes() {
+        boolean debugging = item.plan().type() == RoundType.DEBUGGING;
+        List<InitialEditorCode> codes = new ArrayList<>();
+        for (Language language : Language.PROGRAMMING) {
+            Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
+            codes.add(InitialEditorCode.of(
+                    language,
+                    mock.mocks().available().test(language),
+                    broken.orElseGet(() -> StarterCode.of(problem.signature(), language)),
+                    drafts.stream()
+                            .filter(draft -> draft.editor().language() == language)
+                            .findFirst()));
+        }
+        return codes;
+    }
+
+    /// The buggy starter code for a debugging round: the package's first wrong answer, without its leading
+    /// comments, which describe the bug.
+    private static Optional<String> withAMistake(Problem problem, Language language) {
+        Path folder = problem.directory().resolve("submissions").resolve("wrong_answer");
+        if (!Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            Optional<Path> first = files.filter(f -> f.toString().endsWith("." + language.extension()))
+                    .sorted()
+                    .findFirst();
+            return first.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Files.readString(first.get())
+                            .lines()
+                            .dropWhile(line -> line.isBlank() || line.startsWith("//") || line.startsWith("#"))
+                            .collect(Collectors.joining("\n", "", "\n")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The language of the latest draft; otherwise the candidate's usual one; otherwise any that's installed.
+    public String language() {
+        return drafts.stream()
+                .findFirst()
+                .map(draft -> draft.editor().language().id())
+                .or(() -> mock.user()
+                        .usualLanguage()
+                        .filter(mock.mocks().available())
+                        .map(Language::id))
+                .or(() -> codes().stream()
+                        .filter(InitialEditorCode::available)
+                        .map(InitialEditorCode::language)
+                        .findFirst())
+                .orElse(Language.JAVA.id());
+    }
+}

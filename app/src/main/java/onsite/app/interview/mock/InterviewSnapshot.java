@@ -1,0 +1,58 @@
+package onsite.app.interview.mock;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.submissions.InitialEditorCode;
+import onsite.rubrics.TurnRequest;
+
+/// The current exercise of a round as plain text, for an app that holds the interview.
+///
+/// @param item its index in the round
+/// @param request as it stands, without a new message; empty unless the exercise is a coding problem or a question
+/// @param lines in order
+/// @param starters a coding problem's starter code in each language; otherwise empty
+/// @param entrance the POST URL that starts the exercise on its own page, if it has one and hasn't begun
+public record InterviewSnapshot(
+        int item, Optional<TurnRequest> request, List<Message> lines, String starters, Optional<String> entrance) {
+    /// @param candidate whether the candidate said it, and not the interviewer
+    /// @param text what the page shows, with the choices of a menu as a list; may be Markdown
+    public record Message(boolean candidate, String text) {}
+
+    public InterviewSnapshot {
+        lines = List.copyOf(lines);
+    }
+
+    /// @return empty if the round has no exercise
+    public static Optional<InterviewSnapshot> of(MockContext mocks, UserContext user, RoundState round) {
+        MockUserContext mock = mocks.user(user);
+        return round.current()
+                .map(item -> new InterviewSnapshot(
+                        item.index(),
+                        new TurnRequests(mock, round, item).after(""),
+                        InterviewConversation.of(mock, round, item).lines().stream()
+                                .map(InterviewSnapshot::message)
+                                .toList(),
+                        CodingView.of(mock, round, item)
+                                .map(InterviewSnapshot::starters)
+                                .orElse(""),
+                        mock.entrance(round)));
+    }
+
+    private static String starters(CodingView coding) {
+        return coding.codes().stream()
+                .filter(InitialEditorCode::available)
+                .map(code -> "Starter code in " + code.label() + ":\n"
+                        + code.starter().strip())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static Message message(ConversationLine line) {
+        String choices = line.choices().stream()
+                .map(choice -> "\n- " + choice.question())
+                .collect(Collectors.joining());
+        return new Message(line.mine(), line.words() + choices);
+    }
+}

@@ -1,0 +1,78 @@
+package onsite.app.interview.mock;
+
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.SubmissionEvent;
+import onsite.exercise.Language;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.interview.Rubric;
+
+/// The services that all users share in mock interviews.
+///
+/// @param available whether code in a language can run here
+public record MockContext(
+        AppContext app,
+        PerPersonCache<MockSessionService> sessions,
+        RoomPresenceRegistry live,
+        Predicate<Language> available) {
+
+    MockUserContext user(Context context) {
+        return user(app.user(context));
+    }
+
+    /// A route's handler that builds the user context first.
+    Handler withUser(BiConsumer<MockUserContext, Context> handler) {
+        return context -> handler.accept(user(context), context);
+    }
+
+    /// For an interviewer's request: the context of the candidate who owns the link.
+    MockUserContext interviewer(Context context) {
+        return SessionId.of(context.pathParam("id"))
+                .flatMap(app.store()::owner)
+                .map(candidate -> user(app.user(candidate)))
+                .orElseGet(() -> user(context));
+    }
+
+    MockUserContext user(UserContext user) {
+        app.understanding().prepare();
+        return new MockUserContext(this, user, sessions.of(user));
+    }
+
+    public DebriefView debrief(UserContext user, RoundState round) {
+        return RoundDebrief.of(user(user), round).debrief();
+    }
+
+    Optional<RoundOutline> outline(RoundType type) {
+        return Optional.ofNullable(app.interview().frames().get(type));
+    }
+
+    List<RoundOutline.Stage> stages(RoundExerciseState item) {
+        return outline(item.plan().type()).map(RoundOutline::stages).orElse(List.of());
+    }
+
+    Optional<Rubric> rubric(RoundState round) {
+        return Optional.ofNullable(app.interview().rubrics().get(round.plan().type()));
+    }
+
+    /// Runs an action on a submission's verdict, and again once it's explained.
+    void onVerdict(SubmissionId id, Runnable action) {
+        app.submissions().listen(id, event -> {
+            if (event.last() || event instanceof SubmissionEvent.Explaining) {
+                action.run();
+            }
+        });
+    }
+}

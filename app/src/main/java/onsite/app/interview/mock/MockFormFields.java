@@ -1,0 +1,112 @@
+package onsite.app.interview.mock;
+
+import io.javalin.http.Context;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Rubric;
+import onsite.exercise.interview.Rubric.Criterion;
+import onsite.exercise.text.HumanFormat;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and validates the fields of mock interview forms.
+final class MockFormFields {
+    static final int TEXT_MAX = 20_000;
+    static final String GRADE = "grade.";
+
+    private MockFormFields() {}
+
+    /// Reads an optional text field.
+    static String text(Context context, String name) {
+        String text = FormParams.field(context, name);
+        if (text.length() > TEXT_MAX) {
+            throw HttpErrors.unprocessable(
+                    "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
+        }
+        return text;
+    }
+
+    /// @param what names the missing value in the error message
+    static String required(Context context, String name, String what) {
+        String text = text(context, name);
+        if (text.isEmpty()) {
+            throw HttpErrors.unprocessable("Something is missing", "Write " + what + " first.");
+        }
+        return text;
+    }
+
+    static int number(Context context, String name) {
+        return number(text(context, name), name);
+    }
+
+    static int number(@Nullable String field, String name) {
+        return Optional.ofNullable(field)
+                .filter(text -> text.matches("\\d{1,4}"))
+                .map(Integer::parseInt)
+                .orElseThrow(() ->
+                        HttpErrors.unprocessable("Not a number", "The field '" + name + "' must be a whole number."));
+    }
+
+    /// A complexity, in submission notation.
+    static String growth(Context context, String name) {
+        return ComplexityClass.of(text(context, name))
+                .map(ComplexityClass::notation)
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "Unknown complexity",
+                        "Choose a " + name + " complexity: " + ComplexityClass.notations() + "."));
+    }
+
+    /// Like [#growth], or the problem's own variable, such as `amount`.
+    static String space(RoundExerciseRequest request) {
+        return request.mock()
+                .problem(request.item())
+                .flatMap(problem -> problem.complexity().spaceFactor())
+                .filter(text(request.context(), "space")::equals)
+                .orElseGet(() -> growth(request.context(), "space"));
+    }
+
+    static Submission submission(RoundExerciseState item, Language language, String source) {
+        try {
+            return Submission.of(item.exercise().slug(), language, source);
+        } catch (IllegalArgumentException e) {
+            throw HttpErrors.unprocessable(
+                    "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
+        }
+    }
+
+    /// The grades and comment of a loop's interviewer, or of a friend.
+    static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
+        if (!round.ended()) {
+            throw HttpErrors.conflict("Not now", "You can grade a round when it's over.");
+        }
+        return new MockEvent.Graded(
+                grades(context, mocks, round), MockEvent.Graded.INTERVIEWER, Optional.of(text(context, "remark")));
+    }
+
+    /// One grade for each criterion of the round's rubric.
+    static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
+        String type = round.plan().type().id();
+        Rubric rubric = mocks.rubric(round)
+                .orElseThrow(() -> HttpErrors.conflict(
+                        "No rubric",
+                        "The content folder has no grading criteria for this type of round: " + type + "."));
+        Map<String, Grade> grades = new LinkedHashMap<>();
+        for (Criterion criterion : rubric.criteria()) {
+            grades.put(
+                    criterion.id(),
+                    Grade.of(text(context, GRADE + criterion.id()))
+                            .orElseThrow(() -> HttpErrors.unprocessable(
+                                    "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
+        }
+        return grades;
+    }
+}

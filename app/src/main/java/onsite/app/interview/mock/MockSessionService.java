@@ -1,0 +1,197 @@
+package onsite.app.interview.mock;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import onsite.app.platform.rounds.InterviewLoopPlan;
+import onsite.app.platform.rounds.InterviewLoopState;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.MockEventCodec;
+import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundScorer;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Draft;
+import onsite.app.platform.store.DraftKey;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.store.MockEventLog.Kind;
+import onsite.app.platform.store.SessionId;
+import onsite.coach.mock.CodingEvidence.Attempt;
+import onsite.coach.mock.MockLoop;
+import onsite.coach.mock.RoundResult;
+import onsite.exercise.interview.RoundType;
+import onsite.rubrics.Reading;
+
+/// Starts, updates and loads one user's mock rounds and loops. Thread-safe.
+///
+/// @param random must be unpredictable
+/// @param foreseen the predicted chance of passing a round type, based on practice so far
+/// @param onChange called with a loop's id when it changes, to notify its viewers
+public record MockSessionService(
+        Journal journal,
+        RoundScorer scores,
+        Clock clock,
+        RandomGenerator random,
+        Function<RoundType, OptionalDouble> foreseen,
+        Consumer<SessionId> onChange) {
+    private MockEventLog log() {
+        return journal.sessions();
+    }
+
+    public Optional<RoundState> round(SessionId id) {
+        return RoundState.of(log().of(id));
+    }
+
+    /// The latest attempt at a round of a loop.
+    Optional<RoundState> round(InterviewLoopState loop, int number) {
+        return Optional.ofNullable(loop.rounds().get(number)).flatMap(this::round);
+    }
+
+    public Optional<InterviewLoopState> loop(SessionId id) {
+        return InterviewLoopState.of(log().of(id));
+    }
+
+    /// The loop that an interviewer's link points to.
+    public Optional<InterviewLoopState> behind(SessionId link) {
+        return log().of(link).stream()
+                .filter(event -> event.kind() == Kind.LINK)
+                .findFirst()
+                .flatMap(event -> MockEventCodec.read(event, MockEvent.Link.class))
+                .flatMap(it -> loop(it.loop()));
+    }
+
+    /// A loop's started rounds, in order.
+    public List<RoundState> rounds(InterviewLoopState loop) {
+        return loop.rounds().keySet().stream()
+                .sorted()
+                .flatMap(number ->
+                        round(loop, number).filter(round -> round.plan().number() == number).stream())
+                .toList();
+    }
+
+    /// The earlier attempts at a loop's rounds, oldest first.
+    List<RoundState> replaced(InterviewLoopState loop) {
+        return loop.replaced().stream().flatMap(id -> round(id).stream()).toList();
+    }
+
+    /// The most recently started round.
+    public Optional<RoundState> latest(InterviewLoopState loop) {
+        return rounds(loop).stream().max(Comparator.comparing(RoundState::startedAt));
+    }
+
+    /// The rounds that belong to no loop, newest first.
+    public List<RoundState> singles(int limit) {
+        return log().startingWith(Kind.ROUND).reversed().stream()
+                .filter(events -> !MockEventCodec.namesLoop(events.getFirst()))
+                .limit(limit)
+                .flatMap(events -> RoundState.of(events).stream())
+                .toList();
+    }
+
+    public List<InterviewLoopState> loops(int limit) {
+        return log().startingWith(Kind.LOOP).reversed().stream()
+                .limit(limit)
+                .flatMap(events -> InterviewLoopState.of(events).stream())
+                .toList();
+    }
+
+    public SessionId begin(RoundPlan plan) {
+        SessionId id = SessionId.next(random);
+        append(id, plan.foreseeing(foreseen.apply(plan.type())).withRubrics());
+        return id;
+    }
+
+    /// @param name of the company
+    public SessionId begin(MockLoop loop, String name) {
+        SessionId id = SessionId.next(random);
+        SessionId link = SessionId.next(random);
+        append(id, InterviewLoopPlan.of(loop, name, link));
+        append(link, new MockEvent.Link(id));
+        return id;
+    }
+
+    /// Starts a round of a loop, or returns it if it has already started.
+    public SessionId begin(InterviewLoopState loop, int number) {
+        SessionId there = loop.rounds().get(number);
+        if (there != null) {
+            return there;
+        }
+        return begin(loop, loop.loop().rounds().get(number - 1), false);
+    }
+
+    private SessionId begin(InterviewLoopState loop, MockLoop.LoopRound round, boolean again) {
+        int number = round.number();
+        SessionId id = begin(RoundPlan.of(loop.id(), round));
+        append(loop.id(), new MockEvent.Begun(number, id, again));
+        onChange.accept(loop.id());
+        // If two were started concurrently, the first one wins.
+        return loop(loop.id()).map(now -> now.rounds().getOrDefault(number, id)).orElse(id);
+    }
+
+    public MockRoundLinker ownRooms() {
+        return new MockRoundLinker(log(), clock, this::begin, this::changed, scores);
+    }
+
+    /// A round's result; for a running round, as if it ended now.
+    RoundResult result(RoundState round) {
+        return scores.of(round);
+    }
+
+    /// How long the candidate can still undo the end of a round. Once its reading has begun, they can't, because no
+    /// reader would see what they add.
+    Duration undoEndWithin(RoundState round) {
+        return scores.reading(round).filter(Reading::hasBegun).isPresent()
+                ? Duration.ZERO
+                : round.undoEndWithin(clock.instant());
+    }
+
+    /// The latest accepted submission.
+    Optional<Attempt> accepted(RoundExerciseState item) {
+        return scores.attempts(item).reversed().stream()
+                .filter(Attempt::accepted)
+                .findFirst();
+    }
+
+    /// Starts a round of a loop again if it ended without a vote, and could still have been a yes.
+    ///
+    /// @param anew the round with other exercises
+    public SessionId repeat(InterviewLoopState loop, MockLoop.LoopRound anew) {
+        int number = anew.number();
+        Optional<RoundState> before = round(loop, number)
+                .filter(round -> round.ended() && result(round).canBeRepeated());
+        return before.isPresent() ? begin(loop, anew, true) : begin(loop, number);
+    }
+
+    void add(RoundState round, MockEvent event) {
+        append(round.id(), event);
+        changed(round);
+    }
+
+    private void append(SessionId session, MockEvent event) {
+        MockEventCodec.append(log(), session, event, clock.instant());
+    }
+
+    /// Notifies the loop's viewers of a change, such as a new verdict.
+    public void changed(RoundState round) {
+        round.plan().loop().ifPresent(onChange);
+    }
+
+    /// The drafts of a round, most recently edited first.
+    public List<Draft> codes(SessionId round) {
+        return journal.drafts().of(round);
+    }
+
+    List<Draft> codes(RoundState round, RoundExerciseState item) {
+        return codes(round.id()).stream()
+                .filter(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == item.index())
+                .toList();
+    }
+}

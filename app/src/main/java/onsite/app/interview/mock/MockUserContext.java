@@ -1,0 +1,133 @@
+package onsite.app.interview.mock;
+
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.rounds.InterviewLoopState;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.web.HttpErrors;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.Question;
+
+/// One candidate's mock interviews: their sessions, and the content that their rounds ask.
+record MockUserContext(MockContext mocks, UserContext user, MockSessionService sessions) {
+    AppContext app() {
+        return mocks.app();
+    }
+
+    RoundExercisePicker draws() {
+        return new RoundExercisePicker(app().interview(), user, app().random());
+    }
+
+    StoryMatcher stories() {
+        return new StoryMatcher(this, user.journal().entries(JournalEntryKind.STORY));
+    }
+
+    RoundState round(Context context) {
+        return find(context, sessions::round);
+    }
+
+    InterviewLoopState loop(Context context) {
+        return find(context, sessions::loop);
+    }
+
+    /// The loop that an interviewer's link points to.
+    InterviewLoopState behind(Context context) {
+        return find(context, sessions::behind);
+    }
+
+    /// Resolves the session id in a URL, or throws a 404 that reveals nothing.
+    private static <T> T find(Context context, Function<SessionId, Optional<T>> session) {
+        return SessionId.of(context.pathParam("id"))
+                .flatMap(session)
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "No such session", "There's no interview at this address. The Mock page lists yours."));
+    }
+
+    /// Whether a person is connected as the interviewer of the round's loop.
+    boolean hasInterviewer(RoundState round) {
+        return round.plan()
+                .loop()
+                .filter(id -> mocks.live().has(id, RoomPresenceRegistry.Side.INTERVIEWER))
+                .isPresent();
+    }
+
+    /// The POST URL that starts the current exercise on its own page, if it has one.
+    Optional<String> entrance(RoundState round) {
+        return round.current()
+                .filter(item ->
+                        !round.ended() && item.room().isEmpty() && item.notes().isBlank())
+                .filter(item -> ExerciseRegistry.hasRoom(item.exercise())
+                        && exercise(item).isPresent())
+                .map(item -> ExerciseRegistry.address(item.exercise()) + "?round=" + round.id() + "&level="
+                        + level(round).id());
+    }
+
+    Level level(RoundState round) {
+        Optional<InterviewLoopState> loop = round.plan().loop().flatMap(sessions::loop);
+        return loop.map(it -> it.loop().level()).orElseGet(draws()::level);
+    }
+
+    Optional<ExerciseInfo> exercise(RoundExerciseState item) {
+        return user.exercises().find(item.exercise());
+    }
+
+    String name(RoundExerciseState item) {
+        return exercise(item)
+                .map(ExerciseInfo::name)
+                .orElse(item.exercise().slug().text());
+    }
+
+    /// Empty if the item isn't a coding problem, or is no longer in the catalog.
+    Optional<Problem> problem(RoundExerciseState item) {
+        return item.isProblem() ? app().catalog().problem(item.exercise().slug()) : Optional.empty();
+    }
+
+    /// The source of the item's last submission.
+    Optional<String> submitted(RoundExerciseState item) {
+        return item.submissions().reversed().stream()
+                .flatMap(sent -> user.journal().history().find(sent.id()).stream())
+                .map(stored -> String.join("\n", stored.submission().files().values()))
+                .findFirst();
+    }
+
+    /// The source of the item's most recently edited draft.
+    Optional<String> draft(RoundState round, RoundExerciseState item) {
+        return sessions.codes(round, item).stream()
+                .findFirst()
+                .map(draft -> draft.text().source());
+    }
+
+    /// Empty unless the item is in the question bank.
+    Optional<Question> question(RoundExerciseState item) {
+        return Optional.of(item.exercise())
+                .filter(id -> id.is(ExerciseId.QUESTION))
+                .map(id -> app().interview().questions().questions().get(id.slug()));
+    }
+
+    /// The interviewer's notes on a problem or a question; empty lists for other exercises.
+    InterviewerNotes notes(RoundExerciseState item) {
+        Optional<Question> question = question(item);
+        return problem(item)
+                .map(Problem::interview)
+                .orElseGet(() -> new InterviewerNotes(
+                        List.of(),
+                        List.of(),
+                        question.stream()
+                                .flatMap(it -> it.followUps().stream())
+                                .map(text -> new InterviewerNotes.Question(text, "", List.of()))
+                                .toList(),
+                        question.map(Question::touches).orElse(List.of())));
+    }
+}

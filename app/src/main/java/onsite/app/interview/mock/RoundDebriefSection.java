@@ -1,0 +1,101 @@
+package onsite.app.interview.mock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.coach.mock.RoundResult;
+import onsite.coach.mock.Scorecard;
+import onsite.coach.mock.TargetComplexity;
+import onsite.coach.session.ScoreRow;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.text.HumanFormat;
+
+/// The debrief's section for one exercise: the candidate's answer beside a strong one, the follow-up questions, and
+/// the conversation.
+///
+/// @param rows its own table, if the round has several exercises
+/// @param yours the candidate's approach, or answers and notes
+/// @param strong the points of a strong answer
+/// @param stories which of the candidate's stories fit; empty if the question doesn't ask for one
+/// @param followUps each with its answer, if it has one
+/// @param stages how long each one took; may be empty
+/// @param open whether to expand the comparison, because an older round has nothing else to show
+public record RoundDebriefSection(
+        String name,
+        List<ScoreRow> rows,
+        String yours,
+        List<String> strong,
+        String stories,
+        List<InterviewerNotes.Question> followUps,
+        List<ConversationLine> lines,
+        String stages,
+        boolean open) {
+
+    static RoundDebriefSection of(MockUserContext mock, RoundState round, RoundExerciseState item, RoundResult result) {
+        Optional<Scorecard> score = Optional.ofNullable(result.scores().get(item.index()));
+        InterviewerNotes notes = mock.notes(item);
+        return new RoundDebriefSection(
+                mock.name(item),
+                score.filter(_ -> round.items().size() > 1)
+                        .map(RoundDebrief::rows)
+                        .orElse(List.of()),
+                yours(item),
+                mock.problem(item).map(RoundDebriefSection::strong).orElse(notes.signals()),
+                mock.stories().of(item),
+                notes.followUps(),
+                InterviewConversation.of(mock, round, item).lines(),
+                stages(mock, item),
+                !round.plan().rubrics()
+                        && score.isEmpty()
+                        && (item.index() == 0 || !item.written().isBlank()));
+    }
+
+    /// Joins all of the candidate's approaches, because a later one may only add to an earlier one.
+    private static String yours(RoundExerciseState item) {
+        return item.approach().isEmpty()
+                ? item.written()
+                : item.approaches().stream()
+                        .map(RoundExerciseState.Approach::text)
+                        .filter(text -> !text.isBlank())
+                        .distinct()
+                        .collect(Collectors.joining("\n\n"));
+    }
+
+    /// Describes a strong answer: the last hint, which gives away the whole approach, and the expected complexity.
+    static List<String> strong(Problem problem) {
+        TargetComplexity goal = TargetComplexity.of(problem);
+        String size = problem.complexity().sizeMeans();
+        List<String> strong = new ArrayList<>();
+        problem.interview().hints().reversed().stream()
+                .findFirst()
+                .ifPresent(hint -> strong.add(hint.replace("`", "")));
+        strong.add((goal.perCall() ? "That takes %s and O(%s) space." : "That takes %s time and O(%s) space.")
+                        .formatted(
+                                goal.words(goal.total()),
+                                problem.complexity()
+                                        .spaceFactor()
+                                        .orElse(HumanFormat.growth(
+                                                problem.complexity().space())))
+                + (goal.perCall() ? "" : HumanFormat.aboutN(size)));
+        return strong;
+    }
+
+    private static String stages(MockUserContext mock, RoundExerciseState item) {
+        List<RoundOutline.Stage> stages = mock.mocks().stages(item);
+        var times = new StringJoiner(", ");
+        for (int i = 0; i < stages.size(); i++) {
+            long seconds = item.millisByStage().getOrDefault(i, 0L) / 1000;
+            if (seconds > 0) {
+                times.add(stages.get(i).name() + " " + HumanFormat.clock(Duration.ofSeconds(seconds)));
+            }
+        }
+        return times.toString();
+    }
+}

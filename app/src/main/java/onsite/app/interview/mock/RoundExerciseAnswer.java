@@ -1,0 +1,81 @@
+package onsite.app.interview.mock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.interview.mock.ConversationLine.Role;
+import onsite.app.interview.reading.QuestionAnswers;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundExerciseState.Intent;
+import onsite.app.platform.rounds.RoundState;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Problem;
+import onsite.exercise.text.HumanFormat;
+import onsite.rubrics.Answer;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Exchange;
+
+/// Turns the conversation about a question or a coding problem into an [Answer].
+record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExerciseState item) {
+    private static final String VARIANT = "\nThe interviewer's “One more question” is about a variant of the problem,"
+            + " so the reply to it doesn't describe the method or the code.";
+
+    /// Empty for other exercises, and for a problem without an approach.
+    Optional<Answer> answer() {
+        return mock.question(item)
+                .map(question -> QuestionAnswers.of(mock.app().interview(), question, conversation(item.notes())))
+                .or(() -> mock.problem(item)
+                        .filter(_ -> item.approach().isPresent())
+                        .map(this::approach));
+    }
+
+    private Answer approach(Problem problem) {
+        List<Exchange> conversation = new ArrayList<>(conversation(""));
+        // The candidate may begin before the interviewer asks.
+        Exchange first = conversation.getFirst();
+        conversation.set(
+                0, new Exchange(("How would you solve it?\n" + first.interviewer()).strip(), first.candidate()));
+        Optional<Exchange> followUp = followUp();
+        followUp.ifPresent(conversation::add);
+        return new Answer(
+                        AnswerType.APPROACH,
+                        problem.name() + ": your approach",
+                        problem.statement() + notation(problem) + (followUp.isPresent() ? VARIANT : ""),
+                        Map.of(),
+                        conversation)
+                .withCode(mock.submitted(item).or(() -> mock.draft(round, item)).orElse(""));
+    }
+
+    /// Whatever the candidate said after stating the complexity, with the question that it replies to.
+    private Optional<Exchange> followUp() {
+        String replies = item.asked().stream()
+                .filter(each -> each.intent() == Intent.FOLLOW_UP)
+                .map(RoundExerciseState.Asked::text)
+                .collect(Collectors.joining("\n"));
+        return InterviewConversation.of(mock, round, item).lines().stream()
+                .filter(line -> line.id().equals("follow-up") && !replies.isBlank())
+                .map(line -> new Exchange(line.words().replaceFirst("^Thanks\\. ", ""), replies))
+                .findFirst();
+    }
+
+    /// Without this, a reader would hold the form's short list of complexities against the candidate.
+    private static String notation(Problem problem) {
+        return "\nA complexity at the end of a message was picked from this list, so the closest one is right: "
+                + ComplexityClass.notations() + "."
+                + HumanFormat.aboutN(problem.complexity().sizeMeans());
+    }
+
+    /// Ends with the candidate's last words, so that a reader can still ask what the round left no time for.
+    ///
+    /// @param unsent what the candidate typed after the last line
+    private List<Exchange> conversation(String unsent) {
+        InterviewConversation whole = InterviewConversation.of(mock, round, item);
+        List<Exchange> all = whole.exchanges(line -> line.role() != Role.ASIDE, unsent);
+        long messages = whole.lines().stream()
+                .filter(line -> line.mine() && line.role() != Role.ASIDE)
+                .count();
+        return unsent.isBlank() ? all.stream().limit(Math.max(1, messages)).toList() : all;
+    }
+}

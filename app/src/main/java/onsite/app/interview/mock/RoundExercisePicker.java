@@ -1,0 +1,210 @@
+package onsite.app.interview.mock;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.web.HttpErrors;
+import onsite.catalog.interview.InterviewContent;
+import onsite.coach.mock.LoopRequest;
+import onsite.coach.mock.MockLoop;
+import onsite.coach.mock.MockLoopGenerator;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.RoundType;
+
+/// Randomly picks the exercises of a loop or a single round for one candidate.
+record RoundExercisePicker(InterviewContent content, UserContext user, RandomGenerator random) {
+    static final int SEEDS = 1_000_000;
+    private static final int THREADS_MINUTES = 30;
+    private static final int DEBUGGING_MINUTES = 45;
+    private static final int INCIDENT_MINUTES = 20;
+    private static final int LAB_MINUTES_MAX = 75;
+    private static final Slug USUAL = new Slug("google");
+
+    Optional<Company> company() {
+        return target().flatMap(StoredInterviewTarget::company)
+                .or(() -> Optional.of(USUAL))
+                .flatMap(content::company)
+                .or(() -> content.companies().values().stream().findFirst());
+    }
+
+    Level level() {
+        return target().map(StoredInterviewTarget::level).orElse(Level.SENIOR);
+    }
+
+    private Optional<StoredInterviewTarget> target() {
+        return user.target();
+    }
+
+    MockLoop loop(LoopRequest request) {
+        return MockLoopGenerator.draw(
+                request,
+                askable().toList(),
+                content.questions().themes(),
+                user.practice().now()::isDone);
+    }
+
+    /// Redraws a round with other exercises, because its debrief gave the answers away. Keeps the originals only if
+    /// there aren't enough others.
+    ///
+    /// @param begun every attempt at every round so far
+    MockLoop.LoopRound again(MockLoop loop, int number, List<RoundState> begun) {
+        Set<ExerciseId> seen = new HashSet<>();
+        loop.rounds().forEach(round -> round.exercises().forEach(each -> seen.add(each.exercise())));
+        begun.forEach(round -> round.plan().items().forEach(each -> seen.add(each.exercise())));
+        MockLoop.LoopRound before = loop.rounds().get(number - 1);
+        return content.company(loop.company())
+                .or(this::company)
+                .map(company -> MockLoopGenerator.again(
+                        new LoopRequest(company, loop.level(), true, random.nextInt(SEEDS)),
+                        before,
+                        askable().filter(each -> !seen.contains(each.id())).toList(),
+                        content.questions().themes(),
+                        user.practice().now()::isDone))
+                .filter(round -> round.exercises().size() >= before.exercises().size())
+                .orElse(before);
+    }
+
+    /// The exercises eligible for a round.
+    private Stream<ExerciseInfo> askable() {
+        return askable(user.exercises(), languages());
+    }
+
+    static Stream<ExerciseInfo> askable(ExerciseRegistry all, Set<Language> languages) {
+        ExerciseRegistry suitable = all.in(languages, _ -> false);
+        boolean debuggable = suitable.ours().anyMatch(RoundExercisePicker::isForDebugging);
+        return suitable.ours()
+                .filter(exercise -> !all.hasHandsOnVersion(exercise.id()))
+                .filter(exercise -> !exercise.isBrief())
+                .filter(it ->
+                        !it.id().is(ExerciseRegistry.REVIEWS) || it.id().equals(ExerciseRegistry.SOLUTION_REVIEWS))
+                .map(exercise -> debuggable ? withoutDebugging(exercise) : exercise);
+    }
+
+    /// The candidate's languages; empty if unknown.
+    private Set<Language> languages() {
+        Set<Language> known = new HashSet<>();
+        target().ifPresent(target -> known.addAll(target.languages()));
+        if (known.isEmpty()) {
+            user.usualLanguage().ifPresent(known::add);
+        }
+        return known;
+    }
+
+    private static boolean isForDebugging(ExerciseInfo exercise) {
+        return exercise.rounds().equals(List.of(RoundType.DEBUGGING))
+                && !exercise.languages().isEmpty();
+    }
+
+    /// Removes a coding problem from debugging rounds: its wrong solution is only a fallback for when there's no
+    /// real program to debug.
+    private static ExerciseInfo withoutDebugging(ExerciseInfo it) {
+        if (!it.id().is(ExerciseId.PROBLEM)) {
+            return it;
+        }
+        return new ExerciseInfo(
+                it.id(),
+                it.name(),
+                it.aliases(),
+                it.difficulty(),
+                it.group(),
+                it.topics(),
+                List.of(RoundType.CODING),
+                it.expected(),
+                it.link(),
+                it.text(),
+                it.teaser(),
+                it.languages());
+    }
+
+    /// A round with one exercise.
+    ///
+    /// @param type a round type's id, or the name of a more specific round
+    RoundPlan single(String type) {
+        ExerciseRegistry all = user.exercises();
+        return switch (type) {
+            case "threads" ->
+                RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.KATA)), THREADS_MINUTES);
+            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, ExerciseRegistry.SOLUTION_REVIEWS, 10);
+            case "incident" ->
+                RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.DRILL)), INCIDENT_MINUTES);
+            case "lab" ->
+                fullLength(
+                        RoundType.DOMAIN, all.all(ExerciseRegistry.LAB).filter(it -> it.minutes() <= LAB_MINUTES_MAX));
+            case "assisted" ->
+                fullLength(RoundType.ASSISTED, all.in(languages(), _ -> false).all(ExerciseRegistry.ASSISTED));
+            case "levels" -> fullLength(RoundType.LEVELS, all.all(ExerciseRegistry.LEVELS));
+            case "sql" -> fullLength(RoundType.DOMAIN, all.all(ExerciseRegistry.SQL));
+            case "integration" ->
+                fullLength(
+                        RoundType.INTEGRATION,
+                        askable().filter(each -> each.rounds().contains(RoundType.INTEGRATION)));
+            case "squash" -> {
+                ExerciseId id = fresh(askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING)));
+                yield RoundPlan.single(RoundType.DEBUGGING, id, DEBUGGING_MINUTES);
+            }
+            default -> single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
+        };
+    }
+
+    /// A round that lasts as long as its exercise.
+    private RoundPlan fullLength(RoundType type, Stream<ExerciseInfo> exercises) {
+        ExerciseId id = fresh(exercises);
+        return RoundPlan.single(
+                type, id, user.exercises().find(id).orElseThrow().minutes());
+    }
+
+    /// Draws the exercise as for a whole loop.
+    private RoundPlan single(RoundType type) {
+        ExerciseId exercise = Stream.concat(company().stream(), content.companies().values().stream())
+                .map(each -> new LoopRequest(each, level(), true, random.nextInt(SEEDS)))
+                .flatMap(request -> loop(request).rounds().stream())
+                .flatMap(round -> round.exercises().stream())
+                .filter(drawn -> drawn.type() == type)
+                .map(MockLoop.RoundExercise::exercise)
+                .findFirst()
+                .orElseGet(() -> fresh(user.exercises()
+                        .in(languages(), _ -> false)
+                        .ours()
+                        .filter(each -> !each.isBrief())
+                        .filter(each -> each.rounds().contains(type))));
+        int minutes = type == RoundType.BEHAVIORAL ? 10 : type == RoundType.OBJECT_DESIGN ? 60 : 45;
+        return RoundPlan.single(type, exercise, minutes);
+    }
+
+    /// A round that a friend can conduct: a coding problem, or a system design question with a script.
+    RoundPlan withFriend(boolean design) {
+        RoundPlan drawn = single(design ? RoundType.DESIGN : RoundType.CODING);
+        String kind = design ? ExerciseRegistry.SYSTEM_DESIGN : ExerciseId.PROBLEM;
+        return drawn.items().getFirst().exercise().is(kind)
+                ? drawn
+                : RoundPlan.single(drawn.type(), fresh(user.exercises().all(kind)), drawn.minutes());
+    }
+
+    /// Picks one at random, preferably one that isn't done.
+    private ExerciseId fresh(Stream<ExerciseInfo> exercises) {
+        List<ExerciseId> all = new ArrayList<>(exercises.map(ExerciseInfo::id).toList());
+        Collections.shuffle(all, random);
+        PracticeSnapshot remembered = user.practice().now();
+        return all.stream()
+                .min(Comparator.comparing(remembered::isDone))
+                .orElseThrow(() -> HttpErrors.conflict(
+                        "Nothing to ask", "The content folder has nothing for this kind of round."));
+    }
+}

@@ -1,0 +1,71 @@
+package onsite.app.interview.mock;
+
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HttpStatus;
+import java.util.function.Consumer;
+import onsite.app.platform.modelclient.TurnDecision;
+import onsite.app.platform.rounds.MockEvent;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.web.HttpErrors;
+import onsite.exercise.Problem;
+
+/// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
+record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
+    /// Rejects the request if the round is over, or has no such exercise.
+    static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
+        if (round.ended()) {
+            throw HttpErrors.conflict("The round is over", "You can't change a round after it's over.");
+        }
+        return new RoundExerciseRequest(context, mock, round, item(round, index));
+    }
+
+    /// Rejects the request if the round has no such exercise.
+    static RoundExerciseState item(RoundState round, int index) {
+        if (index < 0 || index >= round.items().size()) {
+            throw HttpErrors.notFound(
+                    "No such exercise", "This round has " + round.items().size() + " exercises.");
+        }
+        return round.items().get(index);
+    }
+
+    /// Handles a candidate's form with an `item` field, and returns to the round's page.
+    static Handler form(MockContext mocks, Consumer<RoundExerciseRequest> action) {
+        return context -> {
+            MockUserContext mock = mocks.user(context);
+            RoundState round = mock.round(context);
+            action.accept(of(context, mock, round, MockFormFields.number(context, "item")));
+            context.redirect(round.address(), HttpStatus.SEE_OTHER);
+        };
+    }
+
+    int index() {
+        return item.index();
+    }
+
+    void add(MockEvent event) {
+        mock.sessions().add(round, event);
+    }
+
+    /// The same request after the events that it has added.
+    RoundExerciseRequest reloaded() {
+        RoundState now = mock.round(context);
+        return new RoundExerciseRequest(context, mock, now, item(now, index()));
+    }
+
+    /// Has a model decide about the candidate's message, if there is one. Blocks until it replies.
+    TurnDecision decide(String message) {
+        return message.isBlank()
+                ? TurnDecision.PLAIN
+                : TurnDecision.of(
+                        context,
+                        mock.app().ownModel(),
+                        () -> new TurnRequests(mock, round, item).after(message).orElseThrow());
+    }
+
+    Problem problem() {
+        return mock.problem(item)
+                .orElseThrow(() -> HttpErrors.conflict("No code", "This exercise has no code, or no longer exists."));
+    }
+}

@@ -1,0 +1,58 @@
+package onsite.app.interview.mock;
+
+import java.util.Optional;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+
+/// The candidate's view model of a mock round in progress.
+///
+/// @param counts whether the round would count if it ended now
+/// @param room the POST URL that starts the exercise on its own page; empty if it has none
+/// @param model the name of the model in Setup
+public record RoundInProgressView(
+        RoundState round,
+        RoundTimer timer,
+        boolean interviewerThere,
+        boolean counts,
+        String room,
+        Optional<CodingView> coding,
+        Optional<QuestionView> question,
+        Optional<InterviewConversation> conversation,
+        Optional<String> model) {
+
+    static RoundInProgressView of(MockUserContext mock, RoundState round) {
+        Optional<RoundExerciseState> current = round.current();
+        return new RoundInProgressView(
+                round,
+                RoundTimer.of(mock.mocks(), round),
+                mock.hasInterviewer(round),
+                mock.sessions().result(round).counts(),
+                mock.entrance(round).orElse(""),
+                current.flatMap(item -> CodingView.of(mock, round, item)),
+                current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, item)),
+                current.map(item -> InterviewConversation.of(mock, round, item)),
+                mock.app().ownModel().name());
+    }
+
+    public String address() {
+        return round.address();
+    }
+
+    /// Whether an interviewer can join, which needs a loop.
+    public boolean live() {
+        return round.plan().loop().isPresent();
+    }
+
+    public String title() {
+        return live() ? round.plan().title() : "Mock round";
+    }
+
+    /// The first exercise that the candidate hasn't reached.
+    public Optional<Integer> unseen() {
+        return round.items().stream()
+                .filter(item -> item.index() != round.item())
+                .filter(item -> item.millisByStage().isEmpty() && item.room().isEmpty())
+                .map(RoundExerciseState::index)
+                .findFirst();
+    }
+}

@@ -1,0 +1,57 @@
+@import onsite.app.interview.mock.CodingView
+@import onsite.app.platform.web.Icons
+@import onsite.app.interview.mock.RoundInProgressView
+@param RoundInProgressView view
+@param CodingView coding
+<section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">
+  <h2 id="problem-title">${coding.problem().name()}</h2>
+  <div class="blocks">@template.exercises.coding.blocks(statement = coding.statement())</div>
+</section>
+<section class="desk" id="coding" data-slug="${coding.problem().slug().text()}" aria-label="Your code">
+  <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item(), view.live())}</script>
+  <div class="pane-head">
+    <fieldset class="languages" id="languages">
+      <legend class="unseen">Language</legend>
+      @for(var code : coding.codes())
+      <label><input type="radio" name="language" value="${code.language()}" checked="${code.language().equals(coding.language())}"><span>${code.label()}</span></label>
+      @endfor
+    </fieldset>
+    <span class="space"></span>
+    <span class="saved" id="saved" role="status"></span>
+    @template.platform.editor.settings(interview = true)
+  </div>
+  @template.platform.editor.draft()
+  <div class="editor-host" id="editor"></div>
+  <div class="actions">
+    <button type="button" class="plain" id="show-versions" aria-haspopup="dialog" aria-label="Earlier versions">${Icons.of("history")}<span class="wide-only">Versions</span></button>
+    <span class="hint-line" id="progress-words" role="status"></span>
+    <span class="together"><button type="button" id="run" title="Ctrl+Enter">${Icons.of("play")}Run your tests</button><button type="button" class="primary" id="submit" title="Ctrl+Shift+Enter">Submit</button></span>
+  </div>
+  <div class="output">
+    <p class="notice bad" id="trouble" role="alert" hidden></p>
+    <details class="more" id="tests">
+      <summary>Your tests</summary>
+      <div id="own-tests">
+      @if(!coding.tests().isEmpty())
+      <div class="table-frame"><table class="dense">
+        <caption class="unseen">Your tests</caption>
+        <thead><tr><th scope="col">Input</th><th scope="col">Expected</th></tr></thead>
+        <tbody>@for(var test : coding.tests())<tr><td><pre>${test.input()}</pre></td><td><pre>${test.expected()}</pre></td></tr>@endfor</tbody>
+      </table></div>
+      @endif
+      <form method="post" action="${view.address()}/test" class="stack" data-parts="own-tests talk-log" data-focus="test-input">
+        <input type="hidden" name="item" value="${view.round().item()}">
+        <label for="test-input">Input</label>
+        @if(!CodingView.sampleInput(coding.problem()).isEmpty())
+        <div class="hint-line" id="test-format"><p>${coding.inputHelp()} For example:</p><pre class="value">${CodingView.sampleInput(coding.problem())}</pre></div>
+        @endif
+        <textarea class="code" id="test-input" name="input" rows="2" maxlength="20000" required spellcheck="false" aria-describedby="${CodingView.sampleInput(coding.problem()).isEmpty() ? null : "test-format"}"></textarea>
+        <label for="test-expected">Expected</label>
+        <input type="text" class="code" id="test-expected" name="expected" maxlength="2000" required spellcheck="false" autocomplete="off">
+        <div class="row"><button>Add test</button></div>
+      </form>
+      </div>
+    </details>
+    @template.interview.mock.runs(coding = coding)
+  </div>
+</section>

@@ -1,0 +1,21 @@
+/// The pages of mock interviews: a timed round, the interviewer's window, and the debrief.
+///
+/// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
+/// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
+/// [CodingInterviewer] and [QuestionInterviewer] decide how to reply to a message, and store that with it.
+/// [InterviewConversation] turns the events into lines, [RoundExerciseAnswer] prepares them for a reader, and
+/// [RoundDebrief] describes the result.
+///
+/// A friend can conduct a round through a link ([InvitePages], [SharedRoundPages]; see `docs/mock-interviews.md`).
+/// [SharedRoundAccess] controls access, [SharedRoundViewBuilder] decides what each side sees, and [SharedRoundActions]
+/// stores the same events as any round. [SharedRoundSocket] relays both sides' edits. [RoomEventRelay] syncs rooms
+/// across several servers, and [LocalNetworkSharing] exposes one round of a single-user server to a friend.
+///
+/// A language model only sees what [TurnRequests] builds. [InterviewSnapshot] is for an app that holds the interview.
+///
+/// `onsite.app.platform.rounds` computes a round's state and result from its events. `onsite.coach.mock` picks the
+/// exercises, scores a round, and makes the hiring decision.
+@NullMarked
+package onsite.app.interview.mock;
+
+import org.jspecify.annotations.NullMarked;

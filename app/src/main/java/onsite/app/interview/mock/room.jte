@@ -1,0 +1,56 @@
+@import onsite.app.interview.mock.RoundInProgressView
+@param RoundInProgressView view
+@if(view.coding().isPresent() && !view.round().paused())
+<div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
+  @template.platform.editor.tab(row = "show", id = "problem", label = "Problem", controls = "problem", first = true)
+  @template.platform.editor.tab(row = "show", id = "talk", label = "Interviewer", controls = "talk")
+  @template.platform.editor.tab(row = "show", id = "code", label = "Code", controls = "coding")
+  @template.platform.editor.tab(row = "show", id = "result", label = "Tests", controls = "runs")
+</div>
+@endif
+<div class="panes" id="session" data-id="${view.round().id().text()}" data-paused="${view.round().paused() ? "true" : null}" data-live="${view.live() ? "true" : null}">
+  @if(view.round().paused())
+  <div class="page narrow">@template.platform.web.panel(eyebrow = "The clock has stopped", title = "Paused", text = "Your work is saved. You'll see the question again when you resume.", actions = @`<form method="post" action="${view.address()}/resume"><button class="primary big">Resume</button></form><a class="or" href="${view.round().plan().loop().map(id -> "/mocks/" + id).orElse("/mocks")}">Come back later</a>`)</div>
+  @elseif(view.coding().isPresent())
+  @template.interview.mock.coding(view = view, coding = view.coding().get())
+  @elseif(view.room().startsWith("/drill/"))
+  <div class="page narrow">@template.platform.web.panel(eyebrow = "Incident", title = view.question().get().name(), text = "Ask what you'd look at, say what you'd do, and name the cause.", actions = @`<form method="post" action="${view.room()}"><button class="primary big">Take the pager</button></form>`)</div>
+  @elseif(view.room().startsWith("/assisted/"))
+  <div class="page narrow">@template.platform.web.panel(eyebrow = "Assisted coding", title = view.question().get().name(), text = "Repair a small backend, extend it, and make it scale. The assistant helps, and is sometimes wrong.", actions = @`<form method="post" action="${view.room()}"><button class="primary big">Open the code</button></form>`)</div>
+  @elseif(!view.room().isEmpty())
+  <div class="page narrow">@template.platform.web.panel(eyebrow = "System design", title = view.question().get().name(), text = "Ask, estimate, draw, and see your design run. What you do there is this round's result.", actions = @`<form method="post" action="${view.room()}"><button class="primary big">Go to the whiteboard</button></form>`)</div>
+  @elseif(view.question().isPresent())
+  !{var question = view.question().get();}
+  @if(!question.code().isEmpty())
+  <section class="sheet" id="problem" aria-label="Code to review">
+    <pre class="value" tabindex="0" role="group" aria-label="Code to review">${question.code()}</pre>
+  </section>
+  @endif
+  <section class="desk notes-desk" aria-labelledby="notes-title">
+    @template.interview.mock.answer(view = view, question = question)
+  </section>
+  @else
+  <div class="page narrow">@template.platform.web.empty(title = "Nothing to do here", text = "Onsite had no exercise for this round, or it no longer exists. End the round to continue.")</div>
+  @endif
+  @if(view.conversation().isPresent() && !view.round().paused() && view.room().isEmpty())
+  @template.interview.mock.talk(view = view, conversation = view.conversation().get())
+  @endif
+</div>
+<dialog id="ending" aria-labelledby="ending-title">
+  <h2 id="ending-title">End the round?</h2>
+  <div id="ending-limit">
+  @if(view.unseen().isPresent())
+  <p class="notice warn">The interviewer has another question for you. If you end now, it stays unanswered.</p>
+  @elseif(view.counts())
+  <p>You can undo this for one minute.</p>
+  @else
+  <p class="notice warn">If you end it now, this round won't count, because there's nothing to grade yet.</p>
+  @endif
+  </div>
+  <p class="notice bad" id="ending-unsaved" role="alert" hidden></p>
+  <div class="row">
+    @if(view.unseen().isPresent())<form method="post" action="${view.address()}/item"><button class="primary" name="item" value="${view.unseen().get()}">Go to the next question</button></form>@endif
+    <form method="post" action="${view.address()}/end"><button class="${view.unseen().isPresent() ? null : "primary"}">End the round</button></form>
+    <form method="dialog"><button autofocus>Keep going</button></form>
+  </div>
+</dialog>

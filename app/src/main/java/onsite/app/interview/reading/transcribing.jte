@@ -1,0 +1,12 @@
+@param onsite.app.platform.web.PageLayout chrome
+@param onsite.app.interview.reading.Subject view
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page narrow sections">
+  <header>
+    <p class="trail"><a href="${view.address()}">${view.title()}</a></p>
+    <h1>Onsite is still transcribing your recording.</h1>
+    <p class="lead">Your reader needs what you said aloud, too. This can take a few minutes.</p>
+  </header>
+  <div class="row"><a class="button" href="${onsite.app.platform.rounds.ReadingView.address(view.key())}">Check again</a></div>
+</div>
+`)

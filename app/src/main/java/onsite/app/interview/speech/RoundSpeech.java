@@ -1,0 +1,42 @@
+package onsite.app.interview.speech;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.interview.reading.Subject;
+import onsite.app.interview.reading.SubjectSource;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Transcript;
+
+/// Gives a round's reader what the candidate said aloud.
+public record RoundSpeech(AppContext app, AudioBuffers recordings) {
+    /// The transcript of the time that went to one item, without pauses; may be empty.
+    public String during(UserContext user, RoundState round, RoundExerciseState item) {
+        List<Transcript> transcripts =
+                user.journal().transcripts().of(round.id().text());
+        if (transcripts.isEmpty()) {
+            return "";
+        }
+        RecordedSession session = new RecordedSessionLoader(app, user).of(round);
+        return AlignedTranscript.of(session, transcripts).text(session.parts().get(item.index()));
+    }
+
+    /// Marks each round whose recording is still being transcribed, so that nobody reads it without those words.
+    public SubjectSource awaitedBy(SubjectSource rounds) {
+        return new SubjectSource() {
+            @Override
+            public String kind() {
+                return rounds.kind();
+            }
+
+            @Override
+            public Optional<Subject> find(UserContext user, String id) {
+                // Check this first, so that a transcript that is stored meanwhile isn't missed.
+                boolean transcribing = recordings.progress(user.person(), id).isPresent();
+                return rounds.find(user, id).map(subject -> transcribing ? subject.whileTranscribing() : subject);
+            }
+        };
+    }
+}

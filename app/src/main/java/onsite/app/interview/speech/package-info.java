@@ -1,0 +1,21 @@
+/// Records a mock round or a story, transcribes it, measures its timing, and hands its words to a reader.
+///
+/// In: audio from the browser, twice a second, with markers for typing ([SpeakingPages]). [AudioBuffers] buffers it
+/// until it's complete, has `onsite.localmodels.hearing` transcribe it, and deletes it. Out: a transcript in the
+/// journal, and pages.
+///
+/// A [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns
+/// transcripts with that timeline. It, [StorySpeechAnalyzer] and [SilenceDetector] derive [SpeechFeedback]s on demand,
+/// from times alone. They never change points or a grade.
+///
+/// Only a reader judges the words: [RoundSpeech] adds them to a round's answers, and [RehearsalSubjects] offers those
+/// of a rehearsal. Deleting a transcript erases its copy in the reading, too.
+///
+/// Other features only include a template: `bar.jte` in a room, and `slot.jte` in a debrief or below a rehearsal. Their
+/// scripts fetch the rest.
+///
+/// Rejects audio without the speech-to-text model, and for a round that is paused or over.
+@NullMarked
+package onsite.app.interview.speech;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/// The members of each language's library, for the editor's suggestions.
-///
-/// In: the toolchains on this computer. Out: one table for each language, which [LibraryRoutes] serves to
-/// `completion.js`. Only the names of the types are listed by hand, so the editor suggests nothing that the installed
-/// version lacks. No submitted code is involved.
-@NullMarked
-package onsite.app.library;
-
-import org.jspecify.annotations.NullMarked;

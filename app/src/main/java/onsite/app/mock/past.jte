@@ -1,4 +1,0 @@
-@param java.util.List<onsite.app.mock.MockHomeView.Past> lines
-<ul class="tasks">@for(var line : lines)
-  <li><a href="${line.address()}"><span class="name">${line.name()}</span> <small>${line.about()}, <time datetime="${line.at().iso()}" title="${line.at().exact()}">${line.at().words()}</time></small><span class="time">${line.state()}</span></a></li>
-@endfor</ul>

@@ -1,8 +1,0 @@
-@param onsite.app.negotiation.NegotiationOfferForm form
-@param String stock = "Stock over four years"
-@template.web.field(form = form, name = "company", label = "Company", example = "Google")
-@template.web.field(form = form, name = "base", label = "Base salary per year", example = "180K")
-@template.web.field(form = form, name = "bonus", label = "Bonus target", example = "20% or 30K")
-@template.web.field(form = form, name = "stock", label = stock, example = "280K")
-@template.web.field(form = form, name = "sign-on", label = "Sign-on bonus", example = "50K")
-@template.web.select(form = form, name = "currency", label = "Currency", options = @`@for(String currency : form.currencies())<option selected="${currency.equals(form.currency().getCurrencyCode())}">${currency}</option>@endfor`)

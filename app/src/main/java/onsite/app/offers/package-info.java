@@ -1,9 +1,0 @@
-/// Compares job offers, on the Offers page and in the terminal, and shows what companies pay.
-///
-/// In: offers as YAML files ([OfferFile]) or as form input. Out: pay by year, negotiation advice
-/// ([NegotiationAdvicePanel]), and a summary of the differences ([ComparisonSummary]). `onsite.career.typed` parses the
-/// numbers, and `onsite.career.offer` does the math.
-@NullMarked
-package onsite.app.offers;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,0 @@
-@param onsite.app.web.Form form
-@param String label
-@template.people.input(form = form, name = "password", label = label, fill = "new-password", hint = "At least 12 characters. Four random words are easy to remember.")

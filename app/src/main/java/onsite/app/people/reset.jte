@@ -1,9 +1,0 @@
-@param onsite.app.web.PageLayout chrome
-@param onsite.app.people.SignInPages.Reset view
-@template.people.door(chrome = chrome, lead = "For " + view.email() + ". This signs you out everywhere else.", content = @`
-<form method="post">
-  <input hidden autocomplete="username" value="${view.email()}">
-  @template.people.new-password(form = view.form(), label = "New password")
-  <button class="primary big">Save and sign in</button>
-</form>
-`)

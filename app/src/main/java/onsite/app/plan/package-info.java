@@ -1,9 +1,0 @@
-/// Today's list and the study plan, as pages, commands, JSON and calendars; also onboarding.
-///
-/// In: the interview target, and the practice history. Out: a schedule by day. [TodaysList] decides what's on today's
-/// list, and in which order. `onsite.coach.plan` makes the plan. [NextStepRecommender] turns the list and the
-/// [ExerciseRanking] of all other exercises into the next step that every page shows.
-@NullMarked
-package onsite.app.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package onsite.app.platform.context;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import onsite.app.platform.modelclient.LanguageModelSettings;
+import onsite.app.platform.practice.ExerciseSearch;
+import onsite.app.platform.practice.LessonProgress;
+import onsite.app.platform.practice.PracticeArea;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.RankedRecommendations;
+import onsite.app.platform.practice.SelfRatingService;
+import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.submissions.CustomInputValidator;
+import onsite.app.platform.submissions.DraftRequestHandler;
+import onsite.app.platform.submissions.EarlierWorkLock;
+import onsite.app.platform.submissions.RequestParameterResolver;
+import onsite.app.platform.submissions.ResultViewBuilder;
+import onsite.app.platform.submissions.SubmissionService;
+import onsite.app.platform.web.FormattedTime;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Templates;
+import onsite.catalog.Decks;
+import onsite.catalog.ProblemCatalog;
+import onsite.catalog.interview.InterviewContent;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+import onsite.localmodels.models.ModelStore;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.runner.language.Toolchain;
+
+/// The services that all users share: content, the database, submissions and templates. Routes keep it, and get a
+/// [UserContext] from it for each request.
+///
+/// @param people identifies a request's user
+/// @param practice each user's practice history
+/// @param next each user's recommendations
+/// @param rooms link a user's interviews to mock rounds
+/// @param understanding matches a candidate's free-text questions
+/// @param toolchains whether a language can be judged here
+/// @param installed a nonblocking `toolchains`: true until detection has finished
+/// @param zone the time zone for day boundaries
+public record AppContext(
+        LoadedContent content,
+        Store store,
+        Function<Context, PersonId> people,
+        PerPersonCache<PracticeHistory> practice,
+        Function<PersonId, RankedRecommendations> next,
+        Function<PersonId, MockRoundLinker> rooms,
+        ExerciseSearch search,
+        ModelStore models,
+        QuestionMatcher understanding,
+        LanguageModelSettings ownModel,
+        SubmissionService submissions,
+        Function<Language, Toolchain> toolchains,
+        Predicate<Language> installed,
+        CustomInputValidator inputCheck,
+        Templates templates,
+        Clock clock,
+        ZoneId zone,
+        RandomGenerator random) {
+
+    /// Builds the user context. Call it once per request, and pass the result on.
+    public UserContext user(Context context) {
+        return user(people.apply(context));
+    }
+
+    public UserContext user(PersonId person) {
+        Journal journal = store.journal(person);
+        PracticeHistory history = practice.of(person);
+        var lock = new EarlierWorkLock(history.rounds(), clock);
+        return new UserContext(
+                person,
+                journal,
+                history,
+                new SelfRatingService(history, journal.done(), clock),
+                new RequestParameterResolver(
+                        catalog(), history.exercises(), submissions::judges, journal.history()::find, lock, toolchains),
+                lock,
+                new DraftRequestHandler(journal, lock, clock),
+                results().with(done -> next.apply(person).after(done), catalog()::followUps),
+                () -> next.apply(person));
+    }
+
+    /// A route's handler that builds the user context first.
+    public Handler withUser(UserHandler handler) {
+        return context -> handler.handle(user(context), context);
+    }
+
+    /// Adds the self-rating routes.
+    ///
+    /// @param path of the exercise's page
+    public void addRating(RoutesConfig routes, String path, BiFunction<UserContext, Context, ExerciseInfo> exercise) {
+        routes.post(path + "/done", context -> {
+            UserContext user = user(context);
+            user.rating().done(context, exercise.apply(user, context));
+        });
+        routes.post(path + "/undo", context -> {
+            UserContext user = user(context);
+            user.rating().undo(context, exercise.apply(user, context));
+        });
+    }
+
+    /// Result views for mock rounds, which give no hints and don't suggest a next step.
+    public ResultViewBuilder results() {
+        return new ResultViewBuilder(clock, zone, submissions::awaited);
+    }
+
+    public LessonProgress lessons(UserContext user) {
+        return LessonProgress.of(content, user.journal(), user.practice());
+    }
+
+    public ProblemCatalog catalog() {
+        return content.catalog();
+    }
+
+    public Decks decks() {
+        return content.decks();
+    }
+
+    public InterviewContent interview() {
+        return content.interview();
+    }
+
+    public Instant now() {
+        return clock.instant();
+    }
+
+    /// The calendar date in [#zone].
+    public LocalDate today() {
+        return LocalDate.ofInstant(now(), zone);
+    }
+
+    /// Formats a time relative to now.
+    public FormattedTime formatted(Instant at) {
+        return FormattedTime.of(at, now(), zone);
+    }
+
+    /// A new id for something that a user creates.
+    public SubmissionId newId() {
+        return SubmissionId.next(now(), random);
+    }
+
+    /// Responds with a page, as [Templates#show] does.
+    public void show(Context context, String template, String title, Section section, Object view) {
+        templates.show(
+                context,
+                template,
+                title,
+                section,
+                view,
+                () -> PracticeArea.tabs(practice.of(people.apply(context)).exercises()));
+    }
+}

@@ -1,0 +1,79 @@
+package onsite.app.platform.context;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.RankedRecommendations;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.practice.SelfRatingService;
+import onsite.app.platform.practice.SubmissionProgress;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.submissions.DraftRequestHandler;
+import onsite.app.platform.submissions.EarlierWorkLock;
+import onsite.app.platform.submissions.RequestParameterResolver;
+import onsite.app.platform.submissions.ResultViewBuilder;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+
+/// One user's state and services. [AppContext#user] builds it for each request.
+///
+/// @param rating for self-rated exercises
+/// @param lookup finds only the user's own submissions
+/// @param lock hides earlier work during a mock round; `lookup` and `drafts` obey it
+/// @param drafts the saved text of each editor
+/// @param results builds result views that suggest the next step
+public record UserContext(
+        PersonId person,
+        Journal journal,
+        PracticeHistory practice,
+        SelfRatingService rating,
+        RequestParameterResolver lookup,
+        EarlierWorkLock lock,
+        DraftRequestHandler drafts,
+        ResultViewBuilder results,
+        Supplier<RankedRecommendations> recommending) {
+    private static final int RECENT_SUBMISSIONS = 50;
+
+    /// The recommended next steps. Call it once per page, because it ranks every exercise.
+    public RankedRecommendations next() {
+        return recommending.get();
+    }
+
+    public ExerciseRegistry exercises() {
+        return practice.exercises();
+    }
+
+    /// The user's progress on each problem, read from their submissions.
+    public SubmissionProgress progress() {
+        return SubmissionProgress.of(journal.history().standings());
+    }
+
+    /// The interview that the user is preparing for.
+    public Optional<StoredInterviewTarget> target() {
+        return practice.target();
+    }
+
+    /// The recommendation after finishing an exercise.
+    public Optional<Recommendation> next(ExerciseId done) {
+        return results.next(done);
+    }
+
+    /// The language of the user's interview target, or the last one they used, whichever is newer. Object designs
+    /// in Java don't count, because many exist in no other language, and neither does SQL.
+    public Optional<Language> usualLanguage() {
+        Optional<StoredInterviewTarget> target =
+                target().filter(there -> !there.languages().isEmpty());
+        return journal.history().newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS).stream()
+                .filter(run -> run.submission().language() != Language.SQL)
+                .filter(run -> !run.submission().exercise().is(ExerciseRegistry.OBJECT)
+                        || run.submission().language() != Language.JAVA)
+                .findFirst()
+                .filter(run ->
+                        target.filter(there -> there.at().isAfter(run.at())).isEmpty())
+                .map(run -> run.submission().language())
+                .or(() -> target.map(there -> there.languages().first()));
+    }
+}

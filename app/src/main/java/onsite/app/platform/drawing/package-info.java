@@ -1,0 +1,13 @@
+/// Diagrams rendered from text: arrays with pointers, grids, trees and graphs. `content/problems/README.md` describes
+/// the syntax.
+///
+/// In: a few lines of an editorial. Out: shapes for `drawing.jte`, with a description for screen readers. Rejects text
+/// that it can't draw, and names the part that's wrong.
+///
+/// [DesignCanvas] draws the text of a system design, and [ThroughputChart] one run of it.
+///
+/// Only [LayeredGraphLayout] uses the layout library. It lays out any directed graph.
+@NullMarked
+package onsite.app.platform.drawing;
+
+import org.jspecify.annotations.NullMarked;

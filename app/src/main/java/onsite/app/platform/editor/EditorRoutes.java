@@ -1,0 +1,234 @@
+package onsite.app.platform.editor;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.store.HintLog;
+import onsite.app.platform.store.HintLog.Help;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.Markdown;
+import onsite.app.platform.web.Routes;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+
+/// The editor's routes for one exercise type: stages, clarifying questions, hints, the solution and submissions.
+///
+/// @param exercises looks up any of the type's listed exercises
+public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task, Function<Slug, E> exercises)
+        implements Routes {
+    private static final Html LOCKED = Markdown.render("You can read the solution when your mock round is over.");
+
+    /// Looks at a solution within this time are recorded once.
+    private static final Duration ONE_READING = Duration.ofMinutes(1);
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(path(), this::show);
+        routes.post(path() + "/clarifications/{index}", this::ask);
+        routes.post(path() + "/hints/{index}", this::hint);
+        routes.post(path() + "/" + task.revealPath(), this::reveal);
+        routes.post(path() + "/reread", this::reread);
+        task.forms().forEach(form -> routes.post(path() + "/" + form, this::show));
+    }
+
+    /// Adds the submission page under the exercise's URL, with the task's own report.
+    public void addSubmissionPage(RoutesConfig routes) {
+        routes.get(path() + "/submissions/{id}", app.withUser(this::showSubmission));
+    }
+
+    private String path() {
+        return ExerciseRegistry.path(kind) + "/{slug}";
+    }
+
+    private ExerciseInfo listed(UserContext user, Context context) {
+        return user.exercises().named(kind, context.pathParam("slug"));
+    }
+
+    private StagedAttempt attempt(UserContext user, ExerciseId id, int stages) {
+        StagedAttempt usual = task.restartsWhenDue()
+                ? StagedAttempt.of(id, stages, user, app.now())
+                : new StagedAttempt(user.journal(), id, stages, Instant.EPOCH, app.now());
+        return user.lock().round(id).map(usual::in).orElse(usual);
+    }
+
+    private EditorRequest<E> request(Context context) {
+        UserContext user = app.user(context);
+        ExerciseInfo listed = listed(user, context);
+        E exercise = exercises.apply(listed.id().slug());
+        StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise).size());
+        int stage = attempt.asked(context);
+        List<Language> languages = listed.languages();
+        Language language = requestedLanguage(context)
+                .or(() -> attempt.lastRun(stage)
+                        .or(() -> attempt.passed(stage - 1))
+                        .map(run -> run.submission().language()))
+                .or(user::usualLanguage)
+                .filter(languages::contains)
+                .or(() -> languages.stream().filter(app.installed()).findFirst())
+                .orElse(languages.getFirst());
+        return new EditorRequest<>(
+                app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
+    }
+
+    private static Optional<Language> requestedLanguage(Context context) {
+        return FormParams.query(context, "language").flatMap(Language::of);
+    }
+
+    private void show(Context context) {
+        EditorRequest<E> request = request(context);
+        StagedAttempt attempt = request.attempt();
+        int stage = request.stage();
+        ExerciseInfo listed = listed(request.user(), context);
+        HintLog.Revealed revealed = request.revealed();
+        var editor = new EditorView(
+                attempt.id(stage),
+                attempt.address(stage, ""),
+                request.solved(),
+                task.statement(request),
+                guidance(request).map(guidance -> guidance.view(revealed, action -> attempt.address(stage, action))),
+                solution(request, revealed),
+                new EditorView.Code(
+                        listed.languages().stream().map(request::code).toList(),
+                        request.language().id(),
+                        task.files(request.exercise(), stage),
+                        task.runsSamples(),
+                        task.controls(request)),
+                new EditorView.Result(
+                        attempt.lastRun(stage).map(run -> task.result(request, run)),
+                        task.advice(request),
+                        task.counted()),
+                task.tabs(request));
+        EditorPage.show(app, request.user(), context, listed, editor);
+    }
+
+    private Optional<StageHints> guidance(EditorRequest<E> request) {
+        return task.guidance(request.exercise(), request.stage());
+    }
+
+    private boolean isLocked(EditorRequest<E> request) {
+        return request.attempt().round().isPresent();
+    }
+
+    private EditorView.Solution solution(EditorRequest<E> request, HintLog.Revealed revealed) {
+        if (isLocked(request)) {
+            return new EditorView.Solution.Locked(LOCKED);
+        }
+        StagedAttempt attempt = request.attempt();
+        boolean earned = request.solved()
+                || task.opensSolutionsByStage()
+                        && attempt.passed(request.stage()).isPresent();
+        return earned || revealed.editorial()
+                ? new EditorView.Solution.Open(task.solution(request), attempt.address(request.stage(), "reread"))
+                : new EditorView.Solution.Closed(
+                        attempt.address(request.stage(), task.revealPath(), request.language()));
+    }
+
+    private void ask(Context context) {
+        EditorRequest<E> request = request(context);
+        List<Integer> numbers = guidance(request).stream()
+                .flatMap(guidance -> guidance.questions().stream())
+                .map(StageHints.Question::number)
+                .toList();
+        record(request, Help.ASKED, numbers.get(position(context, numbers, "question")));
+        redirect(request, "#interview");
+    }
+
+    /// Reveals the next hint. Idempotent, so a double click is harmless.
+    private void hint(Context context) {
+        EditorRequest<E> request = request(context);
+        StageHints guidance = guidance(request).orElseGet(() -> new StageHints(List.of(), List.of()));
+        List<Integer> numbers =
+                guidance.hints().stream().map(StageHints.Hint::number).toList();
+        int position = position(context, numbers, "hint");
+        if (position > guidance.shown(request.revealed())) {
+            throw new HttpErrorException(
+                    task.earlyHintStatus().getCode(),
+                    "Too early",
+                    "Hints come one at a time. Open the previous one first.");
+        }
+        record(request, Help.HINT, numbers.get(position));
+        redirect(request, "#interview");
+    }
+
+    /// The position in `numbers` of the `index` path parameter.
+    private static int position(Context context, List<Integer> numbers, String noun) {
+        int position = numbers.stream().map(String::valueOf).toList().indexOf(context.pathParam("index"));
+        if (position < 0) {
+            throw HttpErrors.notFound("Not found", "There's no " + noun + " with this number.");
+        }
+        return position;
+    }
+
+    /// Reveals the solution. During a mock round, a stale tab may still have the button; it then reveals and costs
+    /// nothing.
+    private void reveal(Context context) {
+        EditorRequest<E> request = request(context);
+        if (!isLocked(request)) {
+            if (request.revealed().editorial()) {
+                recordReread(request);
+            } else {
+                record(request, Help.EDITORIAL, 0);
+            }
+        }
+        redirect(request, "#solution");
+    }
+
+    /// Records that the candidate switched to the Solution tab of a page that contains the solution. Loading that page
+    /// isn't enough, because it opens with the statement.
+    private void reread(Context context) {
+        recordReread(request(context));
+        context.status(HttpStatus.NO_CONTENT);
+    }
+
+    private void recordReread(EditorRequest<E> request) {
+        record(request, HintLog.REREAD, app.now().minus(ONE_READING));
+    }
+
+    private void record(EditorRequest<E> request, Help help, int number) {
+        record(request, new HintLog.Step(help, number), request.attempt().helpSince());
+    }
+
+    private void record(EditorRequest<E> request, HintLog.Step step, Instant since) {
+        Slug name = HintLog.name(request.attempt().exercise());
+        request.user().journal().hints().record(name, step, since, app.now());
+    }
+
+    private void redirect(EditorRequest<E> request, String fragment) {
+        StagedAttempt attempt = request.attempt();
+        String page = requestedLanguage(request.context()).isPresent()
+                ? attempt.address(request.stage(), "", request.language())
+                : attempt.address(request.stage(), "");
+        request.context().redirect(page + fragment, HttpStatus.SEE_OTHER);
+    }
+
+    private void showSubmission(UserContext user, Context context) {
+        ExerciseId id = listed(user, context).id();
+        E exercise = exercises.apply(id.slug());
+        StoredSubmission stored = user.lookup().submission(context);
+        ExerciseId submitted = stored.submission().exercise();
+        StagedAttempt attempt = attempt(user, id, task.stages(exercise).size());
+        int stage = ExerciseStage.number(submitted, attempt.stages())
+                .filter(_ -> ExerciseStage.whole(submitted).equals(id))
+                .orElseThrow(() ->
+                        HttpErrors.notFound("No such submission", "This exercise has no submission at this address."));
+        Language language = stored.submission().language();
+        var request = new EditorRequest<>(
+                app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
+        SubmissionView.show(app, context, stored, attempt.address(stage, ""), task.result(request, stored));
+    }
+}

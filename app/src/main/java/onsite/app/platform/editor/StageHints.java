@@ -1,0 +1,70 @@
+package onsite.app.platform.editor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import onsite.app.platform.store.HintLog.Revealed;
+import onsite.app.platform.web.Markdown;
+import onsite.exercise.InterviewerNotes;
+
+/// The clarifying questions, hints and follow-ups of one stage, in Markdown. Routes and the journal identify a question
+/// or a hint by its number, which is unique within the exercise.
+///
+/// @param hints in the order that they're revealed
+/// @param mock the address that starts a mock round on this exercise
+public record StageHints(
+        List<Question> questions, List<Hint> hints, List<InterviewTabView.FollowUp> followUps, Optional<String> mock) {
+    public record Question(int number, String question, String answer) {}
+
+    public record Hint(int number, String text) {}
+
+    public StageHints {
+        questions = List.copyOf(questions);
+        hints = List.copyOf(hints);
+        followUps = List.copyOf(followUps);
+    }
+
+    public StageHints(List<Question> questions, List<Hint> hints) {
+        this(questions, hints, List.of(), Optional.empty());
+    }
+
+    /// Numbers the questions and the hints consecutively, each from `first` on.
+    public static StageHints numbered(int first, List<InterviewerNotes.Question> questions, List<String> hints) {
+        var asked = new ArrayList<Question>();
+        questions.forEach(each -> asked.add(new Question(first + asked.size(), each.question(), each.answer())));
+        var told = new ArrayList<Hint>();
+        hints.forEach(each -> told.add(new Hint(first + told.size(), each)));
+        return new StageHints(asked, told);
+    }
+
+    /// The number of hints that the candidate has revealed.
+    int shown(Revealed revealed) {
+        return (int) hints.stream()
+                .takeWhile(hint -> revealed.hints().contains(hint.number()))
+                .count();
+    }
+
+    /// @param address maps an action such as `hints/0` to its form's URL
+    InterviewTabView view(Revealed revealed, UnaryOperator<String> address) {
+        int shown = shown(revealed);
+        return new InterviewTabView(
+                questions.stream()
+                        .map(each -> new InterviewTabView.Question(
+                                each.question(),
+                                address.apply("clarifications/" + each.number()),
+                                Optional.of(each.answer())
+                                        .filter(_ -> revealed.asked().contains(each.number()))
+                                        .map(Markdown::render)))
+                        .toList(),
+                hints.stream()
+                        .limit(shown)
+                        .map(Hint::text)
+                        .map(Markdown::render)
+                        .toList(),
+                hints.size(),
+                hints.stream().skip(shown).findFirst().map(next -> address.apply("hints/" + next.number())),
+                followUps,
+                mock);
+    }
+}

@@ -1,0 +1,180 @@
+package onsite.app.platform.editor;
+
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.ExerciseReviewState;
+import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Draft;
+import onsite.app.platform.store.Draft.Origin;
+import onsite.app.platform.store.Draft.Text;
+import onsite.app.platform.store.DraftKey;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.submissions.EarlierWorkLock;
+import onsite.app.platform.submissions.InitialEditorCode;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+
+/// The candidate's progress through an exercise's stages, which are 1-based. When a finished exercise is due again, a
+/// new attempt starts at the first stage, with the starter code.
+///
+/// @param stages the number of stages
+/// @param since only submissions after this time count
+/// @param round the mock round that this attempt is for
+public record StagedAttempt(
+        Journal journal, ExerciseId exercise, int stages, Instant since, Instant now, Optional<RoundState> round) {
+    /// A grace period: the editor's last autosave may arrive after the submission.
+    private static final Duration LATE = Duration.ofMinutes(1);
+
+    /// One entry of the stage bar in `stages.jte`.
+    ///
+    /// @param address empty until the previous stage is passed
+    public record Part(int number, boolean passed, String address) {}
+
+    /// An attempt in practice.
+    public StagedAttempt(Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
+        this(journal, exercise, stages, since, now, Optional.empty());
+    }
+
+    static StagedAttempt of(ExerciseId exercise, int stages, UserContext user, Instant now) {
+        return new StagedAttempt(
+                user.journal(),
+                exercise,
+                stages,
+                user.practice()
+                        .now()
+                        .of(exercise)
+                        .filter(known -> !known.dueAt(user.practice().zone()).isAfter(now))
+                        .map(ExerciseReviewState::at)
+                        .orElse(Instant.EPOCH),
+                now);
+    }
+
+    /// A fresh attempt for a mock round. It has its own drafts, and leaves those from practice alone.
+    StagedAttempt in(RoundState mock) {
+        return new StagedAttempt(journal, exercise, stages, mock.startedAt().minusNanos(1), now, Optional.of(mock));
+    }
+
+    /// Help that was opened before this time is closed again.
+    Instant helpSince() {
+        return round.map(RoundState::startedAt).orElse(Instant.EPOCH);
+    }
+
+    /// The id of a stage's submissions and drafts.
+    ExerciseId id(int stage) {
+        return new ExerciseStage(exercise, stage).idAmong(stages);
+    }
+
+    /// The newest submission that passed a stage; empty for stage 0.
+    public Optional<StoredSubmission> passed(int stage) {
+        return stage < 1
+                ? Optional.empty()
+                : journal.history()
+                        .lastAccepted(id(stage), Optional.empty())
+                        .filter(accepted -> accepted.at().isAfter(since));
+    }
+
+    public Optional<StoredSubmission> lastRun(int stage) {
+        return journal.history().lastRun(id(stage)).filter(run -> run.at().isAfter(since));
+    }
+
+    boolean wasEverSolved() {
+        return journal.history().lastAccepted(exercise, Optional.empty()).isPresent();
+    }
+
+    /// The URL of a stage's page, or of one of its forms.
+    ///
+    /// @param action such as `hints/0`; empty for the page
+    String address(int stage, String action) {
+        return ExerciseRegistry.address(exercise)
+                + (action.isEmpty() ? "" : "/" + action)
+                + (stages > 1 ? "?stage=" + stage : "");
+    }
+
+    /// Like [#address(int, String)], but also selects the editor's language.
+    public String address(int stage, String action, Language language) {
+        return address(stage, action) + (stages > 1 ? "&" : "?") + "language=" + language.id();
+    }
+
+    public boolean isOpen(int stage) {
+        return stage == 1 || passed(stage - 1).isPresent();
+    }
+
+    /// The first stage that isn't passed, or else the last.
+    public int next() {
+        return numbers().filter(stage -> passed(stage).isEmpty()).findFirst().orElse(stages);
+    }
+
+    /// The stage in the query, if it's unlocked; otherwise [#next].
+    int asked(Context context) {
+        String asked = context.queryParam("stage");
+        return numbers()
+                .filter(stage -> String.valueOf(stage).equals(asked) && isOpen(stage))
+                .findFirst()
+                .orElseGet(this::next);
+    }
+
+    public List<Part> parts() {
+        return numbers()
+                .mapToObj(stage -> new Part(stage, passed(stage).isPresent(), isOpen(stage) ? address(stage, "") : ""))
+                .toList();
+    }
+
+    private IntStream numbers() {
+        return IntStream.rangeClosed(1, stages);
+    }
+
+    private DraftKey editor(int stage, Language language) {
+        return round.map(mock -> EarlierWorkLock.draft(mock, id(stage), language))
+                .orElseGet(() -> DraftKey.at(id(stage).shortText(), language));
+    }
+
+    /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
+    /// previous stage's draft in this one, or else the task's own starter.
+    private <E> String starter(EditorAdapter<E> task, E model, int stage, Language language) {
+        return passed(stage - 1)
+                .map(StoredSubmission::submission)
+                .filter(passed -> passed.language() == language)
+                .map(passed -> task.files(model, stage) instanceof EditorView.Files.One(var names)
+                        ? passed.files()
+                                .getOrDefault(
+                                        names.getOrDefault(language.id(), ""),
+                                        passed.files().firstEntry().getValue())
+                        : InitialEditorCode.join(passed.files()))
+                .or(() -> stage == 1 ? Optional.empty() : typed(stage - 1, language))
+                .map(code -> task.carriedForward(model, stage, language, code))
+                .or(() -> task.starter(model, stage, language))
+                .orElseGet(() -> stage == 1 ? "" : starter(task, model, stage - 1, language));
+    }
+
+    private Optional<String> typed(int stage, Language language) {
+        return journal.drafts()
+                .find(editor(stage, language))
+                .filter(draft -> !isOld(draft))
+                .map(draft -> draft.text().source());
+    }
+
+    private boolean isOld(Draft draft) {
+        return round.isEmpty() && draft.at().isBefore(since.plus(LATE));
+    }
+
+    /// The editor's initial code. Resets a draft from an earlier attempt, which stays in the version history.
+    public <E> InitialEditorCode code(EditorAdapter<E> task, E model, int stage, Language language, boolean installed) {
+        String starter = starter(task, model, stage, language);
+        DraftKey editor = editor(stage, language);
+        Optional<Draft> draft = journal.drafts().find(editor);
+        if (draft.isPresent() && isOld(draft.get())) {
+            journal.drafts()
+                    .save(editor, Text.of(starter), Origin.UNKNOWN, draft.get().version(), List.of(), now);
+            draft = journal.drafts().find(editor);
+        }
+        return InitialEditorCode.of(language, installed, starter, draft);
+    }
+}

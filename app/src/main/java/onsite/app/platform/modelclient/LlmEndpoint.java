@@ -1,0 +1,82 @@
+package onsite.app.platform.modelclient;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import onsite.app.platform.outbound.OutboundHttp;
+
+/// The endpoint and credentials of the candidate's language model.
+///
+/// @param address the base URL, before `/chat/completions`
+/// @param model its name on that server
+/// @param key empty if the server needs none
+public record LlmEndpoint(URI address, String model, String key) {
+    private static final Pattern WORD = Pattern.compile("[!-~]+");
+    private static final Pattern MASK = Pattern.compile("[*.]{3}\\w");
+
+    /// This many characters of a key don't appear in a word by chance.
+    private static final int KEY_PART = 6;
+
+    /// Normalizes a pasted URL. Empty unless it's HTTP or HTTPS, without credentials or a query.
+    public static Optional<URI> address(String typed) {
+        try {
+            var uri = new URI(typed.strip().replaceFirst("(?:/chat/completions)?/*$", ""));
+            boolean plain = Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
+                    && OutboundHttp.isHttp(uri)
+                    && OutboundHttp.credentials(uri).isEmpty()
+                    && uri.getQuery() == null
+                    && uri.getFragment() == null;
+            return Optional.of(uri).filter(_ -> plain).map(it -> it.getPath().isEmpty() ? it.resolve("/v1") : it);
+        } catch (URISyntaxException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Whether it can be sent in a header.
+    public static boolean isKey(String typed) {
+        return typed.matches("[!-~]*");
+    }
+
+    /// Hides the key, in case a server repeats it. Local servers accept placeholders such as `none` or `1234`, which
+    /// replies use as ordinary words, so those stay.
+    String redact(String text) {
+        boolean placeholder = key.matches(".{0,7}|\\p{Alpha}{8,15}|\\d{8,15}");
+        return placeholder ? text : text.replace(key, "…");
+    }
+
+    /// Hides every word of an error that shows the key or a part of it, such as `sk-ab***wxyz`.
+    String redactError(String text) {
+        return key.isEmpty() ? text : WORD.matcher(text).replaceAll(word -> showsKey(word.group()) ? "…" : "$0");
+    }
+
+    private boolean showsKey(String word) {
+        if (key.length() < KEY_PART) {
+            return word.matches("(?:.*\\W)?" + Pattern.quote(key) + "(?:\\W.*)?");
+        }
+        return MASK.matcher(word).find()
+                || IntStream.rangeClosed(0, key.length() - KEY_PART)
+                        .anyMatch(start -> word.contains(key.substring(start, start + KEY_PART)));
+    }
+
+    /// With its port, if it has one.
+    public String host() {
+        return address.getAuthority();
+    }
+
+    public boolean isOnThisMachine() {
+        return OutboundHttp.host(address).matches("localhost|127(?:\\.\\d+){3}|\\[::1]");
+    }
+
+    public boolean isEncrypted() {
+        return address.getScheme().equals("https");
+    }
+
+    /// Without the key, so that it can't end up in a log.
+    @Override
+    public String toString() {
+        return model + " at " + address;
+    }
+}

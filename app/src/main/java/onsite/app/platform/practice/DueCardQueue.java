@@ -1,0 +1,90 @@
+package onsite.app.platform.practice;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.catalog.Decks;
+import onsite.coach.memory.StudyDay;
+import onsite.exercise.Card;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+
+/// An immutable snapshot of the review queue: due cards, most overdue first, then a daily quota of new cards in deck
+/// order.
+///
+/// @param due cards that were seen before
+/// @param fresh new cards, up to today's remaining quota
+/// @param later when the next card is due, if none is now
+/// @param exercises due exercises of other types: problems first, then the most overdue
+/// @param done the number of reviews today
+public record DueCardQueue(
+        List<Card> due, List<Card> fresh, Optional<Instant> later, List<ExerciseReviewState> exercises, int done) {
+    /// This many new cards a day eventually cause about a hundred reviews a day, which take about 15 minutes.
+    public static final int NEW_A_DAY = 10;
+
+    public DueCardQueue {
+        due = List.copyOf(due);
+        fresh = List.copyOf(fresh);
+        exercises = List.copyOf(exercises);
+    }
+
+    public static DueCardQueue of(
+            PracticeSnapshot remembered, Decks decks, ExerciseRegistry exercises, Instant now, ZoneId zone) {
+        LocalDate today = StudyDay.of(now, zone);
+        List<Card> due = new ArrayList<>();
+        List<Card> fresh = new ArrayList<>();
+        List<Instant> later = new ArrayList<>();
+        for (Card card : decks.cards()) {
+            Optional<Instant> dueAt = remembered.of(ExerciseId.card(card.id())).map(known -> known.dueAt(zone));
+            if (dueAt.isEmpty()) {
+                fresh.add(card);
+            } else if (!dueAt.get().isAfter(now)) {
+                due.add(card);
+            } else {
+                later.add(dueAt.get());
+            }
+        }
+        due.sort(Comparator.comparing((Card card) -> remembered
+                .of(ExerciseId.card(card.id()))
+                .map(seen -> seen.memory().due())
+                .orElse(Instant.EPOCH)));
+        long begunToday = remembered.all(ExerciseId.CARD).stream()
+                .filter(card -> card.firstDay().equals(today))
+                .count();
+        Function<ExerciseId, Optional<ExerciseInfo>> finder = exercises.finder();
+        int room = (int) Math.max(0, NEW_A_DAY - begunToday);
+        return new DueCardQueue(
+                due,
+                fresh.subList(0, Math.min(room, fresh.size())),
+                later.stream().min(Comparator.naturalOrder()),
+                remembered.exercises().values().stream()
+                        .filter(known -> !known.exercise().is(ExerciseId.CARD))
+                        .filter(known -> !known.last().wasImported()) // only a plan can pace hundreds of them
+                        .filter(known -> !known.dueAt(zone).isAfter(now))
+                        .filter(known -> finder.apply(known.exercise()).isPresent())
+                        .sorted(Comparator.comparing((ExerciseReviewState known) ->
+                                        !known.exercise().is(ExerciseId.PROBLEM))
+                                .thenComparing(known -> known.memory().due()))
+                        .toList(),
+                remembered.on(today).reviews());
+    }
+
+    /// The next card; empty when nothing is left for now.
+    public Optional<Card> next() {
+        return due.stream().findFirst().or(() -> fresh.stream().findFirst());
+    }
+
+    /// Such as `5 due, 10 new`.
+    public String words() {
+        return due.size() + " due" + (fresh.isEmpty() ? "" : ", " + fresh.size() + " new");
+    }
+
+    public int left() {
+        return due.size() + fresh.size();
+    }
+}

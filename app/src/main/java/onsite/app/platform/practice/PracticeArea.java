@@ -1,0 +1,90 @@
+package onsite.app.platform.practice;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import onsite.app.platform.web.Tab;
+import onsite.exercise.ExerciseInfo;
+
+/// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeMenuPlacement]s have the
+/// same name.
+public record PracticeArea(List<ExercisesOfType> shelves) {
+    public static final String HOME = "/practice";
+
+    public record Chapter(String name, List<ExerciseInfo> exercises) {}
+
+    public PracticeArea {
+        shelves = List.copyOf(shelves);
+    }
+
+    /// All areas in tile order, including empty ones.
+    public static List<PracticeArea> all(ExerciseRegistry exercises) {
+        Map<String, List<ExercisesOfType>> named = new LinkedHashMap<>();
+        Stream.concat(exercises.shelves().stream(), Stream.of(RunnableSystemListing.ALL))
+                .forEach(
+                        collection -> named.computeIfAbsent(collection.listing().area(), _ -> new ArrayList<>())
+                                .add(collection));
+        return named.values().stream()
+                .map(PracticeArea::new)
+                .sorted(Comparator.comparingInt(area -> area.listing().place()))
+                .toList();
+    }
+
+    /// The nonempty areas.
+    public static List<PracticeArea> shown(ExerciseRegistry exercises) {
+        return all(exercises).stream()
+                .filter(area -> !area.exercises().isEmpty())
+                .toList();
+    }
+
+    /// The tab bar of every page under Practice.
+    public static List<Tab> tabs(ExerciseRegistry exercises) {
+        return Stream.concat(
+                        Stream.of(new Tab("All", HOME)),
+                        shown(exercises).stream().map(area -> new Tab(area.name(), area.address())))
+                .toList();
+    }
+
+    public PracticeMenuPlacement listing() {
+        return shelves.getFirst().listing();
+    }
+
+    public String name() {
+        return listing().area();
+    }
+
+    public String address() {
+        return listing().address();
+    }
+
+    public List<String> kinds() {
+        return shelves.stream().map(ExercisesOfType::kind).toList();
+    }
+
+    public List<ExerciseInfo> exercises() {
+        return shelves.stream()
+                .flatMap(collection -> collection.exercises().get().stream())
+                .toList();
+    }
+
+    /// In learning order.
+    public List<Chapter> chapters() {
+        Map<String, List<ExerciseInfo>> named = new LinkedHashMap<>();
+        for (ExercisesOfType collection : shelves) {
+            PracticeMenuPlacement listing = collection.listing();
+            listing.chapters().forEach(name -> named.putIfAbsent(name, new ArrayList<>()));
+            for (ExerciseInfo exercise : collection.exercises().get()) {
+                named.computeIfAbsent(listing.chapter().apply(exercise), _ -> new ArrayList<>())
+                        .add(exercise);
+            }
+        }
+        named.values().forEach(some -> some.sort(listing().order()));
+        return named.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(entry -> new Chapter(entry.getKey(), List.copyOf(entry.getValue())))
+                .toList();
+    }
+}

@@ -1,0 +1,230 @@
+package onsite.app.platform.practice;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import onsite.app.platform.rounds.MockRoundHistory;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.StoreException;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.coach.mastery.MasteryEstimator;
+import onsite.coach.mastery.PracticedExercise;
+import onsite.coach.mastery.TopicMastery;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.StudyDay;
+import onsite.coach.plan.StudyHistory;
+import onsite.coach.plan.StudyHistory.Past;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One user's practice history, and the planner's input derived from it.
+///
+/// Thread-safe.
+public final class PracticeHistory {
+    private static final Logger log = LoggerFactory.getLogger(PracticeHistory.class);
+
+    private final Journal journal;
+    private final SubmissionRater ratings;
+    private final MockRoundHistory rounds;
+    private final PracticeSnapshotCache memories;
+    private final ExerciseRegistry exercises;
+    private final ReviewScheduler scheduler;
+    private final ZoneId zone;
+    private final InstantSource clock;
+
+    private long judgements = -1;
+    private long zoneNotedFor;
+    private List<RoundState> seen = List.of();
+
+    /// @param rounds past mock rounds, whose questions count as practice too
+    /// @param zone the candidate's current time zone
+    public PracticeHistory(
+            Journal journal,
+            MockRoundHistory rounds,
+            ExerciseRegistry exercises,
+            ReviewScheduler scheduler,
+            ZoneId zone,
+            InstantSource clock) {
+        this.journal = journal;
+        this.ratings = new SubmissionRater(journal, id -> exercises.find(id).map(ExerciseInfo::expected), zone);
+        this.rounds = rounds;
+        this.exercises = exercises;
+        this.memories = new PracticeSnapshotCache(
+                journal.done(),
+                this::discipline,
+                scheduler,
+                () -> journal.zones().itinerary(zone),
+                clock);
+        this.scheduler = scheduler;
+        this.zone = zone;
+        this.clock = clock;
+    }
+
+    public ReviewScheduler scheduler() {
+        return scheduler;
+    }
+
+    public ExerciseRegistry exercises() {
+        return exercises;
+    }
+
+    /// What the candidate is preparing for, starting with the next interview.
+    public Optional<StoredInterviewTarget> target() {
+        return journal.targets().only().map(target -> target.asOf(StudyDay.of(clock.instant(), zone)));
+    }
+
+    /// Mock rounds that are over.
+    public MockRoundHistory rounds() {
+        return rounds;
+    }
+
+    public ZoneId zone() {
+        return zone;
+    }
+
+    /// The [StudyDay] of a past instant, in the candidate's time zone at the time.
+    public LocalDate dayOf(Instant at) {
+        return journal.zones().itinerary(zone).dayOf(at);
+    }
+
+    /// A version number that increases with everything the user does, except for drafts and unrated submissions.
+    public long newest() {
+        return journal.newest();
+    }
+
+    /// Precomputes the first [#now], in two parallel parts.
+    public CompletableFuture<Void> readAhead(Executor threads) {
+        return CompletableFuture.allOf(
+                CompletableFuture.runAsync(memories::now, threads),
+                CompletableFuture.supplyAsync(
+                                () -> exercises.all(ExerciseId.OWN).toList(), threads)
+                        .thenRun(this::rate));
+    }
+
+    public PracticeSnapshot now() {
+        try {
+            rate();
+        } catch (StoreException e) { // the next call tries again
+            log.warn("new verdicts don't count yet: {}", e.getMessage());
+        }
+        return memories.now();
+    }
+
+    /// Records practice entries for new verdicts and finished rounds, and the current time zone.
+    private synchronized void rate() {
+        long judged = journal.practice().judgements();
+        if (judged != judgements) {
+            ratings.rate();
+            judgements = judged;
+        }
+        List<RoundState> past = rounds.all();
+        if (!past.equals(seen)) {
+            journal.done()
+                    .add(past.stream().flatMap(round -> round.done().stream()).toList());
+            seen = past;
+        }
+        long practiced = journal.done().newest();
+        if (practiced != zoneNotedFor) {
+            zoneNotedFor = practiced;
+            journal.zones().note(zone, clock.instant());
+        }
+    }
+
+    /// Looks up an exercise's state, ignoring other sites, and the candidate's self-assigned grades in mock rounds.
+    public Function<ExerciseId, Optional<ExerciseReviewState>> withoutSelfGrades(PracticeSnapshot remembered) {
+        Map<ExerciseId, Set<String>> graded = rounds.all().stream()
+                .filter(round -> round.interviewer().isEmpty())
+                .flatMap(round -> round.done().stream())
+                .collect(Collectors.groupingBy(
+                        PracticeEntry::exercise, Collectors.mapping(PracticeEntry::cause, Collectors.toSet())));
+        return id -> {
+            Set<String> causes = graded.get(id);
+            return (causes == null ? remembered.of(id) : memories.without(id, causes))
+                    .filter(known -> !known.last().wasImported());
+        };
+    }
+
+    private InterviewSkillArea discipline(ExerciseId id) {
+        return exercises.find(id).map(InterviewSkillArea::of).orElse(InterviewSkillArea.CODING);
+    }
+
+    /// The planner's input.
+    ///
+    /// @param startedOn the first day of the plan
+    public StudyHistory history(LocalDate startedOn, Instant now) {
+        PracticeSnapshot remembered = now();
+        Map<ExerciseId, Past> past = new HashMap<>();
+        remembered.exercises().forEach((id, known) -> past.put(id, past(known)));
+        remembered
+                .failed()
+                .forEach((id, day) ->
+                        past.merge(id, new Past(day, 0, true), (before, _) -> new Past(day, before.times(), true)));
+        remembered.imported().keySet().forEach(id -> past.computeIfPresent(id, (_, last) -> last.elsewhere()));
+        Map<LocalDate, Integer> minutes = remembered.days().entrySet().stream()
+                .filter(entry -> entry.getValue().isActive())
+                .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().minutesInAll()));
+        Map<String, Double> mastery = coverage(remembered);
+        mastery(id -> remembered.of(id).filter(known -> !known.last().wasImported()), now)
+                .forEach((topic, own) -> {
+                    if (own.practiced() > 0) {
+                        mastery.put(topic, own.value());
+                    }
+                });
+        return new StudyHistory(startedOn, past, minutes, mastery);
+    }
+
+    /// Stands in for the mastery of topics that were only practiced on other sites, so that gaps come first. It rises
+    /// from the planner's 0.5 for an unknown topic with the share of its problems that were solved.
+    private Map<String, Double> coverage(PracticeSnapshot remembered) {
+        Map<String, Double> shares = exercises
+                .all(ExerciseId.PROBLEM)
+                .flatMap(problem -> problem.topics().stream().map(topic -> Map.entry(topic, problem.id())))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey,
+                        HashMap::new,
+                        Collectors.averagingDouble(
+                                each -> remembered.imported().containsKey(each.getValue()) ? 1 : 0.5)));
+        shares.values().removeIf(share -> share <= 0.5);
+        return shares;
+    }
+
+    private Past past(ExerciseReviewState known) {
+        return new Past(
+                known.day(),
+                known.times(),
+                !known.rating().recalled() && !known.exercise().is(ExerciseId.CARD));
+    }
+
+    /// Mastery by topic, including roadmap topics, from all practiced exercises that still exist.
+    ///
+    /// @param counted looks up the state to use for an exercise
+    public SortedMap<String, TopicMastery> mastery(
+            Function<ExerciseId, Optional<ExerciseReviewState>> counted, Instant now) {
+        List<PracticedExercise> practiced = new ArrayList<>();
+        Set<String> topics =
+                exercises.ours().flatMap(exercise -> exercise.topics().stream()).collect(Collectors.toSet());
+        exercises
+                .all()
+                .forEach(exercise -> counted.apply(exercise.id())
+                        .map(known -> new PracticedExercise(exercise, known.memory(), known.rating()))
+                        .ifPresent(practiced::add));
+        return MasteryEstimator.of(practiced, topics, scheduler, now);
+    }
+}

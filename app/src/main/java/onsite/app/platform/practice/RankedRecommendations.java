@@ -1,0 +1,58 @@
+package onsite.app.platform.practice;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import onsite.exercise.ExerciseId;
+
+/// A user's ranked recommendations. Every page takes the first one that suits it, so they all agree. The methods return
+/// empty when nothing is left.
+///
+/// @param listed fixed dates and today's list
+/// @param more everything else, lazily: that can be thousands of steps, and most pages never need them
+public record RankedRecommendations(List<Recommendation> listed, Supplier<List<Recommendation>> more) {
+    /// The time budgets that users can choose from.
+    public static final List<Integer> MINUTES = List.of(10, 25, 45, 60);
+
+    public RankedRecommendations {
+        listed = List.copyOf(listed);
+    }
+
+    public Optional<Recommendation> now() {
+        return first(_ -> true);
+    }
+
+    /// Like [#now], but never the exercise that was just done.
+    public Optional<Recommendation> after(ExerciseId done) {
+        return first(step -> !step.is(ExerciseStage.whole(done)));
+    }
+
+    /// [#now] if it fits in the time. Otherwise another step from today's list, or one that uses most of the time.
+    public Optional<Recommendation> within(int minutes) {
+        Predicate<Recommendation> fits = step -> step.minutes() <= minutes;
+        return now().filter(fits)
+                .or(() -> first(fits.and(step -> step.listed() || 2 * step.minutes() > minutes)))
+                .or(() -> first(fits));
+    }
+
+    /// The default time budget: the smallest of [#MINUTES] that's enough for [#now].
+    public int usualMinutes() {
+        int needed = now().map(Recommendation::minutes).orElse(0);
+        return MINUTES.stream().filter(each -> each >= needed).findFirst().orElse(MINUTES.getLast());
+    }
+
+    /// The first step whose exercise is of one of these types.
+    public Optional<Recommendation> among(Collection<String> kinds) {
+        return first(
+                step -> step.exercise().filter(id -> kinds.contains(id.kind())).isPresent());
+    }
+
+    public Optional<Recommendation> first(Predicate<Recommendation> suits) {
+        return listed.stream()
+                .filter(suits)
+                .findFirst()
+                .or(() -> more.get().stream().filter(suits).findFirst());
+    }
+}

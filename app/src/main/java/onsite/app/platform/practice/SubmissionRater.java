@@ -1,0 +1,247 @@
+package onsite.app.platform.practice;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import onsite.app.platform.store.HintLog;
+import onsite.app.platform.store.HintLog.Help;
+import onsite.app.platform.store.HintLog.Step;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.JudgedSubmissionQueries;
+import onsite.app.platform.store.JudgedSubmissionQueries.Attempt;
+import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.store.TimeZoneLog.Itinerary;
+import onsite.coach.evidence.AttemptEvidence;
+import onsite.coach.evidence.ExpectedTime;
+import onsite.coach.evidence.RatedAttempt;
+import onsite.coach.evidence.RatingRule;
+import onsite.coach.memory.Rating;
+import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.ComplexityClaim;
+import onsite.exercise.Verdict;
+
+/// Derives spaced-repetition ratings from judged submissions, and records them as practice in the journal.
+///
+/// Only an accepted submission gets a rating, and only the first one of a day.
+public final class SubmissionRater {
+    /// The assumed time for reading and thinking before a day's first submission.
+    private static final Duration BEFORE_THE_FIRST = Duration.ofMinutes(10);
+
+    private final Journal journal;
+    private final Function<ExerciseId, Optional<Duration>> expected;
+    private final ZoneId zone;
+    private volatile long ratedUpTo;
+
+    /// @param expected the time that a well-prepared candidate needs for an exercise
+    /// @param zone the candidate's current time zone
+    public SubmissionRater(Journal journal, Function<ExerciseId, Optional<Duration>> expected, ZoneId zone) {
+        this.journal = journal;
+        this.expected = expected;
+        this.zone = zone;
+    }
+
+    /// Rates the unrated submissions, and re-rates all later ones for the same exercises, because a rating depends
+    /// on the earlier ones.
+    public void rate() {
+        JudgedSubmissionQueries.Unrated found = journal.practice().unrated(ratedUpTo);
+        ratedUpTo = found.rated();
+        // One transaction per exercise, because an import may bring years of submissions.
+        for (ExerciseId id :
+                found.exercises().stream().map(ExerciseStage::whole).distinct().toList()) {
+            journal.inTransaction(() -> journal.done().add(unrated(id)));
+        }
+    }
+
+    private List<PracticeEntry> unrated(ExerciseId exercise) {
+        var solving = new Solving(
+                expected.apply(exercise).orElse(ExpectedTime.of(Difficulty.MEDIUM)),
+                journal.hints().steps(HintLog.name(exercise)));
+        List<PracticeEntry> done = new ArrayList<>();
+        List<Attempt> attempts = journal.practice().of(ExerciseStage.ids(exercise));
+        boolean staged =
+                attempts.stream().anyMatch(attempt -> !attempt.exercise().equals(exercise));
+        for (Attempt attempt : attempts) {
+            boolean changed = !attempt.rated() || !done.isEmpty();
+            if (attempt.id().wasImported()) {
+                if (changed) {
+                    done.add(imported(attempt));
+                }
+                continue;
+            }
+            Duration spent = solving.spent(attempt);
+            Optional<Boolean> complexityRight =
+                    changed && attempt.stated() ? isComplexityRight(attempt.id()) : Optional.empty();
+            boolean bruteForce = changed && isBruteForce(attempt);
+            Optional<RatedAttempt> rated =
+                    solving.evidence(attempt, complexityRight, bruteForce).map(RatingRule::rate);
+            if (changed) {
+                done.add(new PracticeEntry(
+                        attempt.id().text(),
+                        exercise,
+                        rated.map(RatedAttempt::rating),
+                        rated.map(each -> reason(staged, each)).orElse(attempt.verdict()),
+                        spent,
+                        attempt.at()));
+            }
+        }
+        return done;
+    }
+
+    private PracticeEntry imported(Attempt attempt) {
+        Optional<Rating> rating =
+                Optional.of(Rating.GOOD).filter(_ -> attempt.verdict().equals(Verdict.ACCEPTED.code()));
+        String reason = rating.isEmpty()
+                ? attempt.verdict()
+                : "You solved this on another site, so Onsite doesn't know about hints or time.";
+        var entry =
+                new PracticeEntry(attempt.id().text(), attempt.exercise(), rating, reason, Duration.ZERO, attempt.at());
+        boolean isMisfit = rating.isEmpty()
+                && journal.history()
+                        .find(attempt.id())
+                        .filter(StoredSubmission::isMisfit)
+                        .isPresent();
+        return isMisfit ? entry.unjudged() : entry;
+    }
+
+    private static String reason(boolean staged, RatedAttempt rated) {
+        return staged
+                ? rated.reason()
+                        .replace(" submissions", " submissions for one stage")
+                        .replace("the editorial", "the reference solution")
+                : rated.reason();
+    }
+
+    private boolean isBruteForce(Attempt attempt) {
+        return attempt.verdict().equals(Verdict.ACCEPTED.code())
+                && journal.history()
+                        .find(attempt.id())
+                        .flatMap(StoredSubmission::judgement)
+                        .flatMap(Judgement::followUp)
+                        .filter(Judgement.FollowUp::bruteForce)
+                        .isPresent();
+    }
+
+    private Optional<Boolean> isComplexityRight(SubmissionId id) {
+        return journal.history()
+                .find(id)
+                .flatMap(StoredSubmission::judgement)
+                .flatMap(Judgement::complexity)
+                .flatMap(complexity -> complexity.statement())
+                .map(ComplexityClaim::outcome)
+                .flatMap(outcome -> switch (outcome) {
+                    case CONFIRMED -> Optional.of(true);
+                    case REFUTED -> Optional.of(false);
+                    case NOT_CLEAR -> Optional.empty();
+                });
+    }
+
+    /// Accumulates the candidate's progress on an exercise, submission by submission.
+    private final class Solving {
+        private final Duration expected;
+        private final List<JournalEntry<Step>> steps;
+        private final Itinerary itinerary = journal.zones().itinerary(zone);
+
+        /// The time of the last rated submission.
+        private Instant solvedAt = Instant.EPOCH;
+
+        /// Submission counts by submitted id; several ids if the exercise has stages.
+        private final Map<ExerciseId, Integer> submissions = new HashMap<>();
+
+        private final Set<ExerciseId> passed = new HashSet<>();
+        private Instant firstAt = Instant.EPOCH;
+        private Duration worked = Duration.ZERO;
+        private LocalDate day = LocalDate.EPOCH;
+        private Instant dayBeganAt = Instant.EPOCH;
+        private long minutesToday;
+
+        Solving(Duration expected, List<JournalEntry<Step>> steps) {
+            this.expected = expected;
+            this.steps = steps;
+        }
+
+        /// The time since the previous submission of the same day.
+        Duration spent(Attempt attempt) {
+            if (!dayOf(attempt.at()).equals(day)) {
+                day = dayOf(attempt.at());
+                dayBeganAt = attempt.at().minus(BEFORE_THE_FIRST);
+                minutesToday = 0;
+            }
+            long minutes =
+                    Math.clamp(Duration.between(dayBeganAt, attempt.at()).toMinutes(), 1, 2 * expected.toMinutes());
+            long more = minutes - minutesToday;
+            minutesToday = minutes;
+            worked = worked.plusMinutes(more);
+            return Duration.ofMinutes(more);
+        }
+
+        /// Empty unless the submission solves the exercise for the first time on its day.
+        Optional<AttemptEvidence> evidence(Attempt attempt, Optional<Boolean> complexityRight, boolean bruteForce) {
+            if (submissions.isEmpty()) {
+                firstAt = attempt.at();
+            }
+            if (!passed.contains(attempt.exercise())) {
+                submissions.merge(attempt.exercise(), 1, Integer::sum);
+            }
+            if (!attempt.verdict().equals(Verdict.ACCEPTED.code())) {
+                return Optional.empty();
+            }
+            if (ExerciseStage.of(attempt.exercise()).isPresent()) {
+                passed.add(attempt.exercise());
+                return Optional.empty();
+            }
+            int most = Collections.max(submissions.values());
+            boolean first = solvedAt.equals(Instant.EPOCH);
+            Optional<AttemptEvidence> evidence = Optional.empty();
+            if (first || !dayOf(solvedAt).equals(dayOf(attempt.at()))) {
+                List<Help> opened = steps.stream()
+                        .filter(step -> step.at().isAfter(solvedAt))
+                        .filter(step -> !step.at().isAfter(attempt.at()))
+                        .map(JournalEntry::body)
+                        .filter(step -> !step.equals(HintLog.REREAD))
+                        .distinct()
+                        .map(Step::kind)
+                        .toList();
+                evidence = Optional.of(new AttemptEvidence(
+                        true,
+                        most,
+                        (int) opened.stream().filter(Help.HINT::equals).count(),
+                        opened.contains(Help.EDITORIAL),
+                        time(attempt, most),
+                        first ? expected : expected.dividedBy(2),
+                        complexityRight,
+                        bruteForce));
+                solvedAt = attempt.at();
+            }
+            submissions.clear();
+            passed.clear();
+            worked = Duration.ZERO;
+            return evidence;
+        }
+
+        /// The solving time. Stages may be spread over several days, so for those only the active time counts.
+        private Optional<Duration> time(Attempt solved, int submissions) {
+            return this.submissions.size() > 1
+                    ? Optional.of(worked)
+                    : submissions == 1 ? Optional.empty() : Optional.of(Duration.between(firstAt, solved.at()));
+        }
+
+        private LocalDate dayOf(Instant at) {
+            return itinerary.dayOf(at);
+        }
+    }
+}

@@ -1,0 +1,9 @@
+@param onsite.app.platform.practice.Recommendation next
+@param String size = ""
+@param String id = "next"
+@param boolean first = false
+@param gg.jte.Content also = null
+@template.platform.web.panel(eyebrow = first ? "Start here" : "Up next", note = next.aside(), title = next.title(), text = next.text(), sketch = next.sketch(), size = size, id = id, actions = @`
+  @template.platform.practice.start(next = next, label = next.button())
+  @if(also != null)${also}@endif
+`)

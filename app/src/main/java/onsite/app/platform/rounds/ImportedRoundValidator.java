@@ -1,0 +1,42 @@
+package onsite.app.platform.rounds;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.store.MockEventLog.Event;
+
+/// Validates the session events of exports and imports.
+public final class ImportedRoundValidator {
+    private ImportedRoundValidator() {}
+
+    /// Only checks a session's first event, because a replay skips later events that it can't use.
+    ///
+    /// @return the validation error; empty if the event is valid
+    public static Optional<String> complaint(Event event) {
+        return switch (event.kind()) {
+            case ROUND ->
+                RoundState.of(List.of(event)).isPresent()
+                        ? first(event)
+                        : Optional.of("the 'body' doesn't describe a round with a type, a 'number' from 1 to "
+                                + RoundPlan.NUMBER_MAX
+                                + " and up to "
+                                + RoundPlan.MINUTES_MAX
+                                + " 'minutes'");
+            case LOOP ->
+                InterviewLoopState.of(List.of(event)).isPresent()
+                        ? first(event)
+                        : Optional.of("the 'body' doesn't describe a loop of rounds");
+            case LINK -> MockEventCodec.read(event).isPresent() ? first(event) : Optional.of("'loop' must name a loop");
+            default ->
+                event.seq() > 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                "a session can't begin with '" + event.kind().id() + "'");
+        };
+    }
+
+    private static Optional<String> first(Event event) {
+        return event.seq() == 0
+                ? Optional.empty()
+                : Optional.of("a '" + event.kind().id() + "' must have 'seq' 0");
+    }
+}

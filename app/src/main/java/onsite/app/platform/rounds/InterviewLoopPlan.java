@@ -1,0 +1,106 @@
+package onsite.app.platform.rounds;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import onsite.app.platform.rounds.MockEventCodec.Default;
+import onsite.app.platform.store.SessionId;
+import onsite.coach.mock.MockLoop;
+import onsite.coach.mock.MockLoop.LoopRound;
+import onsite.coach.mock.MockLoop.RoundExercise;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.LoopPhase;
+import onsite.exercise.interview.Round;
+import onsite.exercise.interview.RoundType;
+
+/// A generated loop, stored in full as its first event, so that it stays the same when the content changes.
+///
+/// @param name of the company
+/// @param link to the interviewer's page
+public record InterviewLoopPlan(
+        Slug company, Level level, long seed, List<StoredRound> rounds, String name, SessionId link)
+        implements MockEvent {
+
+    record StoredRound(
+            LoopPhase phase,
+            RoundType type,
+            String name,
+            int minutes,
+            int questions,
+            boolean veto,
+            Optional<String> onlyFor,
+            List<RoundType> also,
+            List<Difficulty> difficulties,
+            List<String> lookedFor,
+            List<StoredExercise> exercises,
+            List<String> gaps) {
+
+        static StoredRound of(LoopRound drawn) {
+            Round round = drawn.round();
+            return new StoredRound(
+                    round.phase(),
+                    round.type(),
+                    round.name(),
+                    round.minutes(),
+                    round.questions(),
+                    round.hasVeto(),
+                    round.onlyFor(),
+                    round.also().stream().sorted().toList(),
+                    round.difficulties().stream().sorted().toList(),
+                    round.lookedFor(),
+                    drawn.exercises().stream().map(StoredExercise::of).toList(),
+                    drawn.gaps());
+        }
+
+        LoopRound round(int number) {
+            var round = new Round(
+                    phase,
+                    type,
+                    RoundPlan.respelled(name),
+                    Set.copyOf(also),
+                    minutes,
+                    questions,
+                    Set.copyOf(difficulties),
+                    onlyFor,
+                    veto,
+                    lookedFor);
+            return new LoopRound(
+                    number, round, exercises.stream().map(StoredExercise::drawn).toList(), gaps);
+        }
+    }
+
+    record StoredExercise(
+            RoundType type,
+            String exercise,
+            Difficulty difficulty,
+            @Default(0) int minutes) {
+        static StoredExercise of(RoundExercise drawn) {
+            return new StoredExercise(drawn.type(), drawn.exercise().text(), drawn.difficulty(), (int)
+                    drawn.share().toMinutes());
+        }
+
+        RoundExercise drawn() {
+            return new RoundExercise(type, RoundPlan.exercise(type, exercise), difficulty, Duration.ofMinutes(minutes));
+        }
+    }
+
+    public static InterviewLoopPlan of(MockLoop loop, String name, SessionId link) {
+        List<StoredRound> rounds = loop.rounds().stream().map(StoredRound::of).toList();
+        return new InterviewLoopPlan(loop.company(), loop.level(), loop.seed(), rounds, name, link);
+    }
+
+    /// @return empty if the stored values describe no loop
+    Optional<MockLoop> loop() {
+        try {
+            List<LoopRound> all = new ArrayList<>();
+            rounds.forEach(round -> all.add(round.round(all.size() + 1)));
+            return Optional.of(new MockLoop(company, level, seed, all));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package onsite.app.platform.rounds;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import onsite.app.platform.rounds.MockEventCodec.Default;
+import onsite.app.platform.rounds.RoundExerciseState.Intent;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.SubmissionId;
+import onsite.exercise.interview.Grade;
+
+/// An event of a mock round or loop. The components are the stored fields, so don't rename them; see [MockEventCodec].
+public sealed interface MockEvent
+        permits RoundPlan, InterviewLoopPlan, MockEvent.Link, MockEvent.Begun, MockEvent.OfRound, MockEvent.OfItem {
+    /// An interviewer's link, which is a session of its own.
+    record Link(SessionId loop) implements MockEvent {}
+
+    /// A round of a loop began.
+    ///
+    /// @param again whether it replaces an earlier attempt
+    record Begun(int number, SessionId session, boolean again) implements MockEvent {}
+
+    /// An event of the whole round. Some store the current `item`, which a replay ignores.
+    sealed interface OfRound extends MockEvent {}
+
+    record Paused(OptionalInt item) implements OfRound {}
+
+    record Resumed(OptionalInt item) implements OfRound {}
+
+    record Ended(OptionalInt item) implements OfRound {}
+
+    /// The candidate guessed the vote, or a grade for each criterion.
+    record Predicted(
+            OptionalInt item,
+            Optional<Grade> guess,
+            @JsonInclude(Include.NON_EMPTY) Map<String, Grade> grades) implements OfRound {}
+
+    /// @param grades by criterion
+    /// @param by `interviewer` or `self`
+    record Graded(Map<String, Grade> grades, String by, Optional<String> remark) implements OfRound {
+        public static final String INTERVIEWER = "interviewer";
+    }
+
+    /// The candidate went on to another exercise of the round.
+    record Moved(int item) implements OfRound {}
+
+    /// An event of one exercise.
+    sealed interface OfItem extends MockEvent {
+        /// The exercise's index in its round.
+        int item();
+    }
+
+    /// The candidate went on to a stage.
+    record Stage(int item, int stage) implements OfItem {}
+
+    /// The candidate typed a message, or chose a clarifying question; see [RoundExerciseState.Asked].
+    record Asked(
+            int item,
+            @JsonInclude(Include.NON_EMPTY) String text,
+            OptionalInt question,
+            Optional<List<Integer>> maybe,
+            Optional<Intent> intent,
+            Optional<InterviewerReply> reply)
+            implements OfItem {
+        public static Asked chosen(int item, int question) {
+            return new Asked(item, "", OptionalInt.of(question), Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        public static Asked typed(int item, String text, Intent intent, Optional<InterviewerReply> reply) {
+            return new Asked(item, text, OptionalInt.empty(), Optional.empty(), Optional.of(intent), reply);
+        }
+    }
+
+    /// The interviewer said something.
+    record Said(int item, String text) implements OfItem {}
+
+    /// @param given whether the interviewer offered it
+    record Hint(int item, OptionalInt hint, boolean given) implements OfItem {}
+
+    record Approach(
+            int item,
+            String text,
+            String time,
+            String space,
+            @JsonInclude(Include.NON_DEFAULT) boolean offTopic,
+            Optional<InterviewerReply> reply)
+            implements OfItem {}
+
+    /// The candidate took back a message that was taken the wrong way. It follows again as the other kind.
+    ///
+    /// @param message the sequence number of its event
+    record Withdrawn(int item, int message) implements OfItem {}
+
+    record Test(int item, String input, String expected) implements OfItem {}
+
+    record Complexity(int item, String time, String space) implements OfItem {}
+
+    record Run(int item, Optional<SubmissionId> submission) implements OfItem {}
+
+    record Submitted(int item, Optional<SubmissionId> submission) implements OfItem {}
+
+    record Notes(int item, String text) implements OfItem {}
+
+    /// The candidate went to an exercise's own page, such as a system design interview.
+    record Opened(int item, String address) implements OfItem {}
+
+    /// The interview on that page ended.
+    record Scored(int item, @Default(0) int points, String headline, Optional<Grade> vote) implements OfItem {}
+}

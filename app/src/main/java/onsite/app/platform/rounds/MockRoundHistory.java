@@ -1,0 +1,62 @@
+package onsite.app.platform.rounds;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.platform.store.MockEventLog;
+import onsite.exercise.ExerciseId;
+
+/// One person's mock rounds, oldest first. Reads the log again only when it has grown. Thread-safe.
+public final class MockRoundHistory {
+    /// A round that has been open for longer was abandoned, until the candidate resumes it.
+    private static final Duration OPEN_MAX = Duration.ofHours(3);
+
+    private final MockEventLog log;
+    private List<RoundState> ended = List.of();
+    private List<RoundState> open = List.of();
+    private long seen = -1;
+
+    public MockRoundHistory(MockEventLog log) {
+        this.log = log;
+    }
+
+    /// The rounds that have ended.
+    public synchronized List<RoundState> all() {
+        refresh();
+        return ended;
+    }
+
+    /// The newest round that asks for this exercise, and is neither over nor abandoned.
+    public synchronized Optional<RoundState> asking(ExerciseId exercise, Instant now) {
+        refresh();
+        return open.reversed().stream()
+                .filter(round -> round.indexOf(exercise).isPresent())
+                .filter(round -> round.runningSince()
+                        .orElse(round.startedAt())
+                        .plus(OPEN_MAX)
+                        .isAfter(now))
+                .findFirst();
+    }
+
+    /// The rounds with this exercise, whether or not they have ended.
+    public synchronized List<RoundState> about(ExerciseId exercise) {
+        refresh();
+        return Stream.concat(ended.stream(), open.stream())
+                .filter(round -> round.indexOf(exercise).isPresent())
+                .toList();
+    }
+
+    private void refresh() {
+        long newest = log.newest();
+        if (newest != seen) {
+            List<RoundState> rounds = log.startingWith(MockEventLog.Kind.ROUND).stream()
+                    .flatMap(events -> RoundState.of(events).stream())
+                    .toList();
+            ended = rounds.stream().filter(RoundState::ended).toList();
+            open = rounds.stream().filter(round -> !round.ended()).toList();
+            seen = newest;
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package onsite.app.platform.rounds;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.coach.mock.WordsVote;
+import onsite.exercise.interview.Grade;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.Assessment;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Quotes;
+import onsite.rubrics.Reading;
+import onsite.rubrics.Rubric;
+import onsite.rubrics.Rubric.Criterion;
+
+/// The view model of `findings.jte`: what a reader made of the candidate's words, or how to get one. Only the remarks
+/// come from the reader. Everything else is prepared, so advice is the same whoever reads.
+///
+/// @param subject the key of the reading
+/// @param reading empty until somebody has tried to read
+
+public record ReadingView(String subject, Optional<Reading> reading, Role role) {
+    /// What a reading means for the page's result.
+    public enum Role {
+        /// It may add to the result, or change it.
+        OPTIONAL,
+        /// There is no vote without it, so it's the page's next step.
+        AWAITED,
+        /// The round gets no vote either way.
+        FEEDBACK
+    }
+
+    /// One red flag or criterion.
+    ///
+    /// @param passage the words that show it
+    /// @param remark the reader's; may be empty
+    /// @param advice may be empty
+    public record Point(String name, Optional<Quotes.Passage> passage, String remark, String advice) {}
+
+    /// One answer.
+    ///
+    /// @param result such as `2 of 7: Strong no`
+    /// @param needed what a yes still needs
+    /// @param scope what a story of the candidate's level would add
+    /// @param optional what a strong yes still needs
+    public record Section(
+            String title,
+            String result,
+            boolean passed,
+            List<Point> flags,
+            List<Point> needed,
+            List<Point> scope,
+            List<Point> met,
+            List<Point> optional,
+            List<Exchange> followUps) {}
+
+    public ReadingView(String subject, Optional<Reading> reading) {
+        this(subject, reading, Role.OPTIONAL);
+    }
+
+    ReadingView as(Role other) {
+        return new ReadingView(subject, reading, other);
+    }
+
+    public boolean urgent() {
+        return role == Role.AWAITED && status() != Reading.Status.STEERED;
+    }
+
+    public static String address(String subject) {
+        return "/read/" + subject;
+    }
+
+    public String address() {
+        return address(subject);
+    }
+
+    public Reading.Status status() {
+        return reading.map(Reading::status).orElse(Reading.Status.UNREAD);
+    }
+
+    public Optional<Grade> vote() {
+        return reading.flatMap(Reading::vote);
+    }
+
+    /// Such as `Yes, for a mid-level role`; empty without a vote.
+    public String result() {
+        return reading.flatMap(it -> it.vote()
+                        .map(vote -> WordsVote.read(vote, it.fits(), it.level()).label(vote)))
+                .orElse("");
+    }
+
+    /// The label of the button that leads on; empty if nothing is left to do.
+    public String action() {
+        return switch (status()) {
+            case UNREAD -> "Get a reader";
+            case PROBING -> "Answer the follow-ups";
+            case UNCONFIRMED -> "Check the transcript";
+            case STEERED, VOTED -> "";
+        };
+    }
+
+    public List<String> headline() {
+        return switch (status()) {
+            case UNREAD ->
+                List.of(
+                        "No vote yet.",
+                        reading.filter(Reading::hasBegun).isPresent()
+                                ? "Nobody has read your latest answers."
+                                : "Nobody has read your answers.");
+            case PROBING -> List.of("No vote yet.", "The interviewer has more questions.");
+            case UNCONFIRMED -> List.of("No vote yet.", "Confirm that these were your words.");
+            case STEERED -> List.of("No vote.", "An answer tells the reader how to grade it.");
+            case VOTED -> List.of(verdict(reading.orElseThrow()));
+        };
+    }
+
+    private static String verdict(Reading read) {
+        Assessment worst = read.assessments().stream()
+                .min(Comparator.comparing(Assessment::vote))
+                .orElseThrow();
+        if (read.vote().orElseThrow().isForHiring()) {
+            if (!worst.vote().isForHiring()) {
+                return "Most of what you said holds up.";
+            }
+            if (read.assessments().stream().anyMatch(each -> !each.declined().isEmpty())) {
+                return "You didn't answer every follow-up question.";
+            }
+            return "What you said holds up.";
+        }
+        long failed = read.assessments().stream()
+                .filter(each -> !each.vote().isForHiring())
+                .count();
+        String what = failed > 1 ? "Your answers" : noun(worst.answer().type());
+        return what + (worst.flags().isEmpty() ? " fell short." : " raised a red flag.");
+    }
+
+    private static String noun(AnswerType type) {
+        return switch (type) {
+            case STORY -> "Your story";
+            case PROJECT, ANSWER -> "Your answer";
+            case APPROACH -> "Your explanation";
+            case DESIGN_API -> "Your API";
+            case DESIGN_DATA -> "Your data model";
+            case DESIGN_DIVE -> "A deep dive";
+            case POSTMORTEM -> "Your postmortem";
+            case STATUS_UPDATE -> "Your status updates";
+        };
+    }
+
+    /// Whether the vote is a yes although an answer got a no.
+    public boolean isOutvoted() {
+        return vote().filter(Grade::isForHiring).isPresent()
+                && sections().stream().anyMatch(each -> !each.passed());
+    }
+
+    /// The words that instruct the reader.
+    public List<Quotes.Passage> steering() {
+        return reading.stream()
+                .flatMap(it -> it.assessments().stream())
+                .filter(Assessment::steers)
+                .flatMap(each -> passage(each, Rubric.RedFlag.STEERING).stream())
+                .toList();
+    }
+
+    /// Worst first. Empty until there's a vote, because advice would give away the answers to the follow-ups.
+    public List<Section> sections() {
+        return reading.filter(it -> it.vote().isPresent()).stream()
+                .flatMap(it -> IntStream.range(0, it.parts().size())
+                        .boxed()
+                        .sorted(Comparator.comparing(
+                                i -> it.assessments().get(i).vote()))
+                        .map(i -> section(
+                                it.assessments().get(i), it.parts().get(i).followUps())))
+                .toList();
+    }
+
+    private static Section section(Assessment read, List<Exchange> followUps) {
+        Function<Criterion, Point> missing = each ->
+                new Point(each.name(), Optional.empty(), read.finding(each.id()).why(), read.advice(each));
+        String vote = WordsVote.read(read.vote(), read.fits(), read.level()).label(read.vote());
+        return new Section(
+                read.answer().title(),
+                read.answer().isBlank()
+                        ? "No answer"
+                        : read.met().size() + " of "
+                                + (read.counted().size() + read.declined().size()) + ": " + vote,
+                read.vote().isForHiring(),
+                read.flags().stream()
+                        .map(flag -> new Point(
+                                flag.name(),
+                                passage(read, flag.id()),
+                                read.finding(flag.id()).why(),
+                                flag.says()))
+                        .toList(),
+                read.needed().stream()
+                        .filter(each -> !each.scope())
+                        .map(missing)
+                        .toList(),
+                read.needed().stream().filter(Criterion::scope).map(missing).toList(),
+                read.met().stream()
+                        .map(each -> new Point(each.name(), passage(read, each.id()), "", ""))
+                        .toList(),
+                Stream.concat(
+                                read.optional().stream().map(missing),
+                                read.declined().stream()
+                                        .map(question -> new Point(
+                                                "Follow-up",
+                                                Optional.empty(),
+                                                "",
+                                                "You didn't answer “" + question + "”")))
+                        .toList(),
+                followUps.stream().filter(each -> !each.candidate().isBlank()).toList());
+    }
+
+    private static Optional<Quotes.Passage> passage(Assessment read, String question) {
+        return Quotes.find(read.finding(question).quote(), read.answer().words());
+    }
+
+    /// Who read, and how Onsite checked them.
+    public String provenance() {
+        return reading.stream()
+                .flatMap(it -> it.readers().stream())
+                .map(reader -> switch (reader.delivery()) {
+                    case SERVER -> "Read by " + reader.name() + ". It passed the exam, and Onsite checked its quotes.";
+                    case MCP ->
+                        "Read by your assistant. It passed a test on four sample answers, and Onsite checked its quotes.";
+                    case CHAT ->
+                        "Read by your chat. It passed a test on four sample answers, and Onsite checked its quotes.";
+                    case FRIEND -> "Read by a friend.";
+                })
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    public boolean isOpenToFriend() {
+        return action().isEmpty() && reading.filter(Reading::isOpenToFriend).isPresent();
+    }
+}

@@ -1,0 +1,280 @@
+package onsite.app.platform.rounds;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.store.SubmissionId;
+import onsite.coach.mock.CodingEvidence.Questioned;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.KebabCaseEnum;
+import onsite.exercise.interview.Grade;
+import onsite.rubrics.Turn;
+
+/// The state of one exercise in a round.
+///
+/// @param rubrics see [RoundPlan#rubrics]
+/// @param stage the current one, 0-based
+/// @param stageSeq the event that started the stage; 0 for the first one
+/// @param millisByStage time in each stage, excluding the time since the clock last started
+/// @param clock see [#at]
+/// @param asked clarifying questions and the candidate's other messages, in order
+/// @param said the interviewer's messages, in order
+/// @param approaches in order, even blank ones
+/// @param replies by the sequence number of the message or approach
+/// @param tests the candidate's own, in order
+/// @param complexity as stated at the end; empty until then
+/// @param complexitySeq the event that stated it; 0 until then
+/// @param runs on own tests, oldest first
+/// @param submissions oldest first
+/// @param notes the latest text that was typed but not sent; may be empty
+/// @param room the URL of the exercise's own interview page; empty if the candidate never entered one
+/// @param result of that interview
+public record RoundExerciseState(
+        int index,
+        RoundPlan.Item plan,
+        boolean rubrics,
+        int stage,
+        int stageSeq,
+        Map<Integer, Long> millisByStage,
+        Map<Integer, Duration> clock,
+        List<Asked> asked,
+        List<Said> said,
+        List<Hint> hints,
+        List<Approach> approaches,
+        Map<Integer, InterviewerReply> replies,
+        List<OwnTest> tests,
+        Optional<Costs> complexity,
+        int complexitySeq,
+        List<Sent> runs,
+        List<Sent> submissions,
+        String notes,
+        String room,
+        Optional<Result> result) {
+
+    /// @param points out of 20
+    /// @param vote empty if there's not enough to tell
+    public record Result(int points, Optional<Grade> vote, String headline) {}
+
+    /// @param seq the event's sequence number, as in the records below
+    /// @param index of the matched question in [ClarifyingQuestions]; empty if unclear
+    /// @param text as typed; empty if it was picked from the list
+    /// @param maybe the possible matches
+    /// @param firstSeq the event that first asked it, before the candidate clarified it
+    public record Asked(
+            int seq, Optional<Integer> index, String text, List<Integer> maybe, int firstSeq, Intent intent) {
+        public Asked {
+            maybe = List.copyOf(maybe);
+        }
+    }
+
+    /// The intent of a candidate's message to the interviewer.
+    public enum Intent implements KebabCaseEnum {
+        QUESTION,
+        STUCK,
+        GIVING_UP,
+        /// Thinking aloud before the first submission.
+        REMARK,
+        /// A diagnosis of code that failed.
+        DIAGNOSIS,
+        /// An explanation of accepted code, before the follow-up question.
+        EXPLANATION,
+        FOLLOW_UP,
+        /// Neither a question nor an approach, such as a greeting or an assumption.
+        ASIDE,
+        /// An answer in a question round. Its text is empty if the candidate gave it out loud.
+        ANSWER;
+
+        /// Whether the candidate wants something from the interviewer.
+        public boolean asks() {
+            return this == QUESTION || this == STUCK;
+        }
+    }
+
+    public record Said(int seq, String text) {}
+
+    public record Hint(int seq, int index, boolean given) {}
+
+    /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.
+    public record Costs(String time, String space) {}
+
+    /// @param offTopic only stored before the rubrics, for [LegacyApproachRule]
+    public record Approach(int seq, String text, Costs costs, boolean offTopic) {}
+
+    /// @param input canonical JSON
+    /// @param expected as the candidate wrote it
+    public record OwnTest(int seq, String input, String expected) {}
+
+    /// A run or submission that was sent to the judge.
+    public record Sent(int seq, SubmissionId id) {}
+
+    public RoundExerciseState {
+        millisByStage = Map.copyOf(millisByStage);
+        clock = Map.copyOf(clock);
+        approaches = List.copyOf(approaches);
+        replies = Map.copyOf(replies);
+        asked = List.copyOf(asked);
+        said = List.copyOf(said);
+        hints = List.copyOf(hints);
+        tests = List.copyOf(tests);
+        runs = List.copyOf(runs);
+        submissions = List.copyOf(submissions);
+    }
+
+    public ExerciseId exercise() {
+        return plan.exercise();
+    }
+
+    /// Whether it's a coding problem, which a round asks in its own editor.
+    public boolean isProblem() {
+        return exercise().is(ExerciseId.PROBLEM);
+    }
+
+    /// Whether the question with this index has been asked, in any phrasing.
+    public boolean hasAsked(int clarification) {
+        return asked.stream()
+                        .anyMatch(a -> a.index().filter(i -> i == clarification).isPresent())
+                || replies.values().stream().anyMatch(reply -> reply.facts().contains(clarification));
+    }
+
+    public boolean hasHint(int hint) {
+        return hints.stream().anyMatch(h -> h.index() == hint);
+    }
+
+    /// The latest approach that isn't blank. Nobody can run code without one.
+    public Optional<Approach> approach() {
+        return approaches.reversed().stream()
+                .filter(each -> !each.text().isBlank())
+                .findFirst();
+    }
+
+    /// Whether an approach counts for the points. Judging its words is up to a reader.
+    public boolean isClear(Approach approach) {
+        return rubrics ? !approach.text().isBlank() : LegacyApproachRule.isClear(this, approach);
+    }
+
+    public boolean isExplained() {
+        return approaches.stream().anyMatch(this::isClear);
+    }
+
+    public InterviewerReply reply(int seq) {
+        return replies.getOrDefault(seq, InterviewerReply.NONE);
+    }
+
+    /// The interviewer's probes, in order.
+    public List<Turn.Probe> probes() {
+        return new TreeMap<>(replies)
+                .values().stream().flatMap(reply -> reply.probe().stream()).toList();
+    }
+
+    /// The topics that a model has found dealt with so far.
+    public Stream<String> covered() {
+        return replies.values().stream().flatMap(reply -> reply.covered().stream());
+    }
+
+    /// The sequence number of the candidate's latest message, hint, run or submission; 0 before the first.
+    public int latestSeq() {
+        return Stream.of(
+                        asked.stream().map(Asked::seq),
+                        approaches.stream().map(Approach::seq),
+                        hints.stream().map(Hint::seq),
+                        sent().map(Sent::seq))
+                .flatMap(each -> each)
+                .max(Integer::compare)
+                .orElse(0);
+    }
+
+    /// The candidate's latest action, if that was a message other than an approach.
+    public Optional<Asked> latestAsked() {
+        int latest = latestSeq();
+        return asked.stream().filter(each -> each.seq() == latest).findFirst();
+    }
+
+    /// Rates the best question asked before the approach and before any submission. It's enough if the interviewer
+    /// could guess its meaning. Words without a complexity don't count as the approach: they may
+    /// only restate the problem.
+    Questioned askedFirst() {
+        Stream<Approach> plans = approaches.stream()
+                .filter(this::isClear)
+                .filter(each -> !rubrics || !each.costs().time().isEmpty());
+        int begun = Stream.concat(plans.map(Approach::seq), submissions.stream().map(Sent::seq))
+                .min(Integer::compare)
+                .orElse(Integer.MAX_VALUE);
+        if (replies.entrySet().stream()
+                .anyMatch(each ->
+                        each.getKey() <= begun && !each.getValue().facts().isEmpty())) {
+            return Questioned.UNDERSTOOD;
+        }
+        return asked.stream()
+                .filter(each -> each.intent() == Intent.QUESTION && each.firstSeq() < begun)
+                .map(each -> each.index().isEmpty() && each.maybe().isEmpty()
+                        ? Questioned.NOT_UNDERSTOOD
+                        : Questioned.UNDERSTOOD)
+                .max(Questioned::compareTo)
+                .orElse(Questioned.NONE);
+    }
+
+    /// The most recently stated complexity.
+    public Optional<Costs> stated() {
+        return complexity
+                .filter(_ ->
+                        approach().filter(each -> each.seq() > complexitySeq).isEmpty())
+                .or(() -> approach().map(Approach::costs));
+    }
+
+    /// Code may be run once there is an approach and a test.
+    public boolean mayRun() {
+        return approach().isPresent() && !tests.isEmpty();
+    }
+
+    /// Whether the candidate worked on it. Types other than problems and questions have their own pages, without
+    /// notes, so they always count.
+    boolean isAttempted() {
+        return isProblem()
+                ? approach().isPresent()
+                : !exercise().is(ExerciseId.QUESTION)
+                        || !notes.isBlank()
+                        || !answers().isEmpty();
+    }
+
+    /// The time spent on this exercise when an event happened.
+    public Duration at(int seq) {
+        return clock.getOrDefault(seq, Duration.ZERO);
+    }
+
+    /// The time spent on this exercise, excluding the time since the clock last started.
+    public Duration used() {
+        return Duration.ofMillis(
+                millisByStage.values().stream().mapToLong(Long::longValue).sum());
+    }
+
+    /// Whole minutes, from 1 to 600.
+    Duration spent() {
+        return Duration.ofMinutes(Math.clamp(used().toMinutes(), 1, 600));
+    }
+
+    /// What the candidate sent in a question round, in order.
+    public List<Asked> answers() {
+        return asked.stream().filter(each -> each.intent() == Intent.ANSWER).toList();
+    }
+
+    /// The typed answers, and then the notes, as paragraphs.
+    public String written() {
+        return Stream.concat(answers().stream().map(Asked::text), Stream.of(notes))
+                .filter(text -> !text.isBlank())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    public int wordsWritten() {
+        String text = written().strip();
+        return text.isEmpty() ? 0 : text.split("\\s+", -1).length;
+    }
+
+    /// Runs, then submissions.
+    public Stream<Sent> sent() {
+        return Stream.concat(runs.stream(), submissions.stream());
+    }
+}

@@ -1,0 +1,153 @@
+package onsite.app.platform.rounds;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.rounds.MockEventCodec.Default;
+import onsite.app.platform.rounds.MockEventCodec.SkipUnreadable;
+import onsite.app.platform.store.SessionId;
+import onsite.coach.mock.MockLoop.LoopRound;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.RoundType;
+
+/// A round's configuration, stored as its first event.
+///
+/// @param loop that it belongs to; empty for a standalone round
+/// @param number in its loop, 1-based
+/// @param items the exercises, in order; empty if none could be drawn
+/// @param foreseen the chance of passing, predicted from practice when it started, from 0 to 1; empty if unknown
+/// @param shared whether a friend conducts it through a link
+/// @param rubrics whether its words need a reader. Rounds from before format 226 keep the rules that gave them their
+///     vote
+@JsonPropertyOrder({"loop", "number", "type", "name", "minutes", "foreseen", "shared", "rubrics", "items"})
+public record RoundPlan(
+        Optional<SessionId> loop,
+        @Default(1) int number,
+        RoundType type,
+        String name,
+        @Default(0) int minutes,
+        @SkipUnreadable List<Item> items,
+        OptionalDouble foreseen,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean shared,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rubrics)
+        implements MockEvent {
+    static final int NUMBER_MAX = 20;
+    static final int MINUTES_MAX = 24 * 60;
+
+    public record Item(RoundType type, ExerciseId exercise, int minutes) {
+        @JsonCreator
+        static Item stored(
+                @JsonProperty("type") RoundType type,
+                @JsonProperty("exercise") String exercise,
+                @JsonProperty("minutes") @Default(0) int minutes) {
+            return new Item(type, RoundPlan.exercise(type, exercise), minutes);
+        }
+    }
+
+    public RoundPlan {
+        name = respelled(name);
+        items = List.copyOf(items);
+    }
+
+    /// A round that Onsite conducts.
+    public RoundPlan(
+            Optional<SessionId> loop,
+            int number,
+            RoundType type,
+            String name,
+            int minutes,
+            List<Item> items,
+            OptionalDouble foreseen) {
+        this(loop, number, type, name, minutes, items, foreseen, false, false);
+    }
+
+    public RoundPlan withFriend() {
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, true, rubrics);
+    }
+
+    public static RoundPlan single(Slug problem, int minutes) {
+        return single(RoundType.CODING, ExerciseId.problem(problem), minutes);
+    }
+
+    /// A round with one exercise that belongs to no loop.
+    public static RoundPlan single(RoundType type, ExerciseId exercise, int minutes) {
+        return new RoundPlan(
+                Optional.empty(),
+                1,
+                type,
+                type.label(),
+                minutes,
+                List.of(new Item(type, exercise, minutes)),
+                OptionalDouble.empty());
+    }
+
+    public static RoundPlan of(SessionId loop, LoopRound round) {
+        return new RoundPlan(
+                Optional.of(loop),
+                round.number(),
+                round.round().type(),
+                round.round().name(),
+                round.round().minutes(),
+                round.exercises().stream()
+                        .map(e ->
+                                new Item(e.type(), e.exercise(), (int) e.share().toMinutes()))
+                        .toList(),
+                OptionalDouble.empty());
+    }
+
+    /// Whether most of its time goes to questions that Onsite can't measure.
+    public boolean isMostlyTalk() {
+        int talk = items.stream()
+                .filter(item -> item.exercise().is(ExerciseId.QUESTION))
+                .mapToInt(Item::minutes)
+                .sum();
+        return 2 * talk > items.stream().mapToInt(Item::minutes).sum();
+    }
+
+    public RoundPlan foreseeing(OptionalDouble chance) {
+        return new RoundPlan(loop, number, type, name, minutes, items, chance, shared, rubrics);
+    }
+
+    public RoundPlan withRubrics() {
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, !shared);
+    }
+
+    /// Whether it gets no vote until somebody has read its words. A coding round without a story gets one anyway.
+    public boolean needsReader() {
+        return rubrics
+                && items.stream()
+                        .map(Item::exercise)
+                        .anyMatch(id -> id.is(ExerciseId.QUESTION) || id.is(ExerciseRegistry.SYSTEM_DESIGN));
+    }
+
+    /// Such as `Round 2: Coding`.
+    public String title() {
+        return "Round " + number + ": " + name;
+    }
+
+    /// The stored form, which an invitation keeps until its round begins.
+    public ObjectNode json() {
+        return MockEventCodec.body(this);
+    }
+
+    boolean isValid() {
+        return number >= 1 && number <= NUMBER_MAX && minutes >= 0 && minutes <= MINUTES_MAX;
+    }
+
+    /// Parses a stored id. Older versions stored only the slug of a problem or question.
+    static ExerciseId exercise(RoundType type, String text) {
+        return text.contains(":") || type.takesProblems() ? ExerciseId.of(text) : ExerciseId.question(new Slug(text));
+    }
+
+    /// Older versions spelled one round's name differently.
+    static String respelled(String name) {
+        return name.replace("Behavioural", "Behavioral");
+    }
+}

@@ -1,0 +1,152 @@
+package onsite.app.platform.rounds;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.store.MockEventLog.Event;
+import onsite.coach.mock.RoundVote;
+import onsite.exercise.interview.Grade;
+import org.jspecify.annotations.Nullable;
+
+/// Rebuilds a round's state from its events.
+///
+/// Events after the end don't change what came before; grades come after the end, and only the first guess counts. The
+/// candidate can undo the end for a short time.
+final class RoundReplay {
+    private final RoundPlan plan;
+    private final Event first;
+    private final List<RoundExerciseReplay> items = new ArrayList<>();
+    private int item;
+    private @Nullable Instant since;
+    private @Nullable Instant endedAt;
+    private @Nullable Grade guess;
+    private Map<String, Grade> self = Map.of();
+    private Map<String, Grade> interviewer = Map.of();
+    private String remark = "";
+
+    private RoundReplay(RoundPlan plan, Event first) {
+        this.plan = plan;
+        this.first = first;
+        this.since = first.at();
+        // Time passes even in a round without exercises.
+        plan.items().forEach(each -> items.add(new RoundExerciseReplay(each, plan.rubrics())));
+    }
+
+    static Optional<RoundState> of(List<Event> events) {
+        return events.stream()
+                .findFirst()
+                .flatMap(first -> MockEventCodec.read(first, RoundPlan.class))
+                .filter(RoundPlan::isValid)
+                .map(plan -> new RoundReplay(plan, events.getFirst()).replay(events));
+    }
+
+    private RoundState replay(List<Event> events) {
+        for (Event stored : events.subList(1, events.size())) {
+            MockEventCodec.read(stored).ifPresent(event -> take(event, stored.seq(), stored.at()));
+        }
+        return state();
+    }
+
+    private RoundState state() {
+        List<RoundExerciseState> built = new ArrayList<>();
+        for (RoundExerciseReplay each : items) {
+            built.add(each.built(built.size()));
+        }
+        return new RoundState(
+                first.session(),
+                plan,
+                first.at(),
+                item,
+                built,
+                Optional.ofNullable(since),
+                Optional.ofNullable(endedAt),
+                Optional.ofNullable(guess),
+                self,
+                interviewer,
+                remark);
+    }
+
+    private void take(MockEvent event, int seq, Instant at) {
+        switch (event) {
+            case MockEvent.Predicted predicted -> predict(predicted);
+            case MockEvent.Graded graded -> grade(graded);
+            case MockEvent.Paused _ -> stop(at);
+            case MockEvent.Resumed _ -> resume(at);
+            case MockEvent.Ended _ -> {
+                if (endedAt == null) {
+                    stop(at);
+                    endedAt = at;
+                }
+            }
+            case MockEvent.Moved(int next) -> {
+                if (isOpen(next)) {
+                    lap(at);
+                    item = next;
+                }
+            }
+            case MockEvent.OfItem ofItem -> {
+                if (isOpen(ofItem.item())) {
+                    lap(at);
+                    items.get(ofItem.item()).take(ofItem, seq);
+                }
+            }
+            case RoundPlan _, InterviewLoopPlan _, MockEvent.Link _, MockEvent.Begun _ -> {
+                // These don't occur within a round.
+            }
+        }
+    }
+
+    private boolean isOpen(int index) {
+        return endedAt == null && index >= 0 && index < items.size();
+    }
+
+    private void predict(MockEvent.Predicted event) {
+        if (endedAt != null && guess == null) {
+            guess = event.guess()
+                    .orElse(
+                            event.grades().isEmpty()
+                                    ? null
+                                    : RoundVote.of(event.grades().values()));
+        }
+    }
+
+    private void grade(MockEvent.Graded event) {
+        if (endedAt == null || event.grades().isEmpty()) {
+            return;
+        }
+        if (event.by().equals(MockEvent.Graded.INTERVIEWER)) {
+            interviewer = event.grades();
+            remark = event.remark().orElse("");
+        } else if (guess != null) {
+            self = event.grades();
+        }
+    }
+
+    private void resume(Instant at) {
+        if (!state().undoEndWithin(at).isZero()) {
+            endedAt = null;
+        }
+        if (endedAt == null && since == null) {
+            since = at;
+        }
+    }
+
+    private void lap(Instant at) {
+        if (since != null && at.isAfter(since)) {
+            stop(at);
+            since = at;
+        }
+    }
+
+    /// Stops the clock, and adds the elapsed time to the current stage.
+    private void stop(Instant at) {
+        if (since != null && item < items.size()) {
+            // Never subtract time if the clock was set back.
+            items.get(item).spend(Math.max(0, Duration.between(since, at).toMillis()));
+        }
+        since = null;
+    }
+}

@@ -1,0 +1,346 @@
+package onsite.app.platform.rounds;
+
+import static java.util.function.Predicate.not;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import onsite.app.platform.store.HintLog;
+import onsite.app.platform.store.HintLog.Help;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.store.SubmissionId;
+import onsite.catalog.ProblemCatalog;
+import onsite.coach.mock.CodingEvidence;
+import onsite.coach.mock.CodingEvidence.Attempt;
+import onsite.coach.mock.CodingEvidence.Plan;
+import onsite.coach.mock.CodingScore;
+import onsite.coach.mock.EditorExerciseScore;
+import onsite.coach.mock.RoundResult;
+import onsite.coach.mock.RoundScore;
+import onsite.coach.mock.Scorecard;
+import onsite.coach.mock.TargetComplexity;
+import onsite.coach.mock.WordsVote;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Judgement.MeasuredMemory;
+import onsite.exercise.Problem;
+import onsite.exercise.Verdict;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
+import onsite.rubrics.Reading;
+import onsite.runner.sandbox.HostFailure;
+import onsite.sql.SqlExercise;
+
+/// Collects the evidence of one user's rounds from their journal, for the rules in `onsite.coach.mock`. Their own
+/// grades and guesses don't count as evidence. Thread-safe.
+public final class RoundScorer {
+    /// Someone who read the solution this recently still remembers it.
+    private static final Duration FRESH = Duration.ofHours(1);
+
+    private static final Duration JUDGING_MAX = Duration.ofMinutes(10);
+    private static final int SUBMISSIONS_MAX = 200;
+
+    private final Journal journal;
+    private final ProblemCatalog catalog;
+    private final Function<ExerciseId, List<ExerciseId>> parts;
+    private final Function<ExerciseId, Optional<TimedStages>> timing;
+    private final Clock clock;
+    private final Map<SessionId, Kept> kept = new ConcurrentHashMap<>();
+
+    private record Kept(RoundState round, Optional<Reading> reading, boolean hasWords, RoundResult result) {}
+
+    /// @param parts maps an exercise to its submission ids, one per stage
+    /// @param timing empty unless an exercise earns points for each stage
+    public RoundScorer(
+            Journal journal,
+            ProblemCatalog catalog,
+            Function<ExerciseId, List<ExerciseId>> parts,
+            Function<ExerciseId, Optional<TimedStages>> timing,
+            Clock clock) {
+        this.journal = journal;
+        this.catalog = catalog;
+        this.parts = parts;
+        this.timing = timing;
+        this.clock = clock;
+    }
+
+    /// The vote that counts for the committee and for readiness.
+    public Optional<Grade> vote(RoundState round) {
+        return of(round).vote();
+    }
+
+    /// The result of a round, or the one it would have if it ended now.
+    public RoundResult of(RoundState round) {
+        Kept before = kept.get(round.id());
+        Optional<Reading> reading = reading(round);
+        boolean hasWords = reading.isPresent() || hasWords(round); // a transcript arrives after the round
+        if (before != null
+                && before.round().equals(round)
+                && before.reading().equals(reading)
+                && before.hasWords() == hasWords) {
+            return before.result();
+        }
+        RoundResult result = score(round, reading, hasWords);
+        if (round.ended() && result.settled()) {
+            kept.put(round.id(), new Kept(round, reading, hasWords, result));
+        }
+        return result;
+    }
+
+    public Optional<Judgement> judgement(SubmissionId id) {
+        return journal.history().find(id).flatMap(StoredSubmission::judgement);
+    }
+
+    public Optional<Reading> reading(RoundState round) {
+        return round.plan().rubrics() ? journal.readings().find(round.subject()) : Optional.empty();
+    }
+
+    private RoundResult score(RoundState round, Optional<Reading> reading, boolean hasWords) {
+        boolean early = round.isEarly(clock.instant());
+        // Check this first, so that a verdict that arrives meanwhile isn't missing from a cached result.
+        boolean settled = round.items().stream().allMatch(item -> isSettled(round, item));
+        WordsVote words = words(round, reading);
+        // Grades can't stand in for the reading of an approach.
+        boolean gradesCount = round.plan().needsReader() || words.state() == WordsVote.State.NONE;
+        var rules = new RoundScore(
+                early,
+                round.items().stream().flatMap(item -> attempts(item).stream()).anyMatch(Attempt::accepted),
+                hasWords,
+                gradesCount ? List.copyOf(round.interviewer().values()) : List.of(),
+                settled);
+        if (round.plan().shared()) {
+            return rules.withFriend(round.items().stream().anyMatch(RoundExerciseState::isProblem));
+        }
+        Map<Integer, Scorecard> scores = new TreeMap<>();
+        for (RoundExerciseState item : round.items()) {
+            score(round, item, early).ifPresent(score -> scores.put(item.index(), score));
+        }
+        int exercises = (int) round.items().stream()
+                .filter(item -> !item.exercise().is(ExerciseId.QUESTION))
+                .count();
+        return rules.of(scores, exercises, round.plan().isMostlyTalk(), words);
+    }
+
+    private boolean hasWords(RoundState round) {
+        return round.items().stream().anyMatch(item -> !item.written().isBlank())
+                || (round.plan().needsReader()
+                        && !journal.transcripts().of(round.id().text()).isEmpty());
+    }
+
+    /// Once a reader has doubts about an approach, the code alone no longer gets the vote.
+    private static WordsVote words(RoundState round, Optional<Reading> reading) {
+        Optional<WordsVote> read =
+                reading.flatMap(it -> it.vote().map(vote -> WordsVote.read(vote, it.fits(), it.level())));
+        if (read.isPresent()) {
+            return read.get();
+        }
+        if (round.plan().needsReader() || reading.filter(Reading::hasBegun).isPresent()) {
+            return WordsVote.of(WordsVote.State.AWAITED);
+        }
+        boolean approach = round.plan().rubrics()
+                && round.items().stream().anyMatch(item -> item.approach().isPresent());
+        return approach ? WordsVote.of(WordsVote.State.CODE_ALONE) : WordsVote.NONE;
+    }
+
+    private Optional<Scorecard> score(RoundState round, RoundExerciseState item, boolean early) {
+        if (item.isProblem()) {
+            return catalog.problem(item.exercise().slug())
+                    .map(problem -> CodingScore.of(evidence(round, item, problem, early)));
+        }
+        return item.result()
+                .map(result -> Scorecard.reported(result.points(), result.vote(), result.headline()))
+                .or(() -> stages(round, item).map(attempt -> points(round, item, attempt, early)))
+                .or(() -> verdicts(round, item, early).map(EditorExerciseScore::scorecard));
+    }
+
+    public Optional<TimedStages> timing(ExerciseId exercise) {
+        return timing.apply(exercise);
+    }
+
+    /// Empty unless the exercise has timed stages, and a submission has a verdict.
+    public Optional<TimedStagesAttempt> stages(RoundState round, RoundExerciseState item) {
+        return timing(item.exercise())
+                .map(stages -> new TimedStagesAttempt(
+                        stages,
+                        parts.apply(item.exercise()),
+                        // A list of submissions leaves out the results of single tests.
+                        judged(round, item).stream()
+                                .flatMap(each -> journal.history().find(each.id()).stream())
+                                .toList(),
+                        at -> usedUntil(round, at),
+                        Duration.ofMinutes(round.plan().minutes())))
+                .filter(attempt -> !attempt.submissions().isEmpty());
+    }
+
+    private Scorecard points(RoundState round, RoundExerciseState item, TimedStagesAttempt attempt, boolean early) {
+        Instant until = attempt.passed(attempt.numbers().getLast())
+                .orElse(attempt.submissions().getLast())
+                .at();
+        boolean readSolution = !opened(Help.EDITORIAL, round, item, until).isEmpty();
+        return attempt.score(early, opened(Help.HINT, round, item, until).size(), readSolution)
+                .scorecard();
+    }
+
+    private List<StoredSubmission> judged(RoundState round, RoundExerciseState item) {
+        return during(round, item.exercise())
+                .filter(each ->
+                        each.judgement().filter(not(HostFailure::prevented)).isPresent())
+                .toList();
+    }
+
+    /// The evidence for an exercise that's solved in the shared editor; empty without a verdict.
+    private Optional<EditorExerciseScore> verdicts(RoundState round, RoundExerciseState item, boolean early) {
+        List<StoredSubmission> all = judged(round, item);
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<EditorExerciseScore.Solved> solved = all.stream()
+                .filter(each -> each.submission().exercise().equals(item.exercise()))
+                .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
+                .findFirst()
+                .map(StoredSubmission::at)
+                .map(at -> new EditorExerciseScore.Solved(
+                        usedUntil(round, at),
+                        !opened(Help.EDITORIAL, round, item, at).isEmpty(),
+                        opened(Help.HINT, round, item, at)));
+        List<Verdict> verdicts = all.stream()
+                .map(each -> each.judgement().orElseThrow().verdict())
+                .toList();
+        String last = all.getLast().judgement().orElseThrow().label();
+        boolean hintsTell =
+                item.plan().type() == RoundType.DEBUGGING || item.exercise().is(SqlExercise.KIND);
+        return Optional.of(new EditorExerciseScore(hintsTell, round.plan().minutes(), early, verdicts, last, solved));
+    }
+
+    /// The indexes of the help that the candidate opened on the exercise's own page, just before or during the round.
+    private List<Integer> opened(Help kind, RoundState round, RoundExerciseState item, Instant until) {
+        return journal.hints().steps(HintLog.name(item.exercise())).stream()
+                .filter(step -> step.at().isAfter(round.startedAt().minus(FRESH))
+                        && !step.at().isAfter(until))
+                .filter(step -> step.body().kind() == kind)
+                .map(step -> step.body().item())
+                .distinct()
+                .toList();
+    }
+
+    /// The round's timer reading at that moment.
+    private Duration usedUntil(RoundState round, Instant moment) {
+        return RoundState.of(journal.sessions().of(round.id()).stream()
+                        .takeWhile(event -> !event.at().isAfter(moment))
+                        .toList())
+                .orElse(round)
+                .used(moment);
+    }
+
+    /// The submissions for an exercise, from any page, made while the round ran; oldest first.
+    private Stream<StoredSubmission> during(RoundState round, ExerciseId exercise) {
+        Instant end = round.endedAt().orElse(Instant.MAX);
+        return parts.apply(exercise).stream()
+                .filter(id -> !id.is(ExerciseId.QUESTION))
+                .flatMap(id -> journal.history().newest(Optional.of(id), Optional.empty(), SUBMISSIONS_MAX).stream())
+                .filter(each ->
+                        !each.at().isBefore(round.startedAt()) && !each.at().isAfter(end))
+                .sorted(Comparator.comparing(StoredSubmission::at));
+    }
+
+    private boolean isSettled(RoundState round, RoundExerciseState item) {
+        Instant lately = clock.instant().minus(JUDGING_MAX);
+        return round.endedAt().filter(lately::isAfter).isPresent()
+                || during(round, item.exercise())
+                        .allMatch(each -> each.judged()
+                                .filter(StoredSubmission.Judged::explained)
+                                .isPresent());
+    }
+
+    private CodingEvidence evidence(RoundState round, RoundExerciseState item, Problem problem, boolean early) {
+        Instant solved = item.submissions().stream()
+                .flatMap(sent -> journal.history().find(sent.id()).stream())
+                .map(StoredSubmission::at)
+                .max(Instant::compareTo)
+                .orElse(round.startedAt());
+        // The problem's own page has the same hints, and the solution.
+        List<Duration> hints = new ArrayList<>();
+        opened(Help.HINT, round, item, solved).stream()
+                .filter(not(item::hasHint))
+                .forEach(_ -> hints.add(Duration.ZERO));
+        item.hints().forEach(hint -> hints.add(item.at(hint.seq())));
+        return new CodingEvidence(
+                problem.difficulty(),
+                TargetComplexity.of(problem),
+                Duration.ofMinutes(item.plan().minutes()),
+                round.used(clock.instant()),
+                early,
+                item.askedFirst(),
+                new CandidateTestChecker(problem, item, this::judgement).beforeSubmitting(),
+                item.approaches().stream()
+                        .map(each -> new Plan(
+                                item.at(each.seq()),
+                                item.isClear(each) || new LegacyApproachRule(each.text()).namesTechnique(),
+                                item.isClear(each),
+                                ComplexityClass.of(each.costs().time()),
+                                ComplexityClass.of(each.costs().space()).filter(_ -> item.rubrics())))
+                        .toList(),
+                attempts(item),
+                hints,
+                !opened(Help.EDITORIAL, round, item, solved).isEmpty());
+    }
+
+    /// The submissions that have a verdict. Judge errors don't count against the candidate.
+    public List<Attempt> attempts(RoundExerciseState item) {
+        return item.submissions().stream()
+                .flatMap(sent -> judgement(sent.id())
+                        .filter(each -> each.verdict() != Verdict.JUDGE_ERROR)
+                        .map(each -> attempt(item.at(sent.seq()), each, space(item, each)))
+                        .stream())
+                .toList();
+    }
+
+    /// The problem's expected space, unless the code measurably needs less or more. A measurement includes the answer,
+    /// so it only counts as more if it's above what the judge expected with the answer.
+    private Optional<ComplexityClass> space(RoundExerciseState item, Judgement judgement) {
+        Optional<MeasuredMemory> extra =
+                judgement.complexity().flatMap(MeasuredComplexity::memory).flatMap(MeasuredMemory::extra);
+        return catalog.problem(item.exercise().slug())
+                .map(problem -> problem.complexity().space())
+                .map(usual -> extra.flatMap(memory -> memory.measured()
+                                .filter(it -> it.compareTo(usual) < 0 || it.compareTo(memory.expected()) > 0))
+                        .orElse(usual));
+    }
+
+    private static Attempt attempt(Duration at, Judgement judgement, Optional<ComplexityClass> space) {
+        return new Attempt(
+                at,
+                judgement.verdict(),
+                judgement.testsPassed(),
+                judgement.testsTotal(),
+                judgement.complexity().flatMap(MeasuredComplexity::measured),
+                space,
+                reason(judgement),
+                judgement.followUp());
+    }
+
+    /// Why a submission failed, if no test shows that; otherwise empty.
+    public static String reason(Judgement judgement) {
+        return judgement
+                .failure()
+                .filter(failure -> failure.test().isEmpty())
+                .map(Judgement.Failure::message)
+                .filter(message -> !message.isBlank())
+                .map(message -> HumanFormat.capitalize(message) + (message.endsWith(".") ? "" : "."))
+                .orElse("");
+    }
+}

@@ -1,0 +1,160 @@
+package onsite.app.platform.rounds;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.store.MockEventLog.Event;
+import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.SessionId;
+import onsite.coach.memory.Rating;
+import onsite.coach.mock.RoundVote;
+import onsite.coach.mock.Scorecard;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Grade;
+
+/// The state of a round, rebuilt from its events.
+///
+/// @param item the index of the current exercise
+/// @param runningSince empty while it's paused, and after its end
+/// @param guess the candidate's prediction of the result
+/// @param self the candidate's own grades
+/// @param interviewer the interviewer's grades
+/// @param remark the interviewer's comment
+public record RoundState(
+        SessionId id,
+        RoundPlan plan,
+        Instant startedAt,
+        int item,
+        List<RoundExerciseState> items,
+        Optional<Instant> runningSince,
+        Optional<Instant> endedAt,
+        Optional<Grade> guess,
+        Map<String, Grade> self,
+        Map<String, Grade> interviewer,
+        String remark) {
+
+    /// The kind of subject that a round is for a reader.
+    public static final String SUBJECT = "round";
+
+    private static final Duration UNDO_END_MAX = Duration.ofMinutes(1);
+
+    public RoundState {
+        items = List.copyOf(items);
+        self = Map.copyOf(self);
+        interviewer = Map.copyOf(interviewer);
+    }
+
+    /// @param events of one session, in order
+    /// @return empty if they are not a round's
+    public static Optional<RoundState> of(List<Event> events) {
+        return RoundReplay.of(events);
+    }
+
+    public boolean ended() {
+        return endedAt.isPresent();
+    }
+
+    /// How long the candidate can still undo the end of the round; zero if they can't.
+    public Duration undoEndWithin(Instant now) {
+        return endedAt.filter(at -> guess.isEmpty() && interviewer.isEmpty())
+                .map(at -> UNDO_END_MAX.minus(Duration.between(at, now)))
+                .filter(Duration::isPositive)
+                .orElse(Duration.ZERO);
+    }
+
+    public boolean paused() {
+        return runningSince.isEmpty() && !ended();
+    }
+
+    public String status() {
+        return ended() ? "Ended" : paused() ? "Paused" : "In progress";
+    }
+
+    public Optional<RoundExerciseState> current() {
+        return item < items.size() ? Optional.of(items.get(item)) : Optional.empty();
+    }
+
+    /// The index of an exercise; empty if the round doesn't ask for it.
+    public Optional<Integer> indexOf(ExerciseId exercise) {
+        return items.stream()
+                .filter(each -> each.exercise().equals(exercise))
+                .map(RoundExerciseState::index)
+                .findFirst();
+    }
+
+    /// The exercise after the current one.
+    public Optional<RoundExerciseState> following() {
+        return item + 1 < items.size() ? Optional.of(items.get(item + 1)) : Optional.empty();
+    }
+
+    /// The URL of the round's page, which later shows its debrief.
+    public String address() {
+        return "/interview/session/" + id;
+    }
+
+    /// The key of its [onsite.rubrics.Reading].
+    public String subject() {
+        return SUBJECT + "/" + id;
+    }
+
+    /// The interviewer's grades where there are some, otherwise the candidate's own.
+    public Map<String, Grade> given() {
+        return interviewer.isEmpty() ? self : interviewer;
+    }
+
+    /// Whether it ended in its first third, or would if it ended now.
+    public boolean isEarly(Instant now) {
+        return Scorecard.isEarly(used(now), Duration.ofMinutes(plan.minutes()));
+    }
+
+    /// Whether the candidate may see the result. An interview on its own page asks for the guess there.
+    public boolean isRevealed() {
+        return guess.isPresent() || plan.shared();
+    }
+
+    /// Practice entries for the round's questions, with a rating that schedules their review if somebody graded
+    /// them. Problems and interviews on their own pages record their own.
+    public List<PracticeEntry> done() {
+        Instant at = endedAt.orElse(startedAt);
+        boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundExerciseState::isAttempted);
+        Optional<Rating> rating = given().isEmpty() || isEarly(at) || !held
+                ? Optional.empty()
+                : Optional.of(rating(RoundVote.of(given().values())));
+        return items.stream()
+                .filter(asked -> !asked.isProblem() && asked.room().isEmpty())
+                .map(asked ->
+                        new PracticeEntry(id + "/" + asked.index(), asked.exercise(), rating, "", asked.spent(), at))
+                .toList();
+    }
+
+    private static Rating rating(Grade vote) {
+        return switch (vote) {
+            case STRONG_NO -> Rating.AGAIN;
+            case NO -> Rating.HARD;
+            case YES -> Rating.GOOD;
+            case STRONG_YES -> Rating.EASY;
+        };
+    }
+
+    /// Time spent in a stage of an exercise.
+    public Duration used(int atItem, int stage, Instant now) {
+        RoundExerciseState there = items.get(atItem);
+        long millis = there.millisByStage().getOrDefault(stage, 0L);
+        boolean running = atItem == item && stage == there.stage();
+        return Duration.ofMillis(millis).plus(running ? running(now) : Duration.ZERO);
+    }
+
+    /// Time spent in the whole round, excluding pauses.
+    public Duration used(Instant now) {
+        return items.stream().map(RoundExerciseState::used).reduce(running(now), Duration::plus);
+    }
+
+    private Duration running(Instant now) {
+        return runningSince
+                .map(since -> Duration.between(since, now))
+                .filter(Duration::isPositive) // a clock may have been set back
+                .orElse(Duration.ZERO);
+    }
+}

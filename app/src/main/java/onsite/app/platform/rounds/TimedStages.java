@@ -1,0 +1,47 @@
+package onsite.app.platform.rounds;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import onsite.exercise.Judgement;
+import onsite.exercise.Verdict;
+
+/// Marks an exercise as one program that grows through stages, where passing a stage means passing all earlier ones.
+/// Its page offers to start the clock, and a mock round gives it points for each stage.
+///
+/// A test belongs to a stage if its name starts like `level 2,` in any case. Other tests earn no partial credit.
+///
+/// @param noun what the exercise calls a stage, such as `Level` or `Part`
+/// @param minutes planned for each stage
+public record TimedStages(String noun, List<Integer> minutes) {
+    private static final double NEARLY = 0.9;
+
+    public TimedStages {
+        minutes = List.copyOf(minutes);
+    }
+
+    /// The stages before this one that have a failed test, 1-based.
+    public List<Integer> broken(Judgement judgement, int stage) {
+        return IntStream.range(1, stage)
+                .filter(earlier -> passes(judgement, earlier).contains(false))
+                .boxed()
+                .toList();
+    }
+
+    /// Whether every test ran, the earlier stages still pass, and so do 90% of this stage's own tests.
+    boolean isNearlyPassed(Judgement judgement, int stage) {
+        List<Boolean> own = passes(judgement, stage);
+        return judgement.cases().size() == judgement.testsTotal()
+                && broken(judgement, stage).isEmpty()
+                && !own.isEmpty()
+                && own.stream().filter(passed -> passed).count() >= NEARLY * own.size();
+    }
+
+    private List<Boolean> passes(Judgement judgement, int stage) {
+        String prefix = noun.toLowerCase(Locale.ROOT) + " " + stage + ",";
+        return judgement.cases().stream()
+                .filter(test -> test.name().toLowerCase(Locale.ROOT).startsWith(prefix))
+                .map(test -> test.verdict() == Verdict.ACCEPTED)
+                .toList();
+    }
+}

@@ -1,0 +1,29 @@
+package onsite.app.platform.rounds;
+
+import java.util.Arrays;
+import java.util.List;
+import onsite.exercise.interview.Grade;
+
+/// The view model of `guess.jte`, where the candidate guesses the result before the debrief. One click posts the field
+/// `guess`.
+///
+/// @param subject as in [DebriefView]
+/// @param action the form's URL
+public record VoteGuessView(String subject, String question, String action, List<Choice> choices) {
+    public record Choice(String value, String label) {}
+
+    public VoteGuessView {
+        choices = List.copyOf(choices);
+    }
+
+    /// Offers the four hiring grades, which [Grade#of] parses.
+    public static VoteGuessView hiring(String subject, String action) {
+        return new VoteGuessView(
+                subject,
+                "Would they hire you?",
+                action,
+                Arrays.stream(Grade.values())
+                        .map(grade -> new Choice(grade.id(), grade.label()))
+                        .toList());
+    }
+}

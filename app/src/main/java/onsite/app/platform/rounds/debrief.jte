@@ -1,0 +1,45 @@
+@import onsite.app.platform.rounds.DebriefView
+@import onsite.app.platform.web.PageLayout
+@param PageLayout chrome
+@param DebriefView view
+@param gg.jte.Content next
+@param gg.jte.Content moment = null
+@param gg.jte.Content more = null
+@param boolean counts = true
+@param String later = null
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside debrief">
+  <section aria-labelledby="outcome">
+    <p class="muted">${view.subject()}</p>
+    <h1 id="outcome" class="${view.wordy() ? "wordy" : null}">@for(String line : view.headline())<span class="line">${line}</span> @endfor</h1>
+    @if(view.weakest().isPresent())
+    <div id="weakest">
+      @if(view.weakest().get().measured().isEmpty())
+      <h2>Next time</h2>
+      <p>${view.weakest().get().advice()}</p>
+      @else
+      <h2>Your weakest moment <span class="muted">${view.weakest().get().time()}</span></h2>
+      <p>${view.weakest().get().measured()}</p>
+      <p class="muted">${view.weakest().get().advice()}</p>
+      @endif
+    </div>
+    @endif
+    ${moment}
+  </section>
+  <div>@if(view.words().filter(it -> it.urgent()).isPresent())
+    !{var words = view.words().get();}
+    @template.platform.web.panel(eyebrow = "Up next", size = "small", title = words.action(), text = "Your answers get a vote once somebody has read them. Ask a capable AI chat or a friend.", actions = @`<a class="button primary big" href="${words.address()}">${words.action()}</a>@if(later != null)<a class="or" href="${later}">Skip this for now</a>@endif`)
+  @else${next}@endif</div>
+  <section aria-labelledby="score">
+    <div class="list-head"><h2 id="score">${view.result()}</h2><p class="muted" id="guessed">${view.guess()}</p></div>
+    @if(!view.why().isEmpty())<p class="lead" id="why">${view.why()}</p>@endif
+    @if(view.words().isPresent())@template.platform.rounds.findings(view = view.words().get(), invitation = view.words().get().role() == onsite.app.platform.rounds.ReadingView.Role.OPTIONAL ? "Nobody has checked your explanation. A reader can lower this vote." : "This round gets no vote, but a reader can still give you feedback.")@endif
+    @if(counts)@template.platform.rounds.scores(rows = view.rows())@endif
+    @if(more != null)<div class="folds">${more}@if(!counts && !view.rows().isEmpty())@template.platform.rounds.fold(title = "What Onsite recorded", content = @`@template.platform.rounds.scores(rows = view.rows())`)@endif</div>@endif
+  </section>
+  <aside aria-labelledby="back">
+    <div class="list-head"><h2 id="back">Look back</h2></div>
+    <ul class="shortcuts">@for(var link : view.links())<li><a href="${link.address()}">${link.name()}</a> <span>${link.note()}</span></li>@endfor<li><a href="/mocks#debriefs">All debriefs</a></li></ul>
+  </aside>
+</div>
+`)

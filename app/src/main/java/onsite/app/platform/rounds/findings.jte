@@ -1,0 +1,28 @@
+@param onsite.app.platform.rounds.ReadingView view
+@param String invitation = "Nobody has read your answers yet."
+@param String id = "reading"
+<div class="findings" id="${id}">
+  @for(var passage : view.steering())<p>This tells the reader how to grade you, so there's no vote:</p>@template.platform.rounds.quote(passage = passage)@endfor
+  @if(!view.action().isEmpty() && !view.urgent())<p class="row"><a class="button" href="${view.address()}">${view.action()}</a> <span class="hint-line">${view.reading().filter(it -> it.hasBegun()).isPresent() ? view.headline().getLast() : invitation}</span></p>@endif
+  @if(!view.sections().isEmpty())
+  <div class="folds">@for(var section : view.sections())
+    @template.platform.web.fold(title = section.title(), note = section.result(), open = !section.passed() || !section.scope().isEmpty(), content = @`<div class="inside">
+      @template.platform.rounds.points(title = section.flags().size() == 1 ? "Red flag" : "Red flags", points = section.flags())
+      @template.platform.rounds.points(title = "Missing for a yes", points = section.needed())
+      @template.platform.rounds.points(title = "At your level", points = section.scope())
+      @if(section.passed())
+      @template.platform.rounds.points(title = "Missing for a strong yes", points = section.optional())
+      @template.platform.rounds.points(title = "What you covered", points = section.met())
+      @elseif(!section.met().isEmpty() || !section.optional().isEmpty())
+      <details class="more"><summary>${section.met().isEmpty() ? "What a strong yes needs" : "What you covered, and what a strong yes needs"}</summary>
+        @template.platform.rounds.points(title = "What you covered", points = section.met())
+        @template.platform.rounds.points(title = "Missing for a strong yes", points = section.optional())
+      </details>
+      @endif
+      @if(!section.followUps().isEmpty())<details class="more"><summary>What you only said when asked. Next time, say it unprompted</summary>@template.platform.rounds.exchanges(exchanges = section.followUps())</details>@endif
+    </div>`)
+  @endfor</div>
+  @if(view.isOutvoted())<p>With several stories or deep dives, the median vote counts, so one no doesn't always sink you.</p>@endif
+  @endif
+  @if(view.action().isEmpty())<p class="hint-line">${view.provenance()} @if(view.isOpenToFriend())<a href="${view.address()}/friend">Ask a friend to check</a>@endif</p>@endif
+</div>

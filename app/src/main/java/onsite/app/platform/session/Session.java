@@ -1,0 +1,44 @@
+package onsite.app.platform.session;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import onsite.app.platform.store.SubmissionId;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.TimedEvent;
+
+/// A snapshot of one stored session.
+///
+/// @param version the number of stored events, including those that couldn't be read
+/// @param events not empty
+public record Session<V, S extends SessionState>(
+        SessionStore<V, S> store, SubmissionId id, int version, List<TimedEvent<V>> events, S state) {
+    public String address() {
+        return store.address(id);
+    }
+
+    public Instant began() {
+        return events.getFirst().at();
+    }
+
+    /// The state that these further events would lead to. Stores nothing.
+    public S after(List<V> more) {
+        Stream<TimedEvent<V>> timed =
+                more.stream().map(event -> new TimedEvent<>(event, store.clock().instant()));
+        return store.format()
+                .replay()
+                .apply(Stream.concat(events.stream(), timed).toList())
+                .orElseThrow();
+    }
+
+    /// Appends an event, unless the session has changed since this snapshot, as after a double click. Returns the new
+    /// snapshot either way.
+    public Session<V, S> append(V event) {
+        return appendAll(List.of(event));
+    }
+
+    /// Like [#append], in one transaction.
+    public Session<V, S> appendAll(List<V> more) {
+        return store.append(this, more);
+    }
+}

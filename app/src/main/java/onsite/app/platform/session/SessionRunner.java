@@ -1,0 +1,179 @@
+package onsite.app.platform.session;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.VoteGuessView;
+import onsite.app.platform.session.SessionType.GuessStep;
+import onsite.app.platform.session.SessionType.StartPage;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.FormattedTime;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.coach.session.SessionState;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.Grade;
+
+/// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the guess, then
+/// the debrief.
+///
+/// @param kind the prefix of the exercises' ids
+public record SessionRunner<V, S extends SessionState>(AppContext app, String kind, SessionType<V, S> type)
+        implements Routes {
+    private static final int RECENT = 20;
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        type.startPage().ifPresent(page -> {
+            routes.get("/" + kind + "/{slug}", request -> showStart(request, page));
+            routes.post("/" + kind + "/{slug}", this::begin);
+            routes.get(path(""), this::show);
+        });
+        type.guessStep().ifPresent(step -> routes.post(path(step.path()), request -> guess(request, step)));
+        type.addActions(routes, this);
+    }
+
+    /// The route of a session, followed by `suffix`.
+    public String path(String suffix) {
+        return "/" + kind + "/{slug}/{id}" + suffix;
+    }
+
+    /// Adds a form's route. Once the session is over, it only redirects to the debrief.
+    public void post(RoutesConfig routes, String suffix, BiConsumer<Context, Session<V, S>> action) {
+        postWithQuery(routes, suffix, (request, session) -> {
+            action.accept(request, session);
+            return "";
+        });
+    }
+
+    /// Like [#post], for an action that returns the query of the redirect, such as `?at=feed`.
+    public void postWithQuery(RoutesConfig routes, String suffix, BiFunction<Context, Session<V, S>, String> action) {
+        routes.post(path(suffix), request -> {
+            Session<V, S> session = load(request);
+            String query = session.state().isOver() ? "" : action.apply(request, session);
+            request.redirect(session.address() + query, HttpStatus.SEE_OTHER);
+        });
+    }
+
+    /// Loads the session whose id is in the URL.
+    public Session<V, S> load(Context request) {
+        UserContext user = app.user(request);
+        return sessions(user, exercise(request, user)).get(request.pathParam("id"));
+    }
+
+    private ExerciseInfo exercise(Context request, UserContext user) {
+        return user.exercises().named(kind, request.pathParam("slug"));
+    }
+
+    private SessionStore<V, S> sessions(UserContext user, ExerciseInfo exercise) {
+        return new SessionStore<>(type.format(exercise), user.journal(), app.clock(), Optional.of(mockRounds(user)));
+    }
+
+    private MockRoundLinker mockRounds(UserContext user) {
+        return app.rooms().apply(user.person());
+    }
+
+    private void showStart(Context request, StartPage<S> page) {
+        UserContext user = app.user(request);
+        ExerciseInfo exercise = exercise(request, user);
+        var recent = sessions(user, exercise)
+                .all()
+                .limit(RECENT)
+                .map(session -> attempt(session, page))
+                .toList();
+        Object view = page.view().apply(user, new SessionStartView<>(exercise, recent));
+        app.show(request, page.template(), exercise.name(), Section.PRACTICE, view);
+    }
+
+    private SessionStartView.Attempt<S> attempt(Session<V, S> session, StartPage<S> page) {
+        S state = session.state();
+        String summary = !state.isOver()
+                ? "Unfinished"
+                : pendingGuess(state).isPresent() ? "Ended" : page.summary().apply(state);
+        FormattedTime at = app.formatted(session.began());
+        return new SessionStartView.Attempt<>(session.address(), state, !state.isOver(), summary, at);
+    }
+
+    /// Starts a session. A mock round passes its id in the `round` query parameter.
+    public void begin(Context request) {
+        UserContext user = app.user(request);
+        request.redirect(begin(request, user, exercise(request, user)), HttpStatus.SEE_OTHER);
+    }
+
+    /// Returns the new session's URL.
+    public String begin(Context request, UserContext user, ExerciseInfo exercise) {
+        SessionStore<V, S> sessions = sessions(user, exercise);
+        Function<String, List<V>> first = type.begin(request, user, exercise, sessions);
+        SubmissionId id = app.newId();
+        var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
+        user.journal().inTransaction(() -> {
+            String round = FormParams.query(request, "round")
+                    .or(() -> Optional.of("").filter(_ -> type.guessStep().isPresent()))
+                    .map(sender -> mockRounds(user)
+                            .enter(sender, item, sessions.address(id))
+                            .text())
+                    .orElse("");
+            sessions.begin(id, first.apply(round));
+        });
+        return sessions.address(id);
+    }
+
+    public void show(Context request) {
+        UserContext user = app.user(request);
+        Session<V, S> session = load(request);
+        S state = session.state();
+        Optional<GuessStep<V, S>> guess = pendingGuess(state);
+        if (!state.isOver()) {
+            type.showRoom(request, user, session);
+        } else if (guess.isPresent()) {
+            var view = VoteGuessView.hiring(
+                    guess.get().subject().apply(state),
+                    session.address() + guess.get().path());
+            app.show(
+                    request,
+                    "platform/rounds/guess",
+                    "Debrief: " + exercise(request, user).name(),
+                    Section.MOCK,
+                    view);
+        } else {
+            reveal(user, state); // in case the guess never reached the mock round
+            type.showDebrief(request, user, session, mockRounds(user).onward(state.mockRound()));
+        }
+    }
+
+    private Optional<GuessStep<V, S>> pendingGuess(S state) {
+        return type.guessStep()
+                .filter(_ -> state.isOver()
+                        && !state.mockRound().isEmpty()
+                        && state.guess().isEmpty());
+    }
+
+    /// Only the first guess counts.
+    private void guess(Context request, GuessStep<V, S> step) {
+        Session<V, S> session = load(request);
+        Grade guess = Grade.of(FormParams.field(request, "guess"))
+                .orElseThrow(() -> HttpErrors.unprocessable("No such grade", "Choose one of the four grades."));
+        if (session.state().isOver() && session.state().guess().isEmpty()) {
+            reveal(
+                    app.user(request),
+                    session.append(step.event().apply(session, guess)).state());
+        }
+        request.redirect(session.address(), HttpStatus.SEE_OTHER);
+    }
+
+    /// Lets other pages show the result, once the candidate has guessed it.
+    private void reveal(UserContext user, S state) {
+        state.guess().ifPresent(guess -> mockRounds(user).guessed(state.mockRound(), guess));
+    }
+}

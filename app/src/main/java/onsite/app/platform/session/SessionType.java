@@ -1,0 +1,54 @@
+package onsite.app.platform.session;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import onsite.app.platform.context.UserContext;
+import onsite.coach.session.SessionState;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.Grade;
+
+/// Describes a type of timed session. [SessionRunner] serves it.
+///
+/// @param <V> its events
+/// @param <S> the state that they replay to
+public interface SessionType<V, S extends SessionState> {
+    /// The page that starts a session, and lists the recent ones.
+    ///
+    /// @param summary of a finished session, such as `14 of 20`
+    record StartPage<S>(
+            String template, Function<S, String> summary, BiFunction<UserContext, SessionStartView<S>, Object> view) {}
+
+    /// The step before the debrief, in which the candidate guesses the vote.
+    ///
+    /// @param path of its form, after the session's URL
+    /// @param subject such as `URL shortener, Senior`
+    record GuessStep<V, S extends SessionState>(
+            String path, Function<S, String> subject, BiFunction<Session<V, S>, Grade, V> event) {}
+
+    SessionStore.Format<V, S> format(ExerciseInfo exercise);
+
+    /// Reads the start form, and returns the first events, given the mock round's id or an empty string. Slow or
+    /// failing work belongs here, because the returned function runs in a transaction.
+    Function<String, List<V>> begin(
+            Context request, UserContext user, ExerciseInfo exercise, SessionStore<V, S> sessions);
+
+    /// Empty if the type shares its URLs with something else, whose routes then call the [SessionRunner].
+    Optional<StartPage<S>> startPage();
+
+    void showRoom(Context request, UserContext user, Session<V, S> session);
+
+    /// @param onward the URL at which the mock round continues
+    void showDebrief(Context request, UserContext user, Session<V, S> session, Optional<String> onward);
+
+    /// Present for an interview, which becomes a mock round of its own if no mock round asked for it.
+    default Optional<GuessStep<V, S>> guessStep() {
+        return Optional.empty();
+    }
+
+    /// Adds the routes that turn forms into events, usually with [SessionRunner#post].
+    void addActions(RoutesConfig routes, SessionRunner<V, S> runner);
+}

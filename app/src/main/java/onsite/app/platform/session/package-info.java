@@ -1,0 +1,15 @@
+/// Timed sessions: design interviews, code reviews, assisted rounds and drill conversations.
+///
+/// In: a [SessionType], which replays events, renders its pages, and turns forms into events. Out: routes.
+///
+/// - [SessionRunner] serves the start page, the room, the candidate's guess and the debrief, and links the session to a
+///   mock round.
+/// - [SessionStore] appends events and ignores double clicks. When a session ends, it stores the last event, the mock
+///   round's vote and the rating in one transaction. Commands use it without a server.
+/// - [EventCodec] maps event records to their stored fields.
+///
+/// Slow work, such as a simulation, happens in a form's handler, and its result becomes an event.
+@NullMarked
+package onsite.app.platform.session;
+
+import org.jspecify.annotations.NullMarked;

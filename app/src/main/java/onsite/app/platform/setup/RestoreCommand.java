@@ -1,0 +1,138 @@
+package onsite.app.platform.setup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.store.BackupService;
+import onsite.app.platform.store.DataFolder;
+import onsite.app.platform.store.DiskFullException;
+import onsite.app.platform.store.ExportArchive;
+import onsite.app.platform.store.ImportResult;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntries;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.ReadOnlyStoreOpener;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.terminal.ExitCode;
+import onsite.exercise.text.HumanFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// A restore is an import, so it only adds rows, and a running server sees them at once.
+@Command(name = "restore", description = "Brings back what's missing from a backup. Keeps what you've done since.")
+public final class RestoreCommand implements Callable<Integer> {
+    /// The kinds of entries that a restore undeletes. Transcripts stay erased.
+    private static final List<JournalEntryKind<?>> DELETABLE = List.of(
+            JournalEntryKind.STORY,
+            JournalEntryKind.OFFER,
+            JournalEntryKind.DATA_POINT,
+            JournalEntryKind.OWN_EXERCISE,
+            JournalEntryKind.WIN);
+
+    private final CommandContext context;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "a backup, or another data folder; default: your latest backup")
+    private @Nullable Path named;
+
+    public RestoreCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Path database = context.home().database();
+        Path file = backup(database);
+        PrintStream out = context.out();
+        try (ReadOnlyStoreOpener backup = ReadOnlyStoreOpener.ofBackup(file)) {
+            backup.losses().ifPresent(losses -> RecoverCommand.print(file, losses, out));
+            RecoverCommand.recover(context);
+            try (Store store = Store.open(database)) {
+                int added = add(backup.store(), store, file);
+                int undeleted = 0;
+                for (JournalEntryKind<?> kind : DELETABLE) {
+                    undeleted += undelete(kind, backup.store().journal(), store.journal());
+                }
+                out.println(words(file, added, undeleted));
+            }
+        }
+        return ExitCode.DONE;
+    }
+
+    private Path backup(Path database) {
+        var backups = new BackupService(database);
+        if (named == null) {
+            return backups.all().stream()
+                    .findFirst()
+                    .orElseThrow(() -> new BadInputException(
+                            "There is no backup in " + backups.folder() + ". Name one: ./onsite restore FILE."))
+                    .file();
+        }
+        Path file = Files.isDirectory(named) ? new DataFolder(named).database() : named;
+        if (file.toString().endsWith(".json")) {
+            throw new BadInputException(file + " looks like an export. Use ./onsite import for it.");
+        }
+        return Stream.of(file, backups.folder().resolve(file))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElseThrow(() -> new BadInputException("There is no file " + file + "."));
+    }
+
+    private int add(Store from, Store to, Path name) throws IOException {
+        Path export = Files.createTempFile("onsite-restore", ".json");
+        try {
+            try (OutputStream out = Files.newOutputStream(export)) {
+                new ExportArchive(from, from.journal(), ImportedRoundValidator::complaint).write(out, context.now());
+            }
+            try (InputStream in = Files.newInputStream(export)) {
+                ImportResult imported = new ExportArchive(to, to.journal(), ImportedRoundValidator::complaint)
+                        .read(in, name.toString());
+                return imported.added().values().stream()
+                        .mapToInt(Integer::intValue)
+                        .sum();
+            }
+        } catch (IOException e) {
+            throw DiskFullException.caused(e) ? new DiskFullException(export, e) : new UncheckedIOException(e);
+        } finally {
+            Files.deleteIfExists(export);
+        }
+    }
+
+    private <T> int undelete(JournalEntryKind<T> kind, Journal backup, Journal journal) {
+        JournalEntries<T> here = journal.entries(kind);
+        List<String> deleted = backup.entries(kind).current().stream()
+                .map(JournalEntry::id)
+                .filter(id -> here.find(id).filter(JournalEntry::removed).isPresent())
+                .toList();
+        deleted.forEach(id -> here.restore(id, context.now()));
+        return deleted.size();
+    }
+
+    private static String words(Path file, int added, int undeleted) {
+        List<String> parts = new ArrayList<>();
+        if (added > 0) {
+            parts.add(HumanFormat.count(added, "missing record"));
+        }
+        if (undeleted > 0) {
+            parts.add(HumanFormat.count(undeleted, "item") + " that you had deleted");
+        }
+        return parts.isEmpty()
+                ? "Everything in " + file + " is already here."
+                : "Restored " + String.join(" and ", parts) + " from " + file + ".";
+    }
+}

@@ -1,0 +1,112 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.store.ApplicationStore.StoredChange;
+import onsite.app.platform.store.ImportEntryMerger.Conflict;
+import onsite.app.platform.store.ImportEntryMerger.Row;
+import onsite.app.platform.text.RecordJson;
+import onsite.career.application.Application;
+
+/// Finds the applications that changed both in a journal and in an imported file.
+///
+/// Each change is a separate entry that holds the whole application, so no two entries clash, and the latest one would
+/// silently hide the other side's edits.
+final class ApplicationConflicts {
+    private static final String KIND = JournalEntryKind.APPLICATION.word();
+
+    private record Step(String id, StoredChange entered) {}
+
+    private ApplicationConflicts() {}
+
+    /// Each conflict's rows hold the application's id, and its state on each side.
+    static List<Conflict> between(List<Row> journal, List<Row> file) {
+        Map<String, List<Row>> here = byApplication(journal);
+        List<Conflict> conflicts = new ArrayList<>();
+        byApplication(file)
+                .forEach((id, theirs) ->
+                        fork(id, here.getOrDefault(id, List.of()), theirs).ifPresent(conflicts::add));
+        return conflicts;
+    }
+
+    private static Map<String, List<Row>> byApplication(List<Row> rows) {
+        return rows.stream()
+                .filter(row -> row.kind().equals(KIND))
+                .collect(Collectors.groupingBy(
+                        row -> ApplicationStore.application(row.id()), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static Optional<Conflict> fork(String id, List<Row> ourRows, List<Row> theirRows) {
+        Set<String> ourIds = ourRows.stream().map(Row::id).collect(Collectors.toSet());
+        Set<String> theirIds = theirRows.stream().map(Row::id).collect(Collectors.toSet());
+        if (ourIds.containsAll(theirIds) || theirIds.containsAll(ourIds)) {
+            return Optional.empty();
+        }
+        List<Step> ours = steps(ourRows);
+        List<Step> theirs = steps(theirRows);
+        if (ours.isEmpty()
+                || theirs.isEmpty()
+                || theirIds.contains(ours.getLast().id())
+                || ourIds.contains(theirs.getLast().id())) {
+            return Optional.empty();
+        }
+        StoredChange here = ours.getLast().entered();
+        StoredChange there = theirs.getLast().entered();
+        boolean overtaken = there.at().isAfter(here.at());
+        Application hidden = (overtaken ? here : there).after();
+        // Sending an email is a step, too, but often changes nothing that could get lost.
+        boolean isUnchanged = ours.reversed().stream()
+                .filter(step -> theirIds.contains(step.id()))
+                .limit(1)
+                .anyMatch(shared -> shared.entered().after().equals(hidden));
+        if (isUnchanged || here.after().equals(there.after())) {
+            return Optional.empty();
+        }
+        List<Row> unknown = theirRows.stream()
+                .filter(row -> !ourIds.contains(row.id()))
+                .distinct()
+                .toList();
+        return Optional.of(new Conflict(state(id, here), state(id, there), overtaken, unknown));
+    }
+
+    /// Those that weren't undone, the oldest first.
+    private static List<Step> steps(List<Row> rows) {
+        return rows.stream()
+                .collect(Collectors.groupingBy(Row::id, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(versions -> step(ImportEntryMerger.newest(versions)))
+                .sorted(Comparator.comparing(step -> step.entered().at()))
+                .toList();
+    }
+
+    private static Stream<Step> step(Row row) {
+        try {
+            return row.body() == null
+                    ? Stream.empty()
+                    : Stream.of(new Step(row.id(), JournalEntryKind.APPLICATION.read(row.body())));
+        } catch (IllegalArgumentException _) { // the journal's row is damaged
+            return Stream.empty();
+        }
+    }
+
+    private static Row state(String id, StoredChange step) {
+        return new Row(KIND, id, RecordJson.write(step.after()), step.at().toEpochMilli());
+    }
+
+    /// A new step that makes one side of a conflict win.
+    static Row stepTo(Row state, long millis) {
+        Instant at = Instant.ofEpochMilli(millis);
+        Application after = RecordJson.read(String.valueOf(state.body()), Application.class);
+        var step = new StoredChange(after, Optional.empty(), at, Optional.empty());
+        return new Row(KIND, ApplicationStore.id(state.id(), at), JournalEntryKind.APPLICATION.write(step), millis);
+    }
+}

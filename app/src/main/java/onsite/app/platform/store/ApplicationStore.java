@@ -1,0 +1,276 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import onsite.app.platform.store.ImportEntryMerger.Row;
+import onsite.career.application.Application;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.ApplicationStage;
+import onsite.career.application.CalendarEventIds;
+import onsite.career.application.EmailType;
+import onsite.career.application.TrackedApplication;
+import onsite.career.application.TrackedApplication.Change;
+import onsite.exercise.text.HumanFormat;
+
+/// Stores a person's job applications. Each entry is one change: correcting its date replaces it, and undoing removes
+/// it.
+public final class ApplicationStore {
+    public static final int LINE_MAX = 100;
+    public static final int NOTES_MAX = 100_000;
+
+    private final Store store;
+    private final PersonId person;
+    private final JournalEntries<StoredChange> changes;
+
+    ApplicationStore(Store store, Journal journal) {
+        this.store = store;
+        this.person = journal.person();
+        this.changes = journal.entries(JournalEntryKind.APPLICATION);
+    }
+
+    /// @param after the application's state after the change
+    /// @param sent the email that the person sent
+    /// @param at identifies the change within its application
+    /// @param on the day on which it happened, if they corrected it
+    /// @param events the [CalendarEventIds] of its dates; empty if they go by position
+    record StoredChange(
+            Application after,
+            Optional<EmailType> sent,
+            Instant at,
+            Optional<LocalDate> on,
+            Optional<List<Integer>> events) {
+        StoredChange(Application after, Optional<EmailType> sent, Instant at, Optional<LocalDate> on) {
+            this(after, sent, at, on, Optional.empty());
+        }
+
+        /// Ignores numbers that don't fit the dates, because people edit exports.
+        private List<Integer> numbers() {
+            return events.map(all ->
+                            all.stream().filter(Objects::nonNull).distinct().toList())
+                    .filter(all -> all.size() == after.dates().size())
+                    .orElseGet(() -> CalendarEventIds.byPosition(after));
+        }
+    }
+
+    private static String id(SubmissionId application, Instant change) {
+        return id(application.text(), change);
+    }
+
+    static String id(String application, Instant change) {
+        return application + "/" + change.toEpochMilli();
+    }
+
+    /// The id of the application that an entry belongs to.
+    static String application(String entry) {
+        int slash = entry.indexOf('/');
+        return slash < 0 ? entry : entry.substring(0, slash);
+    }
+
+    private Map<SubmissionId, List<StoredChange>> entered() {
+        Map<SubmissionId, List<StoredChange>> entered = new LinkedHashMap<>();
+        changes.current().stream()
+                .sorted(Comparator.comparing(entry -> entry.body().at()))
+                .forEach(entry -> SubmissionId.of(application(entry.id()))
+                        .ifPresent(id -> entered.computeIfAbsent(id, _ -> new ArrayList<>())
+                                .add(entry.body())));
+        return entered;
+    }
+
+    /// In insertion order.
+    ///
+    /// @param zone for converting timestamps to dates
+    public List<TrackedApplication> all(ZoneId zone) {
+        return changes.cached(zone, () -> tracked(zone));
+    }
+
+    /// Cached until something changes, so that pages share its follow-ups.
+    public ApplicationBoard board(ZoneId zone, LocalDate today) {
+        return changes.cached(List.of(zone, "board"), SingleEntryCache<ApplicationBoard>::new)
+                .get(today, () -> new ApplicationBoard(all(zone), today));
+    }
+
+    /// Grows with every change to any application, and with every undo.
+    public int revision() {
+        return changes.count();
+    }
+
+    private List<TrackedApplication> tracked(ZoneId zone) {
+        return entered().entrySet().stream()
+                .map(each -> new TrackedApplication(each.getKey().text(), dated(each.getValue(), zone)))
+                .toList();
+    }
+
+    /// Applies the dates that the person entered, and clamps earlier changes so that none comes after them.
+    private static List<Change> dated(List<StoredChange> entered, ZoneId zone) {
+        List<Change> changes = new ArrayList<>();
+        LocalDate latest = LocalDate.MAX;
+        for (StoredChange each : entered.reversed()) {
+            LocalDate said = each.on().orElse(LocalDate.ofInstant(each.at(), zone));
+            LocalDate on = said.isAfter(latest) ? latest : said;
+            changes.add(new Change(each.after(), each.sent(), each.at(), on, each.numbers()));
+            if (each.on().isPresent()) {
+                latest = on;
+            }
+        }
+        return changes.reversed();
+    }
+
+    /// Adds an application, or changes it.
+    ///
+    /// @param sent the email that the person sent, if that's the change
+    public void add(SubmissionId id, Application after, Optional<EmailType> sent, Instant now) {
+        store.inTransaction(() -> {
+            Optional<StoredChange> last = changes.current(id.text() + "/").stream()
+                    .map(JournalEntry::body)
+                    .max(Comparator.comparing(StoredChange::at));
+            // Changes keep their order even if the clock was set back.
+            Instant at = last.map(each -> each.at().plusMillis(1))
+                    .filter(now::isBefore)
+                    .orElse(now);
+            Optional<List<Integer>> events =
+                    last.map(each -> CalendarEventIds.after(each.after().dates(), each.numbers(), after.dates()));
+            changes.put(id(id, at), new StoredChange(after, sent, at, Optional.empty(), events), at);
+        });
+    }
+
+    /// Adds an application that the person sent on some day.
+    public void begin(SubmissionId id, Application application, Optional<LocalDate> on, Instant now) {
+        changes.put(id(id, now), new StoredChange(application, Optional.empty(), now, on), now);
+    }
+
+    /// An imported application.
+    ///
+    /// @param on the day on which the person sent it, or saved it
+    /// @param since the day on which it reached its stage or ended, if known
+    public record ImportedApplication(Application application, LocalDate on, Optional<LocalDate> since) {
+        /// Its state on the day it was sent.
+        private Application sent() {
+            ApplicationStage first =
+                    application.stage() == ApplicationStage.SAVED ? ApplicationStage.SAVED : ApplicationStage.APPLIED;
+            return application.at(first).with(application.dates());
+        }
+
+        /// Whether its stage or outcome has changed since it was sent.
+        public boolean hasMoved() {
+            return !sent().equals(application);
+        }
+    }
+
+    /// Adds the applications that aren't there yet, in [BatchWriter], as an import that can be undone.
+    ///
+    /// @param key is equal for two applications for the same job
+    /// @return those that it added
+    public List<ImportedApplication> addMissing(
+            List<ImportedApplication> all,
+            Function<Application, String> key,
+            ZoneId zone,
+            Instant now,
+            RandomGenerator random) {
+        Set<String> addedMeanwhile = new HashSet<>();
+        var batch = new BatchWriter(store, person, row -> after(row).map(key).ifPresent(addedMeanwhile::add));
+        List<ImportedApplication> added = new ArrayList<>();
+        List<ImportedApplication> missing = missing(all, key, zone);
+        if (missing.isEmpty()) {
+            return added;
+        }
+        Instant at = store.journal(person)
+                .imports()
+                .begin(HumanFormat.count(missing.size(), "application"), now)
+                .at();
+        for (ImportedApplication each : missing) {
+            String name = key.apply(each.application());
+            List<Row> rows = rows(SubmissionId.next(now, random), each, at);
+            batch.add(
+                    rows.stream()
+                            .mapToInt(row -> String.valueOf(row.body()).length())
+                            .sum(),
+                    (_, statements) -> {
+                        if (!addedMeanwhile.contains(name)) {
+                            rows.forEach(row -> batch.insert(statements, row));
+                            added.add(each);
+                        }
+                    });
+        }
+        batch.write();
+        return added;
+    }
+
+    /// People apply for the same job again, so each stored application matches only one imported one: the one with
+    /// its date, or else the first that's left. Repeating an interrupted import therefore adds exactly the rest.
+    private List<ImportedApplication> missing(
+            List<ImportedApplication> all, Function<Application, String> key, ZoneId zone) {
+        Map<String, List<LocalDate>> stored = new HashMap<>();
+        Function<Application, List<LocalDate>> dates =
+                job -> stored.computeIfAbsent(key.apply(job), _ -> new ArrayList<>());
+        all(zone)
+                .forEach(each ->
+                        dates.apply(each.now()).add(each.changes().getFirst().on()));
+        List<ImportedApplication> unmatched = new ArrayList<>();
+        for (ImportedApplication each : all) {
+            if (!dates.apply(each.application()).remove(each.on())) {
+                unmatched.add(each);
+            }
+        }
+        List<ImportedApplication> missing = new ArrayList<>();
+        for (ImportedApplication each : unmatched) {
+            List<LocalDate> left = dates.apply(each.application());
+            if (left.isEmpty()) {
+                missing.add(each);
+            } else {
+                left.removeLast();
+            }
+        }
+        return missing;
+    }
+
+    /// Empty unless the row is a change of an application.
+    private static Optional<Application> after(Row row) {
+        return Optional.ofNullable(row.body())
+                .filter(_ -> row.kind().equals(JournalEntryKind.APPLICATION.word()))
+                .map(body -> JournalEntryKind.APPLICATION.read(body).after());
+    }
+
+    private static List<Row> rows(SubmissionId id, ImportedApplication listed, Instant now) {
+        Row sent = row(id, listed.sent(), Optional.of(listed.on()), now);
+        return listed.hasMoved()
+                ? List.of(sent, row(id, listed.application(), listed.since(), now.plusMillis(1)))
+                : List.of(sent);
+    }
+
+    private static Row row(SubmissionId id, Application after, Optional<LocalDate> on, Instant at) {
+        String body = JournalEntryKind.APPLICATION.write(new StoredChange(after, Optional.empty(), at, on));
+        return new Row(JournalEntryKind.APPLICATION.word(), id(id, at), body, at.toEpochMilli());
+    }
+
+    /// Corrects the day on which a change happened.
+    ///
+    /// @param change its time
+    public void date(SubmissionId id, Instant change, LocalDate on, Instant now) {
+        changes.find(id(id, change))
+                .map(JournalEntry::body)
+                .ifPresent(each -> changes.put(
+                        id(id, change),
+                        new StoredChange(each.after(), each.sent(), change, Optional.of(on), each.events()),
+                        now));
+    }
+
+    /// Undoes a change. Idempotent.
+    ///
+    /// @param change its time
+    public void undo(SubmissionId id, Instant change, Instant now) {
+        changes.remove(id(id, change), now);
+    }
+}

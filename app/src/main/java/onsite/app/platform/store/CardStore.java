@@ -1,0 +1,186 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import onsite.app.platform.store.CardDeckState.Status;
+import onsite.catalog.file.Sha256Builder;
+import org.jspecify.annotations.Nullable;
+
+/// One person's decks and pictures.
+public final class CardStore {
+    private final Store store;
+    private final Journal journal;
+    private final JournalEntries<CustomCard> cards;
+    private final JournalEntries<CardDeckState> states;
+
+    CardStore(Store store, Journal journal) {
+        this.store = store;
+        this.journal = journal;
+        this.cards = journal.entries(JournalEntryKind.OWN_CARD);
+        this.states = journal.entries(JournalEntryKind.CARD_DECK);
+    }
+
+    /// Caches a value until a card or a deck changes.
+    public <R> R cached(String name, Supplier<R> compute) {
+        return store.cache()
+                .get(
+                        List.of(journal.person(), CardStore.class, name),
+                        () -> Math.max(cards.newest(), states.newest()),
+                        compute);
+    }
+
+    /// The first version of every card that an import would skip, by id.
+    public Map<String, CustomCard> originals() {
+        Map<String, CustomCard> first = new HashMap<>();
+        Set<Instant> undos = journal.imports().undoTimes();
+        cards.each(MergeUndo.PORTABLE + "order by at, n", Map.of(), row -> {
+            row.body().ifPresent(card -> first.putIfAbsent(row.id(), card));
+            if (row.body().isEmpty() && undos.contains(row.at())) {
+                first.remove(row.id());
+            }
+        });
+        return first;
+    }
+
+    /// The names of the decks that were last set to a status.
+    public List<String> decks(Status status) {
+        return states.current().stream()
+                .map(JournalEntry::body)
+                .filter(deck -> deck.status() == status)
+                .map(CardDeckState::name)
+                .toList();
+    }
+
+    public static String deckId(String name) {
+        return new Sha256Builder().add(name).hex().substring(0, 32);
+    }
+
+    public void setPaused(String deck, boolean paused, Instant now) {
+        states.put(deckId(deck), new CardDeckState(deck, paused ? Status.PAUSED : Status.ACTIVE), now);
+    }
+
+    /// Removes a deck's cards, and keeps their reviews. They all get one timestamp, by which [#restore] finds them.
+    public void remove(String deck, Instant now) {
+        List<JournalEntry<CustomCard>> removed = cards.current().stream()
+                .filter(card -> card.body().deckName().equals(deck))
+                .toList();
+        if (removed.isEmpty()) {
+            return;
+        }
+        long latest = store.number(
+                "select max(at) from entries where person = ? and kind = ?",
+                journal.person().n(),
+                JournalEntryKind.OWN_CARD.word());
+        Instant later = Instant.ofEpochMilli(Math.max(now.toEpochMilli(), latest + 1));
+        Instant at = states.append(deckId(deck), new CardDeckState(deck, Status.REMOVED), later);
+        var batch = new BatchWriter(store, journal.person(), _ -> {});
+        removed.forEach(card -> write(batch, card.id(), null, at.toEpochMilli()));
+        batch.write();
+    }
+
+    /// Undoes [#remove]. Cards that were removed one by one stay removed.
+    ///
+    /// @return false, and restores nothing, if they exceed the [CardAllowance]
+    public boolean restore(String deck, Instant now) {
+        Set<Instant> removals = states.all(deckId(deck)).stream()
+                .filter(state -> state.body().status() == Status.REMOVED)
+                .map(JournalEntry::at)
+                .collect(Collectors.toSet());
+        Map<String, CustomCard> bodies = new HashMap<>();
+        Map<String, JournalEntries.Row<CustomCard>> newest = new LinkedHashMap<>();
+        cards.each("order by at, n", Map.of(), row -> {
+            row.body().ifPresent(card -> bodies.put(row.id(), card));
+            newest.put(row.id(), row);
+        });
+        Map<JournalEntries.Row<CustomCard>, CustomCard> returning = new LinkedHashMap<>();
+        for (JournalEntries.Row<CustomCard> row : newest.values()) {
+            CustomCard card = bodies.get(row.id());
+            boolean wentWithADeck = row.body().isEmpty() && removals.contains(row.at());
+            if (wentWithADeck && card != null && card.deckName().equals(deck)) {
+                returning.put(row, card);
+            }
+        }
+        if (!returning.values().stream().allMatch(allowance()::take)) {
+            return false;
+        }
+        var batch = new BatchWriter(store, journal.person(), _ -> {});
+        returning.forEach((row, card) -> {
+            long at = Math.max(now.toEpochMilli(), row.at().toEpochMilli() + 1);
+            write(batch, row.id(), JournalEntryKind.OWN_CARD.write(card), at);
+        });
+        batch.write();
+        setPaused(deck, false, now);
+        return true;
+    }
+
+    public CardAllowance allowance() {
+        return new CardAllowance(cards.current());
+    }
+
+    /// Whether there's room to save a new, edited or restored card.
+    public boolean fits(String id, CustomCard card) {
+        return cards.find(id)
+                .filter(old -> !old.removed())
+                .map(old -> allowance().allowsEdit(old.body(), card))
+                .orElseGet(() -> allowance().take(card));
+    }
+
+    private static void write(BatchWriter batch, String id, @Nullable String json, long at) {
+        var row = new ImportEntryMerger.Row(JournalEntryKind.OWN_CARD.word(), id, json, at);
+        batch.add(json == null ? 0 : json.length(), (_, statements) -> batch.insert(statements, row));
+    }
+
+    public Optional<CardPicture> picture(String name) {
+        return CardPicture.NAME.matcher(name).matches()
+                ? journal.entries(JournalEntryKind.CARD_PICTURE).find(name).map(JournalEntry::body)
+                : Optional.empty();
+    }
+
+    public Set<String> pictureNames() {
+        String query = "select id from entries where person = ? and kind = ?";
+        return store.read(handle -> handle.select(query, journal.person().n(), JournalEntryKind.CARD_PICTURE.word())
+                .mapTo(String.class)
+                .set());
+    }
+
+    /// The approximate sizes of the pictures that no card shows anymore, by name, oldest first.
+    public Map<String, Long> unusedPictures() {
+        String query = "select id, length(body) from entries where person = ? and kind = ? order by n";
+        Map<String, Long> sizes = new LinkedHashMap<>();
+        store.list(
+                        query,
+                        (row, _) -> Map.entry(row.getString(1), row.getLong(2) * 3 / 4),
+                        journal.person().n(),
+                        JournalEntryKind.CARD_PICTURE.word())
+                .forEach(picture -> sizes.merge(picture.getKey(), picture.getValue(), Long::sum));
+        for (JournalEntry<CustomCard> card : cards.current()) {
+            CardPicture.NAME
+                    .matcher(card.body().question() + card.body().answer())
+                    .results()
+                    .forEach(name -> sizes.remove(name.group()));
+        }
+        return sizes;
+    }
+
+    /// Erases a picture. A tombstone would let the database and its exports grow without a limit.
+    public void erasePicture(String name) {
+        store.update(
+                "delete from entries where person = ? and kind = ? and id = ?",
+                journal.person().n(),
+                JournalEntryKind.CARD_PICTURE.word(),
+                name);
+    }
+
+    /// The approximate size of all pictures, including those of removed cards.
+    public long pictureBytes() {
+        String query = "select coalesce(sum(length(body)), 0) from entries where person = ? and kind = ?";
+        return store.number(query, journal.person().n(), JournalEntryKind.CARD_PICTURE.word()) * 3 / 4;
+    }
+}

@@ -1,0 +1,30 @@
+package onsite.app.platform.store;
+
+import com.zaxxer.hikari.HikariConfig;
+import java.nio.file.Path;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/// The differences between SQLite and PostgreSQL. All other SQL is the same for both.
+sealed interface DatabaseDialect permits SqliteBackend, PostgreSqlBackend {
+    /// Where the data is, for messages.
+    Path place();
+
+    HikariConfig config();
+
+    /// Creates or updates the tables.
+    void migrate(DataSource source);
+
+    /// Runs queries on one consistent snapshot, without blocking writers.
+    <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries);
+
+    /// Blocks other processes' writes until the transaction ends.
+    void lock(Handle handle);
+
+    /// Whether another program kept the database locked for too long.
+    boolean isBusy(Throwable failure);
+
+    boolean isFull(Throwable failure);
+}

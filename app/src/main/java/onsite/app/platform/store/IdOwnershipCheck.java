@@ -1,0 +1,37 @@
+package onsite.app.platform.store;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Gatherers;
+
+/// Rejects an import whose ids belong to another person. The ids of submissions and interviews are unique in a
+/// database, because workers and interviewers look them up without a person.
+final class IdOwnershipCheck {
+    private static final int AT_ONCE = 500;
+
+    private IdOwnershipCheck() {}
+
+    /// @param from the export
+    /// @throws StoreException if another person in `store` has one of its ids
+    static void refuse(Store from, Store store, PersonId person) {
+        if (person.equals(PersonId.LOCAL)) {
+            return; // who is alone
+        }
+        for (String rows :
+                List.of("submissions where 1 = 1", "entries where kind = '" + JournalEntryKind.SESSION.word() + "'")) {
+            List<String> ids = from.list("select distinct id from " + rows, (row, _) -> row.getString(1));
+            if (ids.stream()
+                    .gather(Gatherers.windowFixed(AT_ONCE))
+                    .anyMatch(some -> isTaken(store, person, rows, some))) {
+                throw new StoreException("This file has submissions or interviews that belong to another account on"
+                        + " this server. Nothing was imported.");
+            }
+        }
+    }
+
+    private static boolean isTaken(Store store, PersonId person, String rows, List<String> ids) {
+        String query = "select count(*) from %s and person in (select n from people where n <> %d) and id in (%s)"
+                .formatted(rows, person.n(), String.join(", ", Collections.nCopies(ids.size(), "?")));
+        return store.number(query, ids.toArray()) > 0;
+    }
+}

@@ -1,0 +1,184 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.exercise.Submission;
+
+/// A person's imports. Undoing one appends tombstones, and deletes nothing.
+public final class ImportLog {
+    /// An SQL condition that leaves out the retracted ones among `:person`'s submissions `s`.
+    static final String NOT_RETRACTED =
+            " and s.id not in (select id from entries where person = :person and kind = 'retraction')"
+                    + " and s.id not in " + MergeUndo.MARKED + " ";
+
+    public static final String STAYS_AFTER_UNDO =
+            "Undo can't take back an export's drafts, transcripts, used hints, or interviews and drills with their results.";
+
+    /// An application that has moved on takes two entries, a millisecond apart.
+    private static final int SPAN_MILLIS = 2;
+
+    private final Store store;
+    private final Journal journal;
+    private final JournalEntries<ImportReceipt> receipts;
+    private final JournalEntries<ImportReceipt> merges;
+
+    ImportLog(Store store, Journal journal) {
+        this.store = store;
+        this.journal = journal;
+        this.receipts = journal.entries(JournalEntryKind.IMPORT);
+        this.merges = journal.entries(JournalEntryKind.MERGE);
+    }
+
+    /// The imports that weren't undone, newest first.
+    public List<ImportReceipt> current() {
+        return all().filter(receipt -> !receipt.undone())
+                .sorted(Comparator.comparing(ImportReceipt::at).reversed())
+                .toList();
+    }
+
+    private Stream<ImportReceipt> all() {
+        return Stream.concat(receipts.current().stream(), merges.current().stream())
+                .map(JournalEntry::body);
+    }
+
+    /// The timestamps of the tombstones that undos wrote.
+    Set<Instant> undoTimes() {
+        return all().flatMap(receipt -> receipt.undoneAt().stream()).collect(Collectors.toSet());
+    }
+
+    /// Records an import before it writes anything, so that an interrupted one can be undone, too.
+    public ImportReceipt begin(String title, Instant now) {
+        return store.callInTransaction(() -> save(ImportReceipt.of(title, unusedTime(now), Optional.empty())));
+    }
+
+    void recordMerge(ImportReceipt.Merge merge, String source, Instant now) {
+        store.inTransaction(() -> {
+            ImportReceipt receipt = ImportReceipt.of("Onsite data", unusedTime(now), Optional.of(merge));
+            merges.put(receipt.id(), receipt.withSource(source), receipt.at());
+        });
+    }
+
+    /// Runs an import, and notes its source on the receipt.
+    ///
+    /// @param source a file's name or path, or `-` for pasted text
+    public <T> T from(String source, Supplier<T> adding) {
+        Set<String> earlier = all().map(ImportReceipt::id).collect(Collectors.toSet());
+        T result = adding.get();
+        for (ImportReceipt receipt : current()) {
+            if (!earlier.contains(receipt.id()) && receipt.source().isEmpty()) {
+                var _ = save(receipt.withSource(source));
+            }
+        }
+        return result;
+    }
+
+    /// Stores solutions as a part of an import. From then on, Onsite owes their verdicts.
+    ///
+    /// @param solutions with the time when each was written
+    public void addSolutions(ImportReceipt receipt, Map<Submission, Instant> solutions) {
+        store.inTransaction(() -> {
+            List<String> ids = new ArrayList<>();
+            solutions.forEach((code, at) -> ids.add(store.submissions()
+                    .acceptImported(journal.person(), code, at)
+                    .text()));
+            var _ = save(receipt.withSubmissions(ids));
+        });
+    }
+
+    private ImportReceipt save(ImportReceipt receipt) {
+        JournalEntries<ImportReceipt> log = merges.find(receipt.id()).isPresent() ? merges : receipts;
+        log.put(receipt.id(), receipt, receipt.at());
+        return receipt;
+    }
+
+    /// Later than every earlier import and undo, even if the clock was set back.
+    private Instant unusedTime(Instant now) {
+        long millis = all().mapToLong(
+                        receipt -> receipt.undoneAt().orElse(receipt.at()).toEpochMilli() + SPAN_MILLIS)
+                .reduce(now.toEpochMilli(), Math::max);
+        return Instant.ofEpochMilli(millis);
+    }
+
+    /// Retracts what an import added, except for what the person has practiced or changed since.
+    ///
+    /// @return what happened, in a sentence or two
+    public String undo(ImportReceipt receipt, Instant now) {
+        Instant at = receipt.undoneAt().orElseGet(() -> unusedTime(now));
+        var _ = save(receipt.withUndo(at, false));
+        // A receipt among the others can come from an edited export, and name any rows.
+        boolean isMerge = merges.find(receipt.id()).isPresent();
+        int kept = isMerge ? new MergeUndo(store, journal.person(), receipt, at).run() : retractAll(receipt, at);
+        var _ = save(receipt.withUndo(at, true));
+        return "Undid the import of " + receipt.title() + "."
+                + (kept == 0 ? "" : " Kept what you've practiced or changed since.")
+                + (isMerge ? " " + STAYS_AFTER_UNDO : "");
+    }
+
+    /// @return how many entries stay
+    private int retractAll(ImportReceipt receipt, Instant at) {
+        retractPractice(receipt, at);
+        Set<String> practiced = journal.entries(JournalEntryKind.DONE).current().stream()
+                .map(done -> done.body().exercise().slug().text())
+                .collect(Collectors.toSet());
+        Set<String> changed = changedApplications(receipt);
+        return retract(JournalEntryKind.OWN_CARD, receipt, practiced::contains, at)
+                + retract(JournalEntryKind.OWN_EXERCISE, receipt, practiced::contains, at)
+                + retract(
+                        JournalEntryKind.APPLICATION,
+                        receipt,
+                        id -> changed.contains(ApplicationStore.application(id)),
+                        at);
+    }
+
+    private void retractPractice(ImportReceipt receipt, Instant at) {
+        for (SubmissionId id : receipt.submissionIds()) {
+            store.inTransaction(() -> {
+                // A receipt can come from an edited export, and name anybody's submission.
+                if (id.wasImported() && journal.history().find(id).isPresent()) {
+                    journal.entries(JournalEntryKind.RETRACTION)
+                            .put(id.text(), new JournalEntryKind.Text(receipt.id()), at);
+                    journal.entries(JournalEntryKind.DONE).remove(id.text(), at);
+                    store.submissions().withdraw(id);
+                }
+            });
+        }
+        var _ = retract(JournalEntryKind.DONE, receipt, cause -> !cause.endsWith(SubmissionId.IMPORTED), at);
+    }
+
+    private Set<String> changedApplications(ImportReceipt receipt) {
+        return journal.entries(JournalEntryKind.APPLICATION).current().stream()
+                .filter(change -> !wrote(receipt, change.at()))
+                .map(change -> ApplicationStore.application(change.id()))
+                .collect(Collectors.toSet());
+    }
+
+    /// @param inUse tests an entry's id
+    /// @return how many of the import's entries stay, because they're in use or were edited
+    private int retract(JournalEntryKind<?> kind, ImportReceipt receipt, Predicate<String> inUse, Instant at) {
+        var batch = new BatchWriter(store, journal.person(), _ -> {});
+        int kept = 0;
+        for (JournalEntry<?> entry : journal.entries(kind).current()) {
+            if (wrote(receipt, entry.at()) && !inUse.test(entry.id())) {
+                var tombstone = new ImportEntryMerger.Row(kind.word(), entry.id(), null, at.toEpochMilli());
+                batch.add(0, (_, statements) -> batch.insert(statements, tombstone));
+            } else if (wrote(receipt, entry.at()) || wrote(receipt, entry.addedAt())) {
+                kept++;
+            }
+        }
+        batch.write();
+        return kept;
+    }
+
+    private static boolean wrote(ImportReceipt receipt, Instant at) {
+        return !at.isBefore(receipt.at()) && at.isBefore(receipt.at().plusMillis(SPAN_MILLIS));
+    }
+}

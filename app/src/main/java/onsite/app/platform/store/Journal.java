@@ -1,0 +1,100 @@
+package onsite.app.platform.store;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The single entry point to all of one person's stored data.
+public final class Journal {
+    /// Queries each kind separately, so that the index can answer without a scan.
+    private static final String NEWEST = JournalEntryKind.all().stream()
+            .map(kind -> "('" + kind.word() + "')")
+            .collect(Collectors.joining(
+                    ", ",
+                    "with kinds (kind) as (values ",
+                    ") select coalesce(max((select max(n) from entries e where"
+                            + " e.person = ? and e.kind = k.kind)), 0) from kinds k"));
+
+    private final Store store;
+    private final PersonId person;
+
+    Journal(Store store, PersonId person) {
+        this.store = store;
+        this.person = person;
+    }
+
+    public PersonId person() {
+        return person;
+    }
+
+    public <T> JournalEntries<T> entries(JournalEntryKind<T> kind) {
+        return new JournalEntries<>(store, person, kind);
+    }
+
+    /// The interview that the user is preparing for: a single entry.
+    public JournalEntries<StoredInterviewTarget> targets() {
+        return entries(JournalEntryKind.TARGET);
+    }
+
+    public PracticeEntryLog done() {
+        return new PracticeEntryLog(store, this);
+    }
+
+    public TimeZoneLog zones() {
+        return new TimeZoneLog(this);
+    }
+
+    public CardStore cards() {
+        return new CardStore(store, this);
+    }
+
+    public HintLog hints() {
+        return new HintLog(store, this);
+    }
+
+    public MockEventLog sessions() {
+        return new MockEventLog(store, this);
+    }
+
+    /// @param kind [JournalEntryKind#NEGOTIATION] or [JournalEntryKind#DESIGN_INTERVIEW]
+    public SessionEventLog sessionEvents(JournalEntryKind<JournalEntryKind.Fields> kind) {
+        return new SessionEventLog(store, entries(kind));
+    }
+
+    public ImportLog imports() {
+        return new ImportLog(store, this);
+    }
+
+    public ReadingStore readings() {
+        return new ReadingStore(store, this);
+    }
+
+    public TranscriptStore transcripts() {
+        return new TranscriptStore(store, this);
+    }
+
+    public ApplicationStore applications() {
+        return new ApplicationStore(store, this);
+    }
+
+    public SubmissionHistory history() {
+        return new SubmissionHistory(store, person);
+    }
+
+    public JudgedSubmissionQueries practice() {
+        return new JudgedSubmissionQueries(store, person);
+    }
+
+    public DraftStore drafts() {
+        return new DraftStore(store, person);
+    }
+
+    /// The sequence number of this person's newest entry, from any process. A key for a [SingleEntryCache].
+    public long newest() {
+        return store.cache().get(List.of(person, "entries"), () -> store.number(NEWEST, person.n()));
+    }
+
+    /// Runs `changes` in one transaction.
+    public void inTransaction(Runnable changes) {
+        store.inTransaction(changes);
+    }
+}

@@ -1,0 +1,43 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// A validated export. In each method, `replace` selects the conflicts in which the export's version wins.
+public final class LoadedExport {
+    private final Store from;
+    private final UnaryOperator<String> judgement;
+    private final Store store;
+    private final Journal journal;
+
+    LoadedExport(Store from, UnaryOperator<String> judgement, Store store, Journal journal) {
+        this.from = from;
+        this.judgement = judgement;
+        this.store = store;
+        this.journal = journal;
+    }
+
+    /// @param known the number of the export's submissions and entries that are here already
+    public record Preview(ImportResult result, int known) {}
+
+    /// The result that [#add] would have. Changes nothing.
+    public Preview preview(Predicate<ImportConflict> replace) {
+        return new ArchiveImporter(from, store, journal, replace, Instant.EPOCH).preview();
+    }
+
+    /// Adds what's missing, as an import that can be undone.
+    public ImportResult add(Predicate<ImportConflict> replace, String source, Instant now) {
+        var importer = new ArchiveImporter(from, store, journal, replace, now);
+        ImportResult result = importer.copy(judgement);
+        if (!result.added().isEmpty() || !result.replaced().isEmpty()) {
+            journal.imports().recordMerge(importer.written(), source, now);
+        }
+        return result;
+    }
+
+    /// Adds what's missing, without a receipt.
+    ImportResult restore(Predicate<ImportConflict> replace, Instant now) {
+        return new ArchiveImporter(from, store, journal, replace, now).copy(judgement);
+    }
+}

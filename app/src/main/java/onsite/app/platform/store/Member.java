@@ -1,0 +1,10 @@
+package onsite.app.platform.store;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/// A person with an account on a group's server.
+///
+/// @param name the display name; members who joined before format 225 may share one
+/// @param email for signing in; empty if they use single sign-on
+public record Member(PersonId person, String name, Role role, Optional<String> email, Instant joined) {}

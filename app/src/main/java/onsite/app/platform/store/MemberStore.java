@@ -1,0 +1,105 @@
+package onsite.app.platform.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jdbi.v3.core.statement.StatementContext;
+
+/// Stores the accounts of a group. Uncached, so a change applies on every server at once.
+public final class MemberStore {
+    private final Store store;
+
+    MemberStore(Store store) {
+        this.store = store;
+    }
+
+    /// Sorted by name.
+    public List<Member> all() {
+        return store.list("select * from members order by lower(name), person", MemberStore::member);
+    }
+
+    public Optional<Member> find(PersonId person) {
+        return where("person = ?", person.n());
+    }
+
+    public Optional<Member> withEmail(String email) {
+        return where("email = ?", email);
+    }
+
+    /// Finds the member with this OpenID Connect identity.
+    public Optional<Member> withOidcSubject(String issuer, String subject) {
+        return where("issuer = ? and subject = ?", issuer, subject);
+    }
+
+    /// Finds the owner of an unexpired token.
+    public Optional<Member> holding(AuthToken.Kind kind, String secret, Instant now) {
+        String owner = "person = (select person from tickets where hash = ? and kind = ? and expires > ?)";
+        return where(owner, AuthTokenStore.hash(secret), kind.id(), now);
+    }
+
+    private Optional<Member> where(String condition, Object... values) {
+        return store.list("select * from members where " + condition, MemberStore::member, values).stream()
+                .findFirst();
+    }
+
+    private static Member member(ResultSet row, StatementContext unused) throws SQLException {
+        return new Member(
+                new PersonId(row.getLong("person")),
+                row.getString("name"),
+                Role.of(row.getString("role")).orElseThrow(),
+                Optional.ofNullable(row.getString("email")),
+                Instant.ofEpochMilli(row.getLong("at")));
+    }
+
+    /// Adds a person with an empty journal, who has no way to sign in yet.
+    public Member add(String name, Role role, Instant now) {
+        return store.callInTransaction(() -> {
+            PersonId person = store.person(UUID.randomUUID().toString(), now);
+            String insert = "insert into members (person, name, role, at) values (?, ?, ?, ?)";
+            store.update(insert, person.n(), name, role.id(), now);
+            return find(person).orElseThrow();
+        });
+    }
+
+    /// The hash of a member's password.
+    public Optional<String> password(PersonId person) {
+        return store.value(String.class, "select password from members where person = ?", person.n());
+    }
+
+    public void setPassword(PersonId person, String email, String hash) {
+        store.update("update members set email = ?, password = ? where person = ?", email, hash, person.n());
+    }
+
+    public void setSubject(PersonId person, String issuer, String subject) {
+        store.update("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
+    }
+
+    public void setEmail(PersonId person, String email) {
+        store.update("update members set email = ? where person = ?", email, person.n());
+    }
+
+    public void setName(PersonId person, String name) {
+        store.update("update members set name = ? where person = ?", name, person.n());
+    }
+
+    public void setRole(PersonId person, Role role) {
+        store.update("update members set role = ? where person = ?", role.id(), person.n());
+    }
+
+    /// Erases the account, the journal, and dependent rows. The person's id is never reused.
+    public void remove(PersonId person) {
+        store.inTransaction(() -> {
+            new RoundInviteLinkStore(store).deleteAll(person);
+            store.update(
+                    "delete from judgements where submission in (select id from submissions where person = ?)",
+                    person.n());
+            for (String table : List.of("submissions", "drafts", "entries", "tickets", "members")) {
+                store.update("delete from " + table + " where person = ?", person.n());
+            }
+            store.update("delete from people where n = ?", person.n());
+        });
+    }
+}

@@ -1,0 +1,9 @@
+package onsite.app.platform.store;
+
+/// The id of a journal's owner.
+///
+/// @param n the primary key in the table `people`
+public record PersonId(long n) {
+    /// The user in single-user mode. Every database has this row.
+    public static final PersonId LOCAL = new PersonId(1);
+}

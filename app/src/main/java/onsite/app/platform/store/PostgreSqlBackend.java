@@ -1,0 +1,178 @@
+package onsite.app.platform.store;
+
+import com.zaxxer.hikari.HikariConfig;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
+import org.postgresql.util.PSQLException;
+
+/// A database on a server, for a group. It starts with the tables of V211.
+///
+/// @param migrates false for a worker, which must not change the tables under a running server
+record PostgreSqlBackend(DatabaseUrl url, boolean migrates) implements DatabaseDialect {
+    private static final int CONNECTIONS = 10;
+
+    /// How long a query waits for a connection. During an [DatabaseCircuitBreaker], it doesn't wait at all.
+    private static final int PATIENCE_MILLIS = 3000;
+
+    /// The advisory lock key for writers; any number that nothing else locks would do.
+    private static final long WRITING = 0x6f6e73697465L;
+
+    @Override
+    public Path place() {
+        return Path.of(url.name());
+    }
+
+    @Override
+    public HikariConfig config() {
+        var config = new HikariConfig();
+        config.setPoolName("store");
+        config.setJdbcUrl(url.jdbc());
+        config.setDataSourceProperties(properties(url));
+        config.setConnectionTimeout(PATIENCE_MILLIS);
+        config.setValidationTimeout(PATIENCE_MILLIS / 3);
+        config.setMaximumPoolSize(CONNECTIONS);
+        config.setMinimumIdle(1);
+        return config;
+    }
+
+    /// The options in the address take precedence.
+    static Properties properties(DatabaseUrl url) {
+        Properties properties = url.properties();
+        properties.putIfAbsent("ApplicationName", "onsite");
+        properties.putIfAbsent("connectTimeout", "2");
+        properties.putIfAbsent("socketTimeout", "60");
+        properties.putIfAbsent("tcpKeepAlive", "true");
+        return properties;
+    }
+
+    @Override
+    public void migrate(DataSource source) {
+        Optional<String> version = MigrationRunner.knownVersion(source, place());
+        if (migrates) {
+            MigrationRunner.postgreSql(source).migrate();
+        } else if (version.filter(MigrationRunner.NEWEST::equals).isEmpty()) {
+            throw new StoreException("The database "
+                    + url
+                    + " has no tables of this version of Onsite that this user"
+                    + " may read. Start a server first, with ./onsite serve --database.");
+        }
+    }
+
+    @Override
+    public <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries) {
+        return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, handle -> queries.apply(handle));
+    }
+
+    /// If a machine vanishes while it holds the lock, PostgreSQL ends its session, so that the
+    /// others can go on.
+    @Override
+    public void lock(Handle handle) {
+        lock(handle, WRITING);
+    }
+
+    /// Locks this person's drafts until the transaction ends.
+    static void lockDrafts(Handle handle, PersonId person) {
+        lock(handle, -person.n());
+    }
+
+    private static void lock(Handle handle, long key) {
+        handle.select(
+                        "select set_config('idle_in_transaction_session_timeout', '10s', true) as idle,"
+                                + " set_config('lock_timeout', '30s', true) as waiting, pg_advisory_xact_lock(?)",
+                        key)
+                .mapToMap()
+                .list();
+    }
+
+    @Override
+    public boolean isBusy(Throwable failure) {
+        return hasState(failure, "55P03"); // lock_not_available
+    }
+
+    @Override
+    public boolean isFull(Throwable failure) {
+        return hasState(failure, "53100"); // disk_full
+    }
+
+    /// Whether the connection failed, or the database is starting or stopping.
+    static boolean isDown(Throwable failure) {
+        return hasState(failure, "08")
+                || hasState(failure, "57P")
+                || hasState(failure, "25P03") // idle_in_transaction_session_timeout
+                || causes(failure).anyMatch(SQLTransientConnectionException.class::isInstance);
+    }
+
+    static boolean isCrowded(Throwable failure) {
+        return hasState(failure, "53300"); // too_many_connections
+    }
+
+    /// Explains why the first connection failed.
+    StoreException refusal(Exception failure) {
+        return new StoreException("The database " + url + " can't be used: " + reason(failure) + ".", failure);
+    }
+
+    private String reason(Exception failure) {
+        if (hasState(failure, "28P01")) { // invalid_password
+            return "it refused the user or the password";
+        }
+        if (hasState(failure, "3D000")) { // invalid_catalog_name
+            return "it doesn't exist. Create it with createdb " + url.name();
+        }
+        if (hasState(failure, "25006")) { // read_only_sql_transaction
+            return "it's read-only, so connect to the primary as a user who may write";
+        }
+        if (isCrowded(failure)) {
+            return "it has too many connections already";
+        }
+        if (causes(failure).anyMatch(UnknownHostException.class::isInstance)) {
+            return "its host name is unknown";
+        }
+        if (causes(failure)
+                .anyMatch(each -> each instanceof SocketException || each instanceof SocketTimeoutException)) {
+            return "PostgreSQL doesn't answer there";
+        }
+        // One SQLSTATE covers many causes, such as certificates, options and pg_hba.conf. Only the message tells which.
+        return causes(failure)
+                .filter(PSQLException.class::isInstance)
+                .findFirst()
+                .map(each -> String.valueOf(each.getMessage()).replaceAll("(?s)^(?:FATAL|ERROR): |\\.?(?:\n.*)?$", ""))
+                .map(message -> advice(failure, message) + " (" + message + ")")
+                .orElse("it isn't empty, and isn't from Onsite");
+    }
+
+    private static String advice(Exception failure, String message) {
+        if (hasState(failure, "42501")) { // insufficient_privilege
+            return "this user needs permission to connect to it and create tables";
+        }
+        if (hasState(failure, "28")) { // invalid_authorization_specification
+            return "it doesn't let this user in from here, so check the user and pg_hba.conf";
+        }
+        if (message.matches("(?i).*(?:\\bSSL\\b|certificate|hostnameverifier).*")) {
+            return "it has no encrypted connection that Onsite can trust, so check the host, sslmode and sslrootcert";
+        }
+        return hasState(failure, "08") ? "connecting failed, so check its address" : "PostgreSQL reported an error";
+    }
+
+    /// @param state an SQLSTATE, or its beginning
+    private static boolean hasState(Throwable failure, String state) {
+        return causes(failure)
+                .anyMatch(each -> each instanceof SQLException cause
+                        && String.valueOf(cause.getSQLState()).startsWith(state));
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, each -> each != null, Throwable::getCause);
+    }
+}

@@ -1,0 +1,73 @@
+package onsite.app.platform.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.rubrics.Reading;
+
+/// The readings of one person's answers, by subject, such as `round/ID`. A reading may hold a copy of a
+/// transcript, so only its newest row stays, as in [TranscriptStore].
+public final class ReadingStore {
+    private final Store store;
+    private final PersonId person;
+    private final JournalEntries<Reading> entries;
+
+    ReadingStore(Store store, Journal journal) {
+        this.store = store;
+        person = journal.person();
+        entries = journal.entries(JournalEntryKind.READING);
+    }
+
+    public Optional<Reading> find(String subject) {
+        Map<String, Reading> all = entries.cached(
+                "by subject",
+                () -> entries.current().stream().collect(Collectors.toMap(JournalEntry::id, JournalEntry::body)));
+        return Optional.ofNullable(all.get(subject));
+    }
+
+    public void put(String subject, Reading reading, Instant at) {
+        store.write(handle -> {
+            entries.put(subject, reading, at);
+            return TranscriptStore.eraseReplaced(handle, person, JournalEntryKind.READING.word());
+        });
+    }
+
+    /// Erases a reading's copy of a transcript, and keeps its vote.
+    public void eraseSpoken(String subject, Instant at) {
+        store.inTransaction(() -> entries.find(subject)
+                .ifPresent(stored -> put(subject, stored.body().withoutSpoken(), at)));
+    }
+
+    /// Erases the transcripts in everybody's readings, in a copy of the database.
+    static void eraseSpoken(Connection copy) throws SQLException {
+        JournalEntryKind<Reading> kind = JournalEntryKind.READING;
+        Map<Long, String> bodies = new HashMap<>();
+        try (PreparedStatement select =
+                copy.prepareStatement("select n, body from entries where body is not null and kind = ?")) {
+            select.setString(1, kind.word());
+            try (ResultSet rows = select.executeQuery()) {
+                while (rows.next()) {
+                    bodies.put(rows.getLong(1), rows.getString(2));
+                }
+            }
+        }
+        try (PreparedStatement update = copy.prepareStatement("update entries set body = ? where n = ?")) {
+            for (Map.Entry<Long, String> row : bodies.entrySet()) {
+                try {
+                    update.setString(1, kind.write(kind.read(row.getValue()).withoutSpoken()));
+                } catch (IllegalArgumentException _) {
+                    update.setNull(1, Types.VARCHAR); // a damaged row may have a transcript, too
+                }
+                update.setLong(2, row.getKey());
+                update.executeUpdate();
+            }
+        }
+    }
+}

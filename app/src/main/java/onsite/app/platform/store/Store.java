@@ -1,0 +1,331 @@
+package onsite.app.platform.store;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.mapper.RowMapper;
+import org.jspecify.annotations.Nullable;
+
+/// The database: a SQLite file for one person, or PostgreSQL for a group. Both get the same SQL.
+///
+/// There is one writer at a time, so that rows become visible in sequence order. Inside this process, writers wait on a
+/// fair lock, without holding a connection. A transaction blocks all other writers, so compute before it begins, and
+/// write many rows in [BatchWriter].
+///
+/// A commit is durable when it returns.
+///
+/// Thread-safe.
+public final class Store implements AutoCloseable {
+    private final DatabaseDialect dialect;
+    private final HikariDataSource source;
+    private final Jdbi jdbi;
+    private final ReentrantLock writing = new ReentrantLock(true);
+    private final SerialTaskRunner imports = new SerialTaskRunner();
+    private final SerialTaskRunner exports = new SerialTaskRunner();
+    private final Optional<DatabaseFileMonitor> file;
+    private final BackupService backups;
+    private final QueryCache cache;
+    private final DatabasePubSub signals;
+    private final Optional<DatabaseCircuitBreaker> outage;
+    private final AtomicLong queries = new AtomicLong();
+    private final AtomicLong writingNanos = new AtomicLong();
+
+    Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
+        this.dialect = dialect;
+        this.source = source;
+        this.jdbi = ColumnCodecs.register(Jdbi.create(source));
+        if (dialect instanceof PostgreSqlBackend) {
+            ColumnCodecs.replaceNul(jdbi);
+        }
+        this.file = file;
+        this.cache = new QueryCache(
+                () -> file.map(DatabaseFileMonitor::commits).orElse(OptionalLong.empty()),
+                writing::isHeldByCurrentThread);
+        this.backups = new BackupService(dialect.place());
+        Optional<DatabaseUrl> shared =
+                dialect instanceof PostgreSqlBackend(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
+        this.signals = new DatabasePubSub(this, shared);
+        this.outage = shared.map(url -> new DatabaseCircuitBreaker(
+                url, () -> source.getHikariPoolMXBean().softEvictConnections()));
+    }
+
+    /// Opens the database file, creating or migrating its tables.
+    ///
+    /// @throws StoreException if the file isn't an Onsite database or can't be written
+    public static Store open(Path file) {
+        return open(file, Duration.ofSeconds(30));
+    }
+
+    /// @param patience how long to wait while another program writes
+    static Store open(Path file, Duration patience) {
+        return StoreConnector.open(new SqliteBackend(file, patience));
+    }
+
+    /// @param url see [DatabaseUrl]
+    /// @throws StoreException if there is no such database, or if it isn't Onsite's
+    public static Store open(String url) {
+        return StoreConnector.open(new PostgreSqlBackend(DatabaseUrl.parse(url), true));
+    }
+
+    /// For a worker: changes no tables, and reads nobody's journal.
+    ///
+    /// @throws StoreException unless a server of this version has created the tables
+    public static Store join(String url) {
+        return StoreConnector.connect(new PostgreSqlBackend(DatabaseUrl.parse(url), false));
+    }
+
+    /// @throws StoreUnusableException if the file was deleted, replaced, or migrated by a newer version
+    public void check() {
+        file.ifPresent(DatabaseFileMonitor::check);
+        file.ifPresent(DatabaseFileMonitor::checkVersion);
+    }
+
+    /// Checkpoints the WAL, so that a copy of the database file alone has the latest commits.
+    ///
+    /// @throws StoreUnusableException if the file was deleted or replaced
+    public void checkpoint() {
+        file.ifPresent(DatabaseFileMonitor::checkpoint);
+    }
+
+    /// Only SQLite has them.
+    public BackupService backups() {
+        return backups;
+    }
+
+    public DatabasePubSub signals() {
+        return signals;
+    }
+
+    /// Finds out in the background whether a group's database is down.
+    void suspectOutage() {
+        outage.ifPresent(DatabaseCircuitBreaker::suspect);
+    }
+
+    /// Whether it's PostgreSQL.
+    boolean isShared() {
+        return dialect instanceof PostgreSqlBackend;
+    }
+
+    DataSource source() {
+        return source;
+    }
+
+    boolean isEmpty() {
+        String query =
+                "select 1 from entries union all select 1 from submissions union all select 1 from drafts limit 1";
+        return value(Integer.class, query).isEmpty();
+    }
+
+    QueryCache cache() {
+        return cache;
+    }
+
+    SerialTaskRunner imports() {
+        return imports;
+    }
+
+    SerialTaskRunner exports() {
+        return exports;
+    }
+
+    /// Whether a thread of this program is waiting to write.
+    boolean hasWaitingWriter() {
+        return writing.hasQueuedThreads();
+    }
+
+    /// The number of reads so far.
+    public long queries() {
+        return queries.get();
+    }
+
+    /// Total time that this process has held the write lock.
+    public double writingSeconds() {
+        return writingNanos.get() / 1e9;
+    }
+
+    /// The local user's journal.
+    public Journal journal() {
+        return journal(PersonId.LOCAL);
+    }
+
+    public Journal journal(PersonId person) {
+        return new Journal(this, person);
+    }
+
+    /// Finds a person by name, or adds them.
+    public PersonId person(String name, Instant now) {
+        return callInTransaction(() -> {
+            update("insert into people (name, at) values (?, ?) on conflict (name) do nothing", name, now);
+            return new PersonId(number("select n from people where name = ?", name));
+        });
+    }
+
+    public MemberStore members() {
+        return new MemberStore(this);
+    }
+
+    public LoginRateLimiter loginRateLimiter() {
+        return new LoginRateLimiter(this);
+    }
+
+    public AuthTokenStore authTokens() {
+        return new AuthTokenStore(this);
+    }
+
+    /// Finds the owner of an interview session or link.
+    public Optional<PersonId> owner(SessionId session) {
+        String query = "select p.n from people p where exists (select 1 from entries e"
+                + " where e.person = p.n and e.kind = ? and e.id = ?) limit 1";
+        return value(Long.class, query, JournalEntryKind.SESSION.word(), session.text())
+                .map(PersonId::new);
+    }
+
+    /// Everyone's submissions, for the judge.
+    public SubmissionLog submissions() {
+        return new SubmissionLog(this);
+    }
+
+    /// A group's queue.
+    public JudgeJobQueue jobs() {
+        return new JudgeJobQueue(this);
+    }
+
+    public ServerHeartbeatRegistry machines() {
+        return new ServerHeartbeatRegistry(this);
+    }
+
+    /// Maps every row of a query. Like the next methods, it takes a value for each `?`.
+    <T> List<T> list(String query, RowMapper<T> mapper, Object... values) {
+        return read(handle -> handle.select(query, values).map(mapper).list());
+    }
+
+    /// Runs a query for one column of at most one row.
+    <T> Optional<T> value(Class<T> type, String query, Object... values) {
+        return read(handle -> handle.select(query, values).mapTo(type).findOne());
+    }
+
+    /// Runs a query that always has a result, such as a count.
+    long number(String query, Object... values) {
+        return value(Long.class, query, values).orElseThrow();
+    }
+
+    /// Runs one statement, as [#write] does.
+    ///
+    /// @return the number of rows that it changed
+    int update(String statement, @Nullable Object... values) {
+        return write(handle -> handle.execute(statement, values));
+    }
+
+    <T> T read(Function<Handle, T> query) {
+        queries.incrementAndGet();
+        outage.ifPresent(DatabaseCircuitBreaker::check);
+        try {
+            return jdbi.withHandle(query::apply);
+        } catch (JdbiException e) {
+            throw explained(e);
+        }
+    }
+
+    /// Runs queries on one snapshot of the database, unaffected by later writes.
+    <T> T snapshot(Function<Handle, T> queries) {
+        outage.ifPresent(DatabaseCircuitBreaker::check);
+        try {
+            return dialect.snapshot(jdbi, queries);
+        } catch (JdbiException e) {
+            throw explained(e);
+        }
+    }
+
+    /// Runs `change` in a transaction. Nested reads and writes use the same connection.
+    ///
+    /// @throws DiskFullException if the disk has no space left
+    /// @throws StoreBusyException if another process holds the write lock for too long
+    /// @throws StoreUnusableException as [#check] does
+    <T> T write(Function<Handle, T> change) {
+        writing.lock();
+        try {
+            outage.ifPresent(DatabaseCircuitBreaker::check);
+            if (writing.getHoldCount() > 1) {
+                return jdbi.inTransaction(change::apply);
+            }
+            file.ifPresent(DatabaseFileMonitor::check);
+            var locked = new AtomicLong();
+            T result = jdbi.inTransaction(handle -> {
+                dialect.lock(handle);
+                locked.set(System.nanoTime());
+                file.ifPresent(DatabaseFileMonitor::checkVersion);
+                return change.apply(handle);
+            });
+            writingNanos.addAndGet(System.nanoTime() - locked.get());
+            file.ifPresent(DatabaseFileMonitor::check); // or the commit went into a file that is gone
+            return result;
+        } catch (JdbiException e) {
+            throw explained(e);
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their
+    /// order matters only per person. So on PostgreSQL, they bypass the global write lock.
+    <T> T writeDrafts(PersonId person, Function<Handle, T> change) {
+        if (dialect instanceof SqliteBackend) {
+            return write(change);
+        }
+        return read(connection -> connection.inTransaction(handle -> {
+            PostgreSqlBackend.lockDrafts(handle, person);
+            return change.apply(handle);
+        }));
+    }
+
+    /// Runs `changes` in one transaction.
+    public void inTransaction(Runnable changes) {
+        write(_ -> {
+            changes.run();
+            return true;
+        });
+    }
+
+    /// Runs `changes` in one transaction that excludes other writers, and returns its result.
+    public <T> T callInTransaction(Supplier<T> changes) {
+        return write(_ -> changes.get());
+    }
+
+    /// Translates a failure caused by an outage, corruption, a lock timeout or a full disk.
+    RuntimeException explained(RuntimeException e) {
+        if (outage.isPresent() && PostgreSqlBackend.isDown(e)) {
+            suspectOutage();
+            return new DatabaseDownException(e);
+        }
+        if (SqliteBackend.isDamaged(e)) {
+            return StoreUnusableException.damaged(dialect.place(), e);
+        }
+        return dialect.isBusy(e)
+                ? new StoreBusyException(e)
+                : dialect.isFull(e) ? new DiskFullException(dialect.place(), e) : e;
+    }
+
+    @Override
+    public void close() {
+        signals.close();
+        outage.ifPresent(DatabaseCircuitBreaker::close);
+        file.ifPresent(DatabaseFileMonitor::close);
+        source.close();
+    }
+
+    PathRedactor paths() {
+        return new PathRedactor(dialect.place().resolveSibling(""));
+    }
+}

@@ -1,0 +1,145 @@
+package onsite.app.platform.store;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+
+/// The interviews that the candidate is preparing for, with their study settings.
+///
+/// @param company its slug, which may no longer be in the content folder; empty for a typical loop
+/// @param date of the interview
+/// @param known topics
+/// @param startedOn the day on which they began to prepare for that date
+/// @param at when it was saved
+/// @param list the id of a known list of problems to work through, such as `neetcode-150`
+/// @param firstDate of the interview, if it was rescheduled
+/// @param others their other interviews, in order
+public record StoredInterviewTarget(
+        Optional<Slug> company,
+        Level level,
+        LocalDate date,
+        int minutesADay,
+        SortedSet<DayOfWeek> daysOff,
+        SortedSet<LocalDate> datesOff,
+        SortedSet<Language> languages,
+        SortedSet<String> known,
+        LocalDate startedOn,
+        Instant at,
+        Optional<String> list,
+        Optional<LocalDate> firstDate,
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Interview> others) {
+
+    public record Interview(Optional<Slug> company, LocalDate date, Optional<LocalDate> firstDate) {
+        /// The date that identifies the interview in calendars, even after it's rescheduled.
+        public LocalDate originalDate() {
+            return firstDate.orElse(date);
+        }
+    }
+
+    public StoredInterviewTarget {
+        others = List.copyOf(others);
+        daysOff = copy(daysOff);
+        datesOff = copy(datesOff);
+        languages = copy(languages);
+        known = copy(known);
+        if (minutesADay < 1) {
+            throw new IllegalArgumentException(minutesADay + " minutes a day is not enough");
+        }
+    }
+
+    public Interview interview() {
+        return new Interview(company, date, firstDate);
+    }
+
+    /// The interviews from a day on, in order.
+    public List<Interview> from(LocalDate day) {
+        return all().filter(each -> !each.date().isBefore(day)).toList();
+    }
+
+    private Stream<Interview> all() {
+        return Stream.concat(Stream.of(interview()), others.stream()).sorted(Comparator.comparing(Interview::date));
+    }
+
+    /// This target, with the first interview from a day on as its own. Unchanged if all are over.
+    public StoredInterviewTarget asOf(LocalDate day) {
+        return from(day).stream()
+                .findFirst()
+                .map(next -> with(next, all(), startedOn, at))
+                .orElse(this);
+    }
+
+    /// This target, saved after another one. Its interview replaces one with the same company or date, or one
+    /// without a company. All others stay.
+    public StoredInterviewTarget replacing(StoredInterviewTarget before, LocalDate today) {
+        List<Interview> ahead = before.from(today);
+        Optional<Interview> changed = ahead.stream()
+                .filter(each -> each.company().isEmpty()
+                        || each.company().equals(company)
+                        || each.date().equals(date))
+                .min(Comparator.comparing((Interview each) -> !each.company().equals(company))
+                        .thenComparing(each -> !each.date().equals(date)));
+        var own = new Interview(
+                company,
+                date,
+                changed.flatMap(
+                        each -> each.date().equals(date) ? each.firstDate() : Optional.of(each.originalDate())));
+        Stream<Interview> kept = ahead.stream().filter(each -> !changed.equals(Optional.of(each)));
+        boolean goesOn = before.date.equals(date) || ahead.size() > (changed.isPresent() ? 1 : 0);
+        return with(own, kept, goesOn ? before.startedOn : startedOn, at).asOf(today);
+    }
+
+    /// This target with one more interview.
+    public StoredInterviewTarget adding(Interview added, LocalDate today, Instant now) {
+        return with(added, from(today).stream(), from(today).isEmpty() ? today : startedOn, now)
+                .asOf(today);
+    }
+
+    /// This target without the interview on a date; empty if no other one is ahead.
+    public Optional<StoredInterviewTarget> without(LocalDate day, LocalDate today, Instant now) {
+        List<Interview> kept =
+                from(today).stream().filter(each -> !each.date().equals(day)).toList();
+        return kept.stream().findFirst().map(next -> with(next, kept.stream(), startedOn, now));
+    }
+
+    /// The same settings for an interview that's new today.
+    public StoredInterviewTarget movedTo(Interview other, LocalDate today, Instant now) {
+        return with(other, Stream.of(), today, now);
+    }
+
+    private StoredInterviewTarget with(Interview own, Stream<Interview> all, LocalDate start, Instant saved) {
+        return new StoredInterviewTarget(
+                own.company(),
+                level,
+                own.date(),
+                minutesADay,
+                daysOff,
+                datesOff,
+                languages,
+                known,
+                start,
+                saved,
+                list,
+                own.firstDate(),
+                all.filter(each -> !each.equals(own)).toList());
+    }
+
+    private static <T> SortedSet<T> copy(Collection<T> words) {
+        return Collections.unmodifiableSortedSet(new TreeSet<>(words));
+    }
+}

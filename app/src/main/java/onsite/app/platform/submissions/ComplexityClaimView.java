@@ -1,0 +1,65 @@
+package onsite.app.platform.submissions;
+
+import java.util.Optional;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.text.ComplexityDescriber;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.Icons;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.ComplexityClaim;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
+
+/// The view model of the check of a candidate's claimed time complexity: text, an icon and a color.
+///
+/// @param growth the claim, formatted for display
+/// @param words `You said O(n log n): confirmed.`
+/// @param reason for the outcome
+/// @param outcome `confirmed`, `refuted`, `not clear`, or empty if it wasn't compared
+/// @param icon see [Icons]
+/// @param tone its CSS color class
+public record ComplexityClaimView(
+        String growth, String words, String reason, String outcome, String icon, String tone) {
+
+    /// @return empty if nothing was stated
+    public static Optional<ComplexityClaimView> of(StoredSubmission stored) {
+        return stored.submission()
+                .statedTime()
+                .map(stated -> stored.judgement()
+                        .flatMap(Judgement::complexity)
+                        .flatMap(MeasuredComplexity::statement)
+                        .map(ComplexityClaimView::of)
+                        .orElseGet(() -> uncompared(stated)));
+    }
+
+    private static ComplexityClaimView of(ComplexityClaim statement) {
+        VerdictBadge badge = switch (statement.outcome()) {
+            case CONFIRMED -> VerdictBadge.of(Verdict.ACCEPTED);
+            case REFUTED -> VerdictBadge.of(Verdict.WRONG_ANSWER);
+            case NOT_CLEAR -> VerdictBadge.WAITING;
+        };
+        return new ComplexityClaimView(
+                HumanFormat.growth(statement.stated()),
+                ComplexityDescriber.PRETTY.statement(statement),
+                ComplexityDescriber.PRETTY.reason(statement),
+                statement.outcome().words(),
+                badge.icon(),
+                badge.tone());
+    }
+
+    private static ComplexityClaimView uncompared(ComplexityClass stated) {
+        return new ComplexityClaimView(
+                HumanFormat.growth(stated), "", ComplexityDescriber.PRETTY.uncompared(stated), "", "", "v-wait");
+    }
+
+    /// Whether it was compared with a measurement.
+    public boolean compared() {
+        return !outcome.isEmpty();
+    }
+
+    public Html svg() {
+        return Icons.of(icon);
+    }
+}

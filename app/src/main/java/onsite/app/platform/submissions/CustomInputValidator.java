@@ -1,0 +1,50 @@
+package onsite.app.platform.submissions;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.web.HttpErrors;
+import onsite.catalog.InputNotation;
+import onsite.catalog.InputNotationException;
+import onsite.exercise.Problem;
+import onsite.judge.tests.BrokenPackageException;
+
+/// Validates a candidate's custom input against the problem's constraints: [onsite.judge.Judge#validate].
+@FunctionalInterface
+public interface CustomInputValidator {
+    Optional<String> complaint(Problem problem, String input)
+            throws BrokenPackageException, IOException, InterruptedException;
+
+    /// Parses and validates one or more typed inputs.
+    ///
+    /// @return canonical JSON
+    /// @throws HttpErrorException with a message that says what to write instead
+    default List<String> inputs(Problem problem, String text, int inputsMax) {
+        try {
+            String sample = problem.examples().getFirst().input();
+            List<String> inputs = InputNotation.parseInputs(problem.signature(), sample, text);
+            if (inputs.size() > inputsMax) {
+                throw HttpErrors.unprocessable(
+                        "Too many inputs",
+                        inputsMax == 1
+                                ? "Enter one input at a time."
+                                : "Enter up to " + inputsMax + " inputs at a time.");
+            }
+            for (String input : inputs) {
+                Optional<String> complaint = complaint(problem, input);
+                if (complaint.isPresent()) {
+                    throw HttpErrors.unprocessable("Invalid input", complaint.get());
+                }
+            }
+            return inputs;
+        } catch (InputNotationException e) {
+            throw HttpErrors.unprocessable("Invalid input", "Line " + e.line() + ": " + e.sentence());
+        } catch (BrokenPackageException | IOException e) {
+            throw new HttpErrorException(500, "Broken problem", "Onsite couldn't check this input: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw HttpErrors.unavailable("Unavailable", "Onsite is shutting down.");
+        }
+    }
+}

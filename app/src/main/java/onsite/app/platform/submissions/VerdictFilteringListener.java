@@ -1,0 +1,81 @@
+package onsite.app.platform.submissions;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
+
+/// Forwards every step, but only the verdicts that pass a filter.
+class VerdictFilteringListener implements JudgingListener {
+    private final JudgingListener progress;
+    private final Predicate<Judgement> filter;
+    private boolean announced;
+
+    VerdictFilteringListener(JudgingListener progress, Predicate<Judgement> filter) {
+        this.progress = progress;
+        this.filter = filter;
+    }
+
+    /// Whether a verdict has passed the filter.
+    boolean hasAnnounced() {
+        return announced;
+    }
+
+    @Override
+    public String owner() {
+        return progress.owner();
+    }
+
+    @Override
+    public boolean awaitsMeasurements() {
+        return progress.awaitsMeasurements();
+    }
+
+    @Override
+    public boolean isScored() {
+        return progress.isScored();
+    }
+
+    @Override
+    public boolean stopsAtFirstFailure() {
+        return progress.stopsAtFirstFailure();
+    }
+
+    @Override
+    public CompletableFuture<?> abandoned() {
+        return progress.abandoned();
+    }
+
+    @Override
+    public void queued(int ahead) {
+        progress.queued(ahead);
+    }
+
+    @Override
+    public void compiling() {
+        progress.compiling();
+    }
+
+    @Override
+    public void running(int testsTotal) {
+        progress.running(testsTotal);
+    }
+
+    @Override
+    public void tested(int done, int testsTotal) {
+        progress.tested(done, testsTotal);
+    }
+
+    @Override
+    public void remeasuring() {
+        progress.remeasuring();
+    }
+
+    @Override
+    public void explaining(Judgement verdict) {
+        if (filter.test(verdict)) {
+            announced = true;
+            progress.explaining(verdict);
+        }
+    }
+}

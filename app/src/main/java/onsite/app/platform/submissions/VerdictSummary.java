@@ -1,0 +1,73 @@
+package onsite.app.platform.submissions;
+
+import java.util.Optional;
+import onsite.coach.mock.BigO;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+
+/// The one-sentence summary beside a verdict. It only claims what was measured.
+public final class VerdictSummary {
+    private VerdictSummary() {}
+
+    public static String of(Judgement judgement, TestScope scope) {
+        boolean accepted = judgement.verdict() == Verdict.ACCEPTED;
+        if (judgement.followUp().isPresent()) {
+            return "Follow-up: " + judgement.followUp().get().question();
+        }
+        String tests = passed(judgement, scope instanceof TestScope.Custom ? "input" : "test");
+        return switch (scope) {
+            case TestScope.Custom _ -> tests;
+            case TestScope.Samples _ -> accepted ? "The samples passed. Submit to run all tests." : tests;
+            case TestScope.All _ ->
+                accepted
+                        ? judgement.complexity().flatMap(VerdictSummary::growth).orElse(tests)
+                        : tests;
+        };
+    }
+
+    /// Such as `14 of 16 scenarios passed.` Empty if none did, or if all did and the code was rejected for another
+    /// reason.
+    ///
+    /// @param what the singular noun for the judge's unit, such as `test`
+    public static String passed(Judgement judgement, String what) {
+        int total = judgement.testsTotal();
+        if (judgement.testsPassed() == 0) {
+            return "";
+        }
+        if (judgement.testsPassed() < total) {
+            return judgement.testsPassed() + " of " + total + " " + what + "s passed.";
+        }
+        if (judgement.verdict() != Verdict.ACCEPTED) {
+            return "";
+        }
+        return switch (total) {
+            case 1 -> "The " + what + " passed.";
+            case 2 -> "Both " + what + "s passed.";
+            default -> "All " + total + " " + what + "s passed.";
+        };
+    }
+
+    private static Optional<String> growth(MeasuredComplexity time) {
+        return time.measured().map(measured -> {
+            String about = "About " + BigO.of(measured) + ", ";
+            if (!time.isAsExpected()) {
+                return about + "but " + BigO.of(time.expected()) + " is possible.";
+            }
+            return about
+                    + (time.timesReference().isPresent() ? "but slower than our solution." : "as fast as expected.");
+        });
+    }
+
+    /// Whether the code was rejected, or is slower than it should be.
+    static boolean isRejectedOrSlow(Judgement judgement) {
+        return judgement.verdict() != Verdict.ACCEPTED
+                || judgement.followUp().filter(Judgement.FollowUp::slow).isPresent()
+                || judgement
+                        .complexity()
+                        .filter(time -> time.timesReference().isPresent()
+                                || (time.measured().isPresent() && !time.isAsExpected()))
+                        .isPresent();
+    }
+}

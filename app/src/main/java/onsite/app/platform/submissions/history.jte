@@ -1,0 +1,14 @@
+@import java.util.List
+@import onsite.app.platform.submissions.SubmissionHistoryView
+@param List<SubmissionHistoryView.Row> rows
+@param boolean named
+<ul class="tasks dense submissions" aria-label="Submissions">
+  @for(var row : rows)
+  <li><a href="/submissions/${row.id()}">
+    <span class="verdict ${row.verdict().tone()}">${row.verdict().svg()}</span>
+    <span class="name">@if(named)${row.exercise().name()}@else<time datetime="${row.at().iso()}" title="${row.at().exact()}">${row.at().words()}</time>@endif</span>
+    <small>${row.language()}@if(row.statement().isPresent())${" · O(" + row.statement().get().growth() + ")" + (row.statement().get().compared() ? ": " + row.statement().get().outcome().replace("not clear", "not confirmed") : " stated")}@endif</small>
+    <span class="time"><span class="${row.verdict().tone()}">${row.verdict().label()}</span></span>
+  </a></li>
+  @endfor
+</ul>

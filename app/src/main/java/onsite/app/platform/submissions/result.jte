@@ -1,0 +1,49 @@
+@import onsite.app.platform.web.Icons
+@import onsite.app.platform.submissions.SubmissionResultView
+@param SubmissionResultView result
+@param boolean everyTest = false
+!{gg.jte.Content said = @`
+@if(!result.message().isEmpty() && result.messages().isEmpty())
+<p class="say">@if(result.line().isPresent())<button type="button" class="small at" data-line="${result.line().get()}" data-column="0" data-severity="error" data-text="${result.message()}">Line ${result.line().get()}</button> @endif${result.message()}</p>
+@endif
+`;}
+@template.platform.submissions.frame(id = result.id(), scope = result.scope(), language = result.language(), verdict = result.verdict(), pending = result.pending(), explaining = result.explaining(), gist = result.gist(), messages = result.messages(), next = result.next().filter(it -> !result.hasFinding()), solution = result.solved() ? result.address() : "", evidence = @`
+!{boolean showsAnswer = result.verdict().get().tone().equals("v-wa") && !result.evidence().isEmpty() && result.explaining().isEmpty();}
+@if(!showsAnswer)${said}@endif
+@if(result.explaining().isEmpty())
+@for(var evidence : result.evidence())
+@if(evidence == result.evidence().getFirst())
+<section>
+  <h2>${evidence.title()}</h2>
+  @template.platform.submissions.evidence(evidence = evidence)
+  @if(result.hinted() && !result.solved())<a class="button plain small" href="${result.address()}#interview">${Icons.of("lightbulb")}Get a hint</a>@endif
+  @if(showsAnswer)${said}@endif
+</section>
+@else
+<details class="more"><summary>${evidence.title()}</summary>@template.platform.submissions.evidence(evidence = evidence)</details>
+@endif
+@endfor
+@template.platform.submissions.printed(text = result.printed())
+@if(result.statement().isPresent())
+!{var stated = result.statement().get();}
+<p class="stated">@if(stated.compared())<span class="verdict ${stated.tone()}">${stated.svg()}${stated.words()}</span> @endif<span>${stated.reason()}</span></p>
+@endif
+@if(result.slow() && result.growth().isPresent())
+<section><h2>Time by input size</h2>@template.platform.submissions.growth(chart = result.growth().get())</section>
+@endif
+@if(result.hasFinding() && result.next().isPresent())@template.platform.practice.next(next = result.next().get(), size = "low")@endif
+@template.platform.submissions.offer(problems = result.variations())
+@if(!result.cases().isEmpty())
+@template.platform.submissions.cases(cases = result.cases())
+@elseif(!result.facts().isEmpty())
+<div class="folds">@template.platform.web.fold(title = "Measurements", id = "measurements", content = @`
+  <div class="inside blocks">
+    <dl class="facts-list">@for(var fact : result.facts())<dt>${fact.name()}</dt><dd>${fact.value()}</dd>@endfor</dl>
+    @if(!result.slow() && result.growth().isPresent())<section><h3>Time by input size</h3>@template.platform.submissions.growth(chart = result.growth().get())</section>@endif
+    @if(result.memory().isPresent())<section><h3>Memory by input size</h3>@template.platform.submissions.growth(chart = result.memory().get())</section>@endif
+    @if(everyTest && result.timed().size() > 1)<section><h3>Time per test</h3>@template.platform.submissions.strip(strip = result.times())</section>@endif
+  </div>
+`)</div>
+@endif
+@endif
+`)

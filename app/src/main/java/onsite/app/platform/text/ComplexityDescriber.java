@@ -1,0 +1,128 @@
+package onsite.app.platform.text;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Judgement.ComplexityClaim;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Judgement.MeasuredMemory;
+import onsite.exercise.text.HumanFormat;
+
+/// Describes a measured complexity in sentences.
+///
+/// @param growth formats a complexity class
+public record ComplexityDescriber(Function<ComplexityClass, String> growth) {
+    /// Writes `n²` for `n^2`.
+    public static final ComplexityDescriber PRETTY = new ComplexityDescriber(HumanFormat::growth);
+
+    /// Describes the time complexity.
+    public String time(MeasuredComplexity complexity) {
+        String expected = " Expected: " + o(complexity.expected()) + ".";
+        if (complexity.points().isEmpty()) {
+            return "Onsite couldn't measure your time complexity." + expected;
+        }
+        return complexity
+                        .measured()
+                        .map(measured -> "Time complexity: about " + o(measured) + ".")
+                        .orElse("The measurements don't point to a single time complexity.")
+                + expected
+                + complexity.timesReference().map(ComplexityDescriber::slowdown).orElse("");
+    }
+
+    private static String slowdown(double times) {
+        return String.format(Locale.ROOT, " But your code took %.1f times as long as the reference solution.", times);
+    }
+
+    private String o(ComplexityClass of) {
+        return "O(" + growth.apply(of) + ")";
+    }
+
+    /// `You said O(n log n): confirmed.`
+    public String statement(ComplexityClaim statement) {
+        return "You said " + o(statement.stated()) + ": " + statement.outcome().words() + ".";
+    }
+
+    /// Describes a stated complexity that wasn't checked, such as that of a wrong answer.
+    public String uncompared(ComplexityClass stated) {
+        return "You said " + o(stated) + ". Onsite checks this when your submission is accepted or too slow.";
+    }
+
+    /// Explains the outcome, without claiming more than the measurements show.
+    public String reason(ComplexityClaim statement) {
+        String others = listed(statement.others());
+        return switch (statement.outcome()) {
+            case CONFIRMED ->
+                others.isEmpty()
+                        ? "It fits the measurements."
+                        : "It fits the measurements, and so does " + others + ".";
+            case REFUTED ->
+                others.isEmpty()
+                        ? "It doesn't fit the measurements."
+                        : read(statement).orElse("The measurements look more like " + others + ".");
+            case NOT_CLEAR ->
+                others.isEmpty()
+                        ? "The measurements neither confirm it nor rule it out."
+                        : "It fits the measurements, but they can't distinguish it from " + others + ".";
+        };
+    }
+
+    /// The reason from static analysis, where measurements can't give one.
+    private Optional<String> read(ComplexityClaim statement) {
+        ComplexityClass instead = statement.others().getFirst();
+        if (statement.stated() == ComplexityClass.LINEAR && instead == ComplexityClass.LINEARITHMIC) {
+            return Optional.of("Your code sorts its input, which takes " + o(instead) + ".");
+        }
+        boolean less = statement.stated() == ComplexityClass.LINEARITHMIC && instead == ComplexityClass.LINEAR
+                || statement.stated() == ComplexityClass.QUADRATIC_LOG && instead == ComplexityClass.QUADRATIC;
+        return less
+                ? Optional.of("Nothing in your code adds a factor of log n: it takes " + o(instead) + ".")
+                : Optional.empty();
+    }
+
+    private String listed(List<ComplexityClass> growths) {
+        return growths.stream().map(this::o).collect(Collectors.joining(" and "));
+    }
+
+    /// Describes the space complexity. Judgements of older versions have only the total, not the extra memory.
+    public String memory(MeasuredMemory memory) {
+        return memory.extra()
+                .map(extra -> memory("Extra memory", extra) + " " + counted(extra))
+                .orElseGet(() -> memory("Space complexity, including input and answer", memory));
+    }
+
+    private static String counted(MeasuredMemory extra) {
+        if (extra.amounts().isEmpty()) {
+            return "The input and the call stack don't count.";
+        }
+        MeasuredMemory.Amount last = extra.amounts().getLast();
+        return String.format(
+                Locale.ROOT,
+                "For n = %,d, your code %s %s, including the answer but not the input or the call stack.",
+                last.size(),
+                extra.kind() == MeasuredMemory.Kind.HELD ? "uses" : "allocates",
+                HumanFormat.bytes(last.bytes()));
+    }
+
+    private String memory(String name, MeasuredMemory memory) {
+        String most = memory.kind() == MeasuredMemory.Kind.HELD ? "about " : "at most ";
+        return memory.measured()
+                        .map(measured -> (measured == ComplexityClass.CONSTANT ? "" : most) + o(measured))
+                        .map(amount -> name + ": " + amount + ".")
+                        .orElse("The measurements don't point to a single space complexity.")
+                + " Expected: "
+                + o(memory.expected())
+                + ".";
+    }
+
+    /// The label for the byte counts.
+    public String bytes(MeasuredMemory memory) {
+        boolean isExtra = memory.extra().isPresent();
+        return switch (memory.extra().orElse(memory).kind()) {
+            case HELD -> isExtra ? "Peak extra memory" : "Peak memory";
+            case ALLOCATED -> isExtra ? "Extra memory allocated" : "Total allocated";
+        };
+    }
+}

@@ -1,0 +1,263 @@
+package onsite.app.platform.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.catalog.file.Sha256Builder;
+
+/// Scripts, styles and the editor's modules, served under content-hashed URLs so that browsers can cache them forever.
+///
+/// The modules come in jars, as npm published them; each jar declares its import name in `META-INF/importmap.json`.
+public final class Assets {
+    private static final String OWN = "onsite/static/";
+    private static final String JARS = "META-INF/resources";
+
+    /// The folder of the library that typesets formulas.
+    public static final String KATEX = "webjars/katex/0.18.11/dist/";
+
+    private static final Pattern KATEX_FILE =
+            Pattern.compile(Pattern.quote(KATEX) + "(katex\\.min\\.(js|css)|fonts/[-\\w]+\\.woff2)");
+
+    /// The shared parts come first, so that the others can adapt them.
+    private static final List<String> STYLES = List.of(
+            "onsite.css",
+            "lists.css",
+            "days.css",
+            "editor.css",
+            "labs.css",
+            "sql.css",
+            "interviews.css",
+            "together.css",
+            "design.css",
+            "incident.css",
+            "assisted.css",
+            "speaking.css",
+            "teaching.css",
+            "lesson.css",
+            "career.css",
+            "people.css");
+
+    private static final List<String> SCRIPTS = List.of(
+            "early.js",
+            "page.js",
+            "list.js",
+            "workbench.js",
+            "files.js",
+            "search.js",
+            "submitting.js",
+            "interview.js",
+            "connecting.js",
+            "incident.js",
+            "shop-line.js",
+            "editor.js",
+            "modes.js",
+            "preferences.js",
+            "source-text.js",
+            "inference.js",
+            "completion.js",
+            "sql.js",
+            "definitions.js",
+            "outline.js",
+            "marks.js",
+            "checks.js",
+            "stepping.js",
+            "debugger.js",
+            "step-buttons.js",
+            "step-collections.js",
+            "step-dom.js",
+            "step-indexes.js",
+            "step-lists.js",
+            "step-marks.js",
+            "step-nodes.js",
+            "step-replay.js",
+            "step-scene.js",
+            "step-trees.js",
+            "step-values.js",
+            "step-view.js",
+            "step-words.js",
+            "typing.js",
+            "drafts.js",
+            "versions.js",
+            "panes.js",
+            "judging.js",
+            "highlight.js",
+            "session.js",
+            "interviewer.js",
+            "live.js",
+            "leaving.js",
+            "together.js",
+            "shared-round.js",
+            "review.js",
+            "formulas.js",
+            "reviewing.js",
+            "assisted.js",
+            "breathing.js",
+            "submission.js",
+            "story.js",
+            "lesson.js",
+            "system.js",
+            "pattern.js",
+            "write.js",
+            "importing.js",
+            "pasting.js",
+            "unsaved.js",
+            "speaking.js",
+            "recorder.js",
+            "microphone.js",
+            "aloud.js",
+            "heard.js",
+            "rehearse.js");
+    private static final List<String> FILES = Stream.of(STYLES, SCRIPTS, List.of("debugger.css", "mark.svg"))
+            .flatMap(List::stream)
+            .toList();
+    private static final Map<String, String> TYPES = Map.of(
+            "js",
+            "text/javascript; charset=utf-8",
+            "css",
+            "text/css; charset=utf-8",
+            "woff2",
+            "font/woff2",
+            "svg",
+            "image/svg+xml");
+
+    /// The jars that submissions in Node use. They declare import names, too, but no page may load them.
+    private static final Set<String> NODE_ONLY = Set.of("sucrase", "ts-interface-checker", "lodash");
+
+    /// The modules that `modes.js` imports when a page first shows their language.
+    private static final Set<String> ON_DEMAND = Set.of(
+            "@codemirror/lang-cpp",
+            "@lezer/cpp",
+            "@codemirror/lang-javascript",
+            "@lezer/javascript",
+            "@codemirror/lang-sql");
+
+    private final SortedMap<String, String> modules;
+    private final String hash;
+
+    /// @param resource its path on the class path
+    public record Asset(String resource, String contentType) {
+        public InputStream open() {
+            InputStream in = Assets.class.getClassLoader().getResourceAsStream(resource);
+            if (in == null) {
+                throw new IllegalStateException(resource + " is not on the class path");
+            }
+            return in;
+        }
+    }
+
+    private Assets(SortedMap<String, String> modules) {
+        this.modules = Collections.unmodifiableSortedMap(modules);
+        this.hash = hash(modules);
+    }
+
+    /// Reads the import maps on the class path and hashes the files.
+    public static Assets load() {
+        SortedMap<String, String> modules = new TreeMap<>();
+        try {
+            for (URL map : Collections.list(Assets.class.getClassLoader().getResources("META-INF/importmap.json"))) {
+                try (InputStream in = map.openStream()) {
+                    JsonNode imports = new JsonMapper().readTree(in).path("imports");
+                    imports.properties()
+                            .forEach(entry ->
+                                    modules.put(entry.getKey(), entry.getValue().asText()));
+                }
+            }
+            modules.keySet().removeIf(name -> NODE_ONLY.contains(name.replace("/", "")));
+            return new Assets(modules);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the import maps can't be read", e);
+        }
+    }
+
+    /// Recomputes the hash, in case a file was edited.
+    Assets hashedAgain() {
+        return new Assets(modules);
+    }
+
+    private static String hash(SortedMap<String, String> modules) {
+        try {
+            MessageDigest digest = Sha256Builder.newDigest();
+            // A jar's paths include its version, so hashing its import map is enough.
+            digest.update(modules.toString().getBytes(StandardCharsets.UTF_8));
+            for (String file : FILES) {
+                try (InputStream in = new Asset(OWN + file, "").open()) {
+                    digest.update(in.readAllBytes());
+                }
+            }
+            return HexFormat.of().formatHex(digest.digest(), 0, 8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the pages' own files can't be read", e);
+        }
+    }
+
+    public String hash() {
+        return hash;
+    }
+
+    /// The address of one of our own files.
+    public String url(String file) {
+        if (!file.contains("/") && !FILES.contains(file)) {
+            throw new IllegalArgumentException(file + " is not among the files that are served");
+        }
+        return "/assets/" + hash + "/" + file;
+    }
+
+    public List<String> styleUrls() {
+        return STYLES.stream().map(this::url).toList();
+    }
+
+    /// The URLs of the modules that every editor needs, for preloading.
+    public List<String> moduleUrls() {
+        return modules.entrySet().stream()
+                .filter(entry -> !entry.getKey().endsWith("/") && !ON_DEMAND.contains(entry.getKey()))
+                .map(entry -> url(entry.getValue().substring(1)))
+                .toList();
+    }
+
+    /// The text of the page's import map.
+    public Html importMap() {
+        ObjectNode imports = JsonNodeFactory.instance.objectNode();
+        modules.forEach((name, path) -> {
+            if (!name.endsWith("/")) {
+                imports.put(name, url(path.substring(1)));
+            }
+        });
+        return new Html(
+                JsonNodeFactory.instance.objectNode().set("imports", imports).toString());
+    }
+
+    /// @param path the part after the hash in URLs from [#url(String)] and [#importMap()]
+    public Optional<Asset> find(String path) {
+        boolean module = path.endsWith(".js")
+                && !path.contains("..")
+                && modules.values().stream()
+                        .anyMatch(folder -> folder.endsWith("/") && ("/" + path).startsWith(folder));
+        boolean inJar = module || KATEX_FILE.matcher(path).matches();
+        if (!inJar && !FILES.contains(path)) {
+            return Optional.empty();
+        }
+        String resource = (inJar ? JARS + "/" : OWN) + path;
+        if (Assets.class.getClassLoader().getResource(resource) == null) {
+            return Optional.empty();
+        }
+        String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));
+        return Optional.of(new Asset(resource, type == null ? "text/plain" : type));
+    }
+}

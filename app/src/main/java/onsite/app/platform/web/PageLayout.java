@@ -1,0 +1,43 @@
+package onsite.app.platform.web;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The model of the layout around every page.
+///
+/// @param title of the page, without the program's name
+/// @param nonce the CSP nonce for inline scripts
+/// @param query the current search, shown in the search field
+/// @param protection without a sandbox, every page shows a prompt or a warning
+/// @param kinds the tabs under Practice, computed only by pages that show them
+public record PageLayout(
+        String title,
+        Section section,
+        String query,
+        Assets assets,
+        String nonce,
+        SandboxStatus protection,
+        Supplier<List<Tab>> kinds,
+        RequestIdentity visitor) {
+
+    public boolean isolated() {
+        return protection == SandboxStatus.SANDBOX;
+    }
+
+    /// A page's section in the top navigation bar.
+    public enum Section {
+        TODAY,
+        PRACTICE,
+        MOCK,
+        PROGRESS,
+        JOBS,
+        TEACHING,
+        SETUP,
+        NONE;
+
+        /// The value of `aria-current`; null omits the attribute.
+        public @org.jspecify.annotations.Nullable String current(Section shown) {
+            return this == shown ? "page" : null;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package onsite.app.platform.web;
+
+import gg.jte.CodeResolver;
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// Renders the templates, which link to the scripts and styles.
+public final class Templates {
+    private final TemplateEngine engine;
+    private final Supplier<Assets> assets;
+    private final Supplier<SandboxStatus> protection;
+
+    private Templates(TemplateEngine engine, Supplier<Assets> assets, Supplier<SandboxStatus> protection) {
+        this.engine = engine;
+        this.assets = assets;
+        this.protection = protection;
+    }
+
+    /// Uses the templates compiled at build time.
+    ///
+    /// @param protection checked for each page
+    public static Templates precompiled(Assets assets, Supplier<SandboxStatus> protection) {
+        return new Templates(TemplateEngine.createPrecompiled(ContentType.Html), () -> assets, protection);
+    }
+
+    /// Recompiles a template when it changes, and rehashes scripts and styles on each request.
+    ///
+    /// @param source the folder of the templates
+    /// @param classes the output folder for compiled templates
+    public static Templates inDevelopment(Path source, Path classes, Supplier<SandboxStatus> protection) {
+        TemplateEngine engine = TemplateEngine.create(new SourceFolder(source), classes, ContentType.Html);
+        engine.setTrimControlStructures(true);
+        return new Templates(engine, Assets.load()::hashedAgain, protection);
+    }
+
+    /// jte has the same, but in the jar of its compiler, which only development needs.
+    private record SourceFolder(Path folder) implements CodeResolver {
+        @Override
+        public String resolve(String name) {
+            try {
+                return Files.readString(folder.resolve(name));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public long getLastModified(String name) {
+            return folder.resolve(name).toFile().lastModified();
+        }
+    }
+
+    public SandboxStatus protection() {
+        return protection.get();
+    }
+
+    public Assets assets() {
+        return assets.get();
+    }
+
+    /// @param template its package and name, such as `plan/today`
+    public void show(Context context, String template, String title, PageLayout.Section section, Object view) {
+        show(context, template, title, section, view, List::of);
+    }
+
+    /// @param kinds the tabs under Practice
+    public void show(
+            Context context,
+            String template,
+            String title,
+            PageLayout.Section section,
+            Object view,
+            Supplier<List<Tab>> kinds) {
+        String query = context.queryParam("q");
+        var chrome = new PageLayout(
+                title,
+                section,
+                query == null ? "" : query,
+                assets.get(),
+                RequestGuard.nonce(context),
+                protection.get(),
+                kinds,
+                RequestIdentity.of(context));
+        render(context, template, Map.of("chrome", chrome, "view", view));
+    }
+
+    /// Renders a template without a page around it.
+    ///
+    /// @param template its package and name, such as `coding/result`
+    public void render(Context context, String template, Map<String, Object> parameters) {
+        // Browsers may store a page, but must revalidate it.
+        context.header("Cache-Control", RequestIdentity.of(context).inGroup() ? "private, no-cache" : "no-cache")
+                .contentType("text/html; charset=utf-8")
+                .result(text(template, parameters));
+    }
+
+    /// Renders a template whose only parameter is `view`, as a part of another page.
+    public Html part(String template, Object view) {
+        return new Html(text(template, Map.of("view", view)));
+    }
+
+    /// Renders a template to a string.
+    public String text(String template, Map<String, Object> parameters) {
+        var output = new StringOutput();
+        engine.render(template + ".jte", parameters, output);
+        return output.toString();
+    }
+}

@@ -1,0 +1,23 @@
+/// The web infrastructure shared by pages and the API: the server, the page layout with navigation and keyboard
+/// shortcuts (`layout.jte`), forms, Markdown, errors, and request filtering.
+///
+/// In: [Routes] of the API and of the pages. Out: a server. [RequestGuard] rejects unknown host names (DNS rebinding)
+/// and cross-site writes (CSRF). [LocalUserCheckHandler] rejects other accounts on this machine. In a group, routes
+/// declare their [RouteAccess] instead, and a request has a [RequestIdentity]. Oversized bodies are rejected, too.
+///
+/// Each request has a platform thread, so a slow one blocks no other, unless it holds a lock or the database's write
+/// lock. CPU-heavy work runs one task at a time ([onsite.app.platform.store.SerialTaskRunner]), or in the background.
+///
+/// To add a page:
+///
+/// - Write a `…Pages` class with the routes, and a `…View` record with what the template shows. Pass it the
+///   `AppContext`. `RoadmapPages` is a short example.
+/// - Write the template beside it, from the parts that `onsite.css` lists under "Components". The build fails if it
+///   doesn't match the record, and `StylesheetsTest` if a class is never used.
+/// - If its path has a parameter, give `Belongings` an example, so that `PermissionsTest` can try it.
+/// - Add your class to `RouteTableFactory`, and the page to `BarriersTest`, which checks its accessibility in light and
+///   dark, wide and narrow.
+@NullMarked
+package onsite.app.platform.web;
+
+import org.jspecify.annotations.NullMarked;

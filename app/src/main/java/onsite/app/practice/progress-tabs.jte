@@ -1,3 +1,0 @@
-@import onsite.app.web.Tab
-@param String current
-@template.web.tabs(label = "Progress", tabs = java.util.List.of(new Tab("Readiness", "/progress"), new Tab("Topics", "/roadmap"), new Tab("Submissions", "/submissions")), current = "/" + current)

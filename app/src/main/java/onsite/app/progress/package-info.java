@@ -1,6 +1,0 @@
-/// The Progress page and `onsite stats`: readiness for each round ([InterviewLoopReadiness]), time, recall and
-/// mistakes.
-@NullMarked
-package onsite.app.progress;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-@param String address
-@template.web.panel(eyebrow = "Up next", size = "small", title = address.startsWith("/mocks/") ? "The rest of your interview" : "The next question", actions = @`<a class="button primary big" href="${address}">Continue</a>`)

@@ -1,2 +1,0 @@
-@param onsite.app.sql.ExhibitsFigure view
-@template.sql.exhibits(exhibits = view.exhibits())

@@ -1,5 +1,0 @@
-@import onsite.app.squash.SquashView
-@param SquashView view
-<div class="prose">${view.report()}</div>
-<h3>The program's README</h3>
-<div class="prose">${view.readme()}</div>

@@ -1,0 +1,154 @@
+package onsite.app.study.anki;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.app.platform.text.Csv;
+
+/// Reads Anki's "Notes in Plain Text" and "Cards in Plain Text". The first field is the question,
+/// and the others are the answer.
+///
+/// @see <a href="https://docs.ankiweb.net/importing/text-files.html">Anki's manual, Text Files</a>
+final class AnkiTextReader {
+    static final Pattern HEADER =
+            Pattern.compile("(?i)#(separator|html|tags|columns|notetype|deck|(?:guid|notetype|deck|tags) column):(.*)");
+    private static final Pattern HTML = Pattern.compile("(?i)</[a-z]+>|<(br|hr|img)\\b[^<>]*>|&(nbsp|amp|lt|gt);");
+    private static final Map<String, Character> SEPARATORS =
+            Map.of("tab", '\t', "comma", ',', "semicolon", ';', "space", ' ', "pipe", '|', "colon", ':');
+
+    /// Protects no-break spaces, which indent code, from the table reader.
+    private static final char KEPT_SPACE = '\u2007';
+
+    private static final int PIECE_CHARACTERS = 1_000_000;
+    private static final Pattern INDENT = Pattern.compile("(?m)^[ \\t]+");
+
+    private final Map<String, String> headers = new HashMap<>();
+    private final String body;
+
+    AnkiTextReader(String text) {
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        for (int i = 0; i < lines.size() && lines.get(i).startsWith("#"); i++) {
+            Matcher header = HEADER.matcher(lines.set(i, "")); // keeps the numbers of the others
+            if (header.matches()) {
+                headers.put(header.group(1).toLowerCase(Locale.ROOT), header.group(2));
+            }
+        }
+        this.body = String.join("\n", lines).replace('\u00a0', KEPT_SPACE);
+    }
+
+    /// Reads a file that Onsite wrote, a piece at a time. All its fields are quoted, so a row ends where quotes pair
+    /// up.
+    static void readOwnExport(Reader in, Consumer<ImportedNote> notes) throws IOException {
+        var piece = new StringBuilder();
+        boolean quoted = false;
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            piece.append((char) next);
+            quoted ^= next == '"';
+            if (next == '\n' && !quoted && piece.length() > PIECE_CHARACTERS) {
+                new AnkiTextReader(piece.toString()).read(notes);
+                piece = new StringBuilder(AnkiImport.OWN_HEADER);
+            } else if (piece.length() > AnkiImport.TEXT.bytes()) {
+                throw new AnkiImport.Refused(AnkiImport.TEXT.refusal("A row of this file"));
+            }
+        }
+        new AnkiTextReader(piece.toString()).read(notes);
+    }
+
+    /// Spreadsheets pad header lines with separators.
+    private String header(String name) {
+        return headers.getOrDefault(name, "").replaceAll("\\W", "").toLowerCase(Locale.ROOT);
+    }
+
+    private char separator() {
+        String literal = headers.getOrDefault("separator", "");
+        if (!literal.isEmpty()) {
+            return SEPARATORS.getOrDefault(header("separator"), literal.charAt(0));
+        }
+        return Stream.of('\t', '|', ';', ',')
+                .filter(each -> Csv.rows(body, each).stream()
+                        .limit(1)
+                        .anyMatch(row -> row.cells().size() > 1))
+                .findFirst()
+                .orElse('\t');
+    }
+
+    /// Zero-based index, or -1 if the file has no such column.
+    private int column(String name) {
+        String number = header(name + " column");
+        return number.matches("[0-9]{1,4}") ? Integer.parseInt(number) - 1 : -1;
+    }
+
+    private String cell(Csv.Row row, String name) {
+        int column = column(name);
+        return column >= 0 && column < row.cells().size() ? row.cells().get(column) : "";
+    }
+
+    /// @throws AnkiImport.Refused if a quote never closes
+    void read(Consumer<ImportedNote> notes) {
+        boolean isHtml = headers.containsKey("html")
+                ? header("html").equals("true")
+                : HTML.matcher(body).find();
+        List<Integer> others =
+                Stream.of("guid", "notetype", "deck", "tags").map(this::column).toList();
+        for (Csv.Row row : Csv.rows(body, separator())) {
+            if (row.open()) {
+                throw new AnkiImport.Refused(
+                        "A quote opens in line " + row.line() + " and never closes. Close it, or remove it.");
+            }
+            List<String> fields = IntStream.range(0, row.cells().size())
+                    .filter(i -> !others.contains(i))
+                    .mapToObj(
+                            i -> isHtml ? row.cells().get(i) : html(row.cells().get(i)))
+                    .map(field -> field.replace(KEPT_SPACE, '\u00a0'))
+                    .toList();
+            String front = fields.isEmpty() ? "" : fields.getFirst();
+            String type = (cell(row, "notetype") + header("notetype")).toLowerCase(Locale.ROOT);
+            // In "Basic (optional reversed card)", the third field is a switch.
+            boolean isOptional = type.contains("optional");
+            String back = joined(fields.stream().skip(1).limit(isOptional ? 1 : fields.size()));
+            String deck = column("deck") >= 0 ? cell(row, "deck") : headers.getOrDefault("deck", "");
+            var note = new ImportedNote(cell(row, "guid"), 0, deck, front, back);
+            if (type.equals("onsite")) {
+                notes.accept(note);
+            } else {
+                splitClozes(note, notes);
+            }
+            if (type.contains("reversed")
+                    && !(isOptional && joined(fields.stream().skip(2)).isEmpty())) {
+                notes.accept(new ImportedNote(cell(row, "guid"), 1, deck, back, front));
+            }
+        }
+    }
+
+    /// Makes one card for each cloze number, or a single one if there are no deletions.
+    private static void splitClozes(ImportedNote note, Consumer<ImportedNote> cards) {
+        var cloze = new Cloze(note.front());
+        if (cloze.numbers().isEmpty()) {
+            cards.accept(note);
+        }
+        for (int number : cloze.numbers()) {
+            String back = cloze.side(number, false) + "<p>" + note.back();
+            cards.accept(new ImportedNote(note.guid(), number - 1, note.deck(), cloze.side(number, true), back));
+        }
+    }
+
+    private static String joined(Stream<String> fields) {
+        List<String> filled = fields.filter(field -> !field.isBlank()).toList();
+        return filled.size() < 2 ? String.join("", filled) : "<p>" + String.join("<p>", filled);
+    }
+
+    private static String html(String text) {
+        String indented = INDENT.matcher(text)
+                .replaceAll(indent -> indent.group().replace("\t", "    ").replace(' ', KEPT_SPACE));
+        return indented.replace("&", "&amp;").replace("<", "&lt;").replace("\n", "<br>");
+    }
+}

@@ -1,0 +1,176 @@
+package onsite.app.study.cards;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.CardMarkup;
+import onsite.app.platform.practice.CustomCardDeck;
+import onsite.app.platform.store.CardAllowance;
+import onsite.app.platform.store.CustomCard;
+import onsite.app.platform.store.JournalEntries;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.SubmissionId;
+import onsite.app.platform.web.Form;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrorException;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+
+/// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
+public record CustomCardPages(AppContext app) implements Routes {
+    static final String PATH = "/cards";
+    private static final int PAGE_SIZE = 100;
+    private static final List<String> SIDES = List.of("question", "answer");
+
+    /// @param id of the card in the form. A new card already has one, so that saving twice is idempotent
+    /// @param seen the version that the form was opened with; empty for a new card
+    /// @param cards one page, newest first
+    /// @param removed a deleted card that can be restored
+    /// @param deck the only one in the list; empty for all
+    /// @param page from 1
+    public record View(
+            String id,
+            Form form,
+            String seen,
+            List<JournalEntry<CustomCard>> cards,
+            Optional<JournalEntry<CustomCard>> removed,
+            String deck,
+            int page,
+            int pages) {}
+
+    /// The address of one page of the list.
+    public static String address(String deck, int page) {
+        return FormParams.address(PATH, new TreeMap<>(Map.of("deck", deck, "page", String.valueOf(page)))) + "#yours";
+    }
+
+    /// A card's name in lists.
+    public static String title(String question) {
+        String line = CardMarkup.line(question, 200);
+        return line.isBlank() ? "Card" : line;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(PATH, context -> show(context, app.newId().text(), new Form(Map.of())));
+        routes.get(PATH + ".apkg", app.withUser(this::export));
+        routes.get(PATH + "/{id}", this::edit);
+        routes.post(PATH + "/{id}", this::save);
+        routes.post(PATH + "/{id}/remove", context -> {
+            String id = saved(context).id();
+            cards(context).remove(id, app.now());
+            context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
+        });
+        routes.post(PATH + "/{id}/restore", this::restore);
+    }
+
+    private void restore(Context context) {
+        JournalEntry<CustomCard> card = saved(context);
+        if (!app.user(context).journal().cards().fits(card.id(), card.body())) {
+            throw HttpErrors.unprocessable("No room for this card", CardAllowance.REFUSAL);
+        }
+        cards(context).restore(card.id(), app.now());
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    private JournalEntries<CustomCard> cards(Context context) {
+        return app.user(context).journal().entries(JournalEntryKind.OWN_CARD);
+    }
+
+    private JournalEntry<CustomCard> saved(Context context) {
+        return cards(context).find(context.pathParam("id")).orElseThrow(CustomCardPages::missing);
+    }
+
+    private static HttpErrorException missing() {
+        return HttpErrors.notFound("No such card", "None of your cards is at this address.");
+    }
+
+    private void show(Context context, String id, Form form) {
+        JournalEntries<CustomCard> cards = cards(context);
+        String deck = FormParams.query(context, "deck").orElse("");
+        List<JournalEntry<CustomCard>> listed = cards.current().reversed().stream()
+                .filter(card -> deck.isEmpty() || card.body().deckName().equals(deck))
+                .toList();
+        int pages = Math.max(1, Math.ceilDiv(listed.size(), PAGE_SIZE));
+        int page = FormParams.query(context, "page")
+                .filter(number -> number.matches("[0-9]{1,9}"))
+                .map(number -> Math.clamp(Integer.parseInt(number), 1, pages))
+                .orElse(1);
+        var view = new View(
+                id,
+                form,
+                FormParams.seen(cards.find(id).map(JournalEntry::at)),
+                listed.subList((page - 1) * PAGE_SIZE, Math.min(page * PAGE_SIZE, listed.size())),
+                FormParams.query(context, "removed").flatMap(cards::find).filter(JournalEntry::removed),
+                deck,
+                page,
+                pages);
+        app.show(context, "study/cards/own", "Your cards", Section.PRACTICE, view);
+    }
+
+    private void edit(Context context) {
+        JournalEntry<CustomCard> saved = saved(context);
+        show(
+                context,
+                saved.id(),
+                new Form(Map.of(
+                        "question",
+                        saved.body().question(),
+                        "answer",
+                        saved.body().answer())));
+    }
+
+    private void save(Context context) {
+        String id = SubmissionId.of(context.pathParam("id"))
+                .orElseThrow(CustomCardPages::missing)
+                .text();
+        var form = new Form(FormParams.typed(context, SIDES, Integer.MAX_VALUE));
+        for (String side : SIDES) {
+            form.require(side, "Write the " + side + ".");
+            if (form.value(side).length() > CustomCard.CHARACTERS_MAX) {
+                form.complain(side, "A side can have up to 100,000 characters. Split this card into several.");
+            }
+        }
+        if (!form.hasComplaints()) {
+            var card = new CustomCard(
+                    form.value("question").replace("\r\n", "\n"),
+                    form.value("answer").replace("\r\n", "\n"),
+                    cards(context).find(id).flatMap(old -> old.body().deck()));
+            if (!app.user(context).journal().cards().fits(id, card)) {
+                form.complain("answer", CardAllowance.REFUSAL);
+            } else if (cards(context)
+                    .find(id)
+                    .filter(old -> !old.body().equals(card) && FormParams.isOutdated(context, old.at()))
+                    .isEmpty()) {
+                cards(context).put(id, card, app.now());
+                context.redirect(PATH, HttpStatus.SEE_OTHER);
+                return;
+            } else {
+                form.complain("seen", "outdated");
+            }
+        }
+        context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+        show(context, id, form);
+    }
+
+    private void export(UserContext user, Context context) throws IOException {
+        context.contentType("application/octet-stream")
+                .header("Content-Disposition", "attachment; filename=onsite.apkg");
+        AnkiPackageWriter.write(
+                context.outputStream(),
+                AnkiNoteConverter.of(CustomCardDeck.withPaused(app.decks(), user.journal())
+                        .decks()
+                        .values()),
+                AnkiHistoryExport.of(user.journal().done(), user.practice().scheduler(), app.zone()),
+                app.now(),
+                user.journal().cards()::picture);
+    }
+}

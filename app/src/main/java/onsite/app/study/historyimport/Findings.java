@@ -1,0 +1,58 @@
+package onsite.app.study.historyimport;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.text.TextLayout;
+import onsite.exercise.text.HumanFormat;
+
+/// Collects what the readers find, and what they leave out.
+final class Findings {
+    private static final int LISTED_MAX = 10_000;
+    private static final int EXAMPLES_MAX = 1_000;
+
+    final List<Mention> mentions = new ArrayList<>();
+    private final Map<String, List<String>> skippedByCause = new LinkedHashMap<>();
+    private int listed;
+
+    void add(Mention mention) {
+        if (mention.file().isEmpty() && ++listed > LISTED_MAX) {
+            throw new BadInputException(
+                    "This list has more than 10,000 problems, the limit for one import. Check its ranges.");
+        }
+        mentions.add(mention);
+    }
+
+    /// @param cause a clause, such as `it isn't text`
+    void skip(String what, String cause) {
+        skippedByCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(TextLayout.cut(what, 160));
+    }
+
+    void skipLine(int line, String text, String cause) {
+        skip("line " + line + ", " + DisplaySanitizer.quoted(HumanFormat.oneLine(text)), cause);
+    }
+
+    void skip(Mention mention, String cause) {
+        skip(
+                mention.place()
+                        + (mention.file().isPresent()
+                                ? ""
+                                : ", " + DisplaySanitizer.quoted(mention.name().text())),
+                cause);
+    }
+
+    /// The first skips of each cause, and how many more it has.
+    List<String> losses() {
+        List<String> losses = new ArrayList<>();
+        skippedByCause.forEach((cause, places) -> {
+            places.stream().limit(EXAMPLES_MAX).forEach(place -> losses.add(place + ": " + cause));
+            if (places.size() > EXAMPLES_MAX) {
+                losses.add("and " + (places.size() - EXAMPLES_MAX) + " more for the same reason");
+            }
+        });
+        return losses;
+    }
+}

@@ -1,0 +1,196 @@
+package onsite.app.study.historyimport;
+
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import onsite.app.platform.importing.ImportAnswers;
+import onsite.app.platform.importing.ImportQuestion.Choice;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.ImportDateParser;
+import onsite.app.platform.text.SizeLimit;
+import onsite.career.typed.InputParser;
+import onsite.career.typed.ParseResult;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.KebabCaseEnum;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.text.HumanFormat;
+
+/// Reads a list or a folder into solves, one for each problem.
+public final class HistoryReader {
+    public static final SizeLimit LIST_SIZE = new SizeLimit(20, "a list of problems", "Import it in parts.");
+
+    private static final List<Choice> ORDERS = List.of(new Choice("mdy", "The month"), new Choice("dmy", "The day"));
+
+    private final ProblemIndex index;
+    private final Predicate<Language> installed;
+    private final ZonedDateTime now;
+
+    /// @param losses what was left out, each with its cause
+    record History(List<Solve> solves, List<String> losses) {}
+
+    /// How much a text looks like a list of solved problems.
+    public enum Resemblance {
+        NONE,
+        POSSIBLE,
+        CERTAIN
+    }
+
+    public HistoryReader(LoadedContent content, Predicate<Language> installed, ZonedDateTime now) {
+        this.index = new ProblemIndex(content);
+        this.installed = installed;
+        this.now = now;
+    }
+
+    /// Tells a table of problems from a table of cards, by its first lines.
+    public Resemblance resemblance(String text) {
+        List<String> lines = text.lines()
+                .filter(line -> !line.isBlank())
+                .limit(100)
+                .map(line -> HumanFormat.truncate(line, 500))
+                .toList();
+        long problems = lines.stream()
+                .filter(line -> Stream.of(line.split("[\t,;|]")).limit(3).anyMatch(this::namesProblem))
+                .count();
+        boolean isNumbered = 2
+                        * lines.stream()
+                                .filter(line -> line.matches("#?\\d{1,4}[.\t,;].*"))
+                                .count()
+                > lines.size();
+        if ((problems > 0 || isNumbered) && new ProblemTableReader(String.join("\n", lines)).isOnlyHistory()) {
+            return Resemblance.CERTAIN;
+        }
+        return 4 * problems >= lines.size() ? Resemblance.POSSIBLE : Resemblance.NONE;
+    }
+
+    private boolean namesProblem(String cell) {
+        return HistoryColumn.LINK.holds(cell)
+                || index.titled(cell).isPresent()
+                || index.titled(ProblemName.parse(cell.strip()).title()).isPresent();
+    }
+
+    /// @param date as typed, for solves that have none; empty for six months ago
+    /// @throws BadInputException if there's neither a problem nor a question
+    public HistoryImport prepare(
+            String list,
+            SolutionFolder folder,
+            String date,
+            ImportAnswers answers,
+            Journal journal,
+            PracticeSnapshot known) {
+        History history = read(list, folder, answers);
+        if (history.solves().isEmpty() && answers.questions().isEmpty()) {
+            String example = history.losses().isEmpty()
+                    ? ""
+                    : " It skipped " + history.losses().getFirst().replaceFirst("\\.?$", ".");
+            throw new BadInputException("Onsite found no solved LeetCode problems there. It looks for files such as"
+                    + " 1.two-sum.py or 0001-two-sum/solution.py, and lines such as 1. Two Sum." + example);
+        }
+        ParseResult<LocalDate> given =
+                date.isBlank() ? ParseResult.of(now.toLocalDate().minusMonths(6)) : day(date);
+        LocalDate assumed = given.found().orElseThrow(() -> new BadInputException(given.problem()));
+        return new HistoryImport(history, assumed, now.getZone(), answers, journal, known);
+    }
+
+    History read(String list, SolutionFolder folder, ImportAnswers answers) {
+        var findings = new Findings();
+        readList(list.replace("\uFEFF", "").replace('\u00a0', ' '), answers, findings);
+        folder.read(findings);
+        ImportDateParser dates = dateParser(findings.mentions, answers);
+        var matcher = new ProblemMatcher(index, answers, findings);
+        Map<ExerciseId, Solve> best = new LinkedHashMap<>();
+        for (Mention mention : findings.mentions) {
+            ParseResult<LocalDate> day = day(dates.day(mention.date()));
+            if (day.found().isEmpty()
+                    && !mention.date().isEmpty()
+                    && mention.file().isEmpty()) {
+                findings.skip(mention, day.problem());
+                continue;
+            }
+            matcher.match(mention)
+                    .ifPresent(problem -> best.merge(
+                            problem.id(),
+                            solve(problem, mention, day.found()),
+                            (old, next) -> Solve.PREFERENCE.compare(old, next) > 0 ? old : next));
+        }
+        // Tools have saved the same problem with its number and without.
+        Set<String> links = new HashSet<>();
+        best.values()
+                .removeIf(solve -> !solve.problem().link().isEmpty()
+                        && !links.add(solve.problem().link()));
+        return new History(List.copyOf(best.values()), findings.losses());
+    }
+
+    private static void readList(String list, ImportAnswers answers, Findings findings) {
+        if (list.lines().count() > 100_000) {
+            throw new BadInputException("This list has more than 100,000 lines, the limit for one import.");
+        }
+        List<String> lines = list.lines().map(String::strip).toList();
+        var page = new ProgressPageReader(lines);
+        var table = new ProblemTableReader(list);
+        if (page.fits()) {
+            page.read(findings);
+        } else if (table.fits()) {
+            table.read(answers, findings);
+        } else {
+            new ProblemLineReader(lines, answers, findings).read();
+        }
+    }
+
+    private ImportDateParser dateParser(List<Mention> mentions, ImportAnswers answers) {
+        List<String> dates = mentions.stream().map(Mention::date).toList();
+        Optional<ImportDateParser.Order> order = ImportDateParser.order(dates);
+        Optional<String> ambiguous = ImportDateParser.ambiguous(dates);
+        if (ambiguous.isPresent()) {
+            order = answers.ask(
+                            "dates",
+                            "What comes first in " + ambiguous.get() + "?",
+                            ORDERS,
+                            order.map(ImportDateParser.Order::id))
+                    .flatMap(id -> KebabCaseEnum.of(ImportDateParser.Order.class, id));
+        }
+        return new ImportDateParser(order, now.toLocalDate());
+    }
+
+    private ParseResult<LocalDate> day(String text) {
+        LocalDate today = now.toLocalDate();
+        ParseResult<LocalDate> refusal = ParseResult.refuse("Use a date between 2010 and today.");
+        return InputParser.pastDate(text, today)
+                .then(day -> day.isAfter(today) || day.getYear() < 2010 ? refusal : ParseResult.of(day));
+    }
+
+    private Solve solve(SolvedProblem problem, Mention mention, Optional<LocalDate> day) {
+        String whyUnjudged = problem.isOurs() ? whyUnjudged(mention.file()) : "";
+        if (!problem.isOurs() || !whyUnjudged.isEmpty()) {
+            return new Solve(problem, mention, day, Optional.empty(), whyUnjudged);
+        }
+        SolutionFile file = mention.file().orElseThrow();
+        var code = Submission.of(
+                problem.id().slug(), Language.ofFileName(file.path()).orElseThrow(), file.code());
+        return new Solve(problem, mention, day, Optional.of(code), "");
+    }
+
+    private String whyUnjudged(Optional<SolutionFile> file) {
+        if (file.isEmpty()) {
+            return "it has no code to run";
+        }
+        if (file.get().isTooLarge()) {
+            return "the code is larger than 100 KB, the limit for an imported solution";
+        }
+        Optional<Language> language = Language.ofFileName(file.get().path());
+        if (language.isEmpty() || language.get() == Language.SQL) {
+            return "it doesn't judge " + file.get().path().replaceFirst(".*\\.", ".") + " files";
+        }
+        return installed.test(language.get()) ? "" : language.get().label() + " isn't installed";
+    }
+}

@@ -1,0 +1,286 @@
+package onsite.app.study.historyimport;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.app.platform.importing.ImportAnswers;
+import onsite.app.platform.importing.ImportQuestion.Choice;
+import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.study.historyimport.Mention.Origin;
+import onsite.app.study.historyimport.ProblemIndex.Entry;
+
+/// Decides which problem a mention means, from its number, its title, and the functions in its code. If they disagree,
+/// or only hint at a problem, it asks.
+final class ProblemMatcher {
+    /// leetcode-export and leetcode-sync write internal ids, which differ above this: 704 is `0792-binary-search`.
+    private static final int SAME_ID_MAX = 690;
+
+    private static final int CANDIDATES_MAX = 4;
+    private static final Choice OTHER = new Choice("other", "Add it as a problem from another site");
+
+    private final ProblemIndex index;
+    private final ImportAnswers answers;
+    private final Findings findings;
+
+    /// How many numbers fit the titles or the code beside them, and how many don't.
+    private int agreeing;
+
+    private int disagreeing;
+    private final boolean ignoresNumbers;
+
+    ProblemMatcher(ProblemIndex index, ImportAnswers answers, Findings findings) {
+        this.index = index;
+        this.answers = answers;
+        this.findings = findings;
+        for (Mention found : findings.mentions) {
+            Mention mention = withBestName(found);
+            Optional<Entry> titled = index.titled(mention.name().title());
+            if (titled.isPresent() && number(mention) == titled.get().number()) {
+                agreeing++;
+            } else if (titled.isPresent() && number(mention) > 0) {
+                disagreeing++;
+            } else if (index.numbered(number(mention))
+                    .filter(entry -> entry.isSolvedBy(identifiers(mention)))
+                    .isPresent()) {
+                agreeing++;
+            }
+        }
+        ignoresNumbers = disagreeing > 1 && disagreeing > agreeing && confirmsOwnNumbers(answers);
+    }
+
+    private static boolean confirmsOwnNumbers(ImportAnswers answers) {
+        var own = new Choice("own", "No, go by the titles");
+        List<Choice> choices = List.of(own, new Choice("leetcode", "Yes"));
+        return answers.ask("numbers", "Are these LeetCode's problem numbers?", choices, Optional.of(own.id()))
+                .equals(Optional.of(own.id()));
+    }
+
+    /// 0 if it has none, or if it may be an internal id.
+    private static int number(Mention mention) {
+        return mention.origin() == Origin.LEETCODE && mention.name().number() > SAME_ID_MAX
+                ? 0
+                : mention.name().number();
+    }
+
+    private Mention withBestName(Mention mention) {
+        return mention.file()
+                .filter(_ -> mention.origin() == Origin.USER)
+                .map(file -> Mention.of(file, evidence(mention).bestName(), Origin.USER))
+                .orElse(mention);
+    }
+
+    private FileEvidence evidence(Mention mention) {
+        return new FileEvidence(index, mention.file().orElseThrow(), mention.name());
+    }
+
+    /// Empty if the mention was skipped, or waits for an answer.
+    Optional<SolvedProblem> match(Mention found) {
+        Mention mention = withBestName(found);
+        ProblemName name = mention.name();
+        if (name.title().length() > CustomExercise.NAME_MAX - 10) {
+            return skip(mention, "it's longer than 110 characters, the limit for a title");
+        }
+        if (mention.origin() == Origin.NEETCODE) {
+            return onNeetCode(mention);
+        }
+        if (mention.origin() == Origin.PLUGIN) {
+            return index.numbered(name.number()).map(SolvedProblem::ours).or(() -> elsewhere(name.number(), mention));
+        }
+        Optional<Integer> commented = mention.file().flatMap(SolutionFile::numberInComment);
+        if (mention.origin() == Origin.USER && commented.isPresent() && commented.get() != name.number()) {
+            return byComment(mention, commented.get());
+        }
+        Optional<Entry> whole = index.titled(name.text()); // "01 Matrix" only seems to have a number
+        if (whole.isPresent()) {
+            return byExactTitle(mention, whole.get());
+        }
+        return ignoresNumbers || number(mention) == 0 ? byTitle(mention) : byNumberAndTitle(mention);
+    }
+
+    /// A comment may be copied from another file, so the code has to confirm it, and the name mustn't contradict it.
+    private Optional<SolvedProblem> byComment(Mention mention, int number) {
+        ProblemName name = mention.name();
+        boolean hasOtherNumber = !ignoresNumbers && name.number() > 0;
+        List<Entry> byName = index.titled(name.title())
+                .map(List::of)
+                .orElseGet(() -> evidence(mention).named());
+        Optional<Entry> commented = index.numbered(number);
+        boolean nameAgrees = !hasOtherNumber
+                && (byName.isEmpty() || commented.filter(byName::contains).isPresent());
+        if (nameAgrees && commented.isEmpty()) {
+            List<Entry> possible = evidence(mention).possible(); // the number may be mistyped
+            return possible.isEmpty() ? elsewhere(number, mention) : ask(mention, possible);
+        }
+        if (nameAgrees && commented.orElseThrow().isSolvedBy(identifiers(mention))) {
+            return commented.map(SolvedProblem::ours);
+        }
+        List<Entry> candidates = new ArrayList<>(byName);
+        commented.ifPresent(candidates::addFirst);
+        index.numbered(name.number()).filter(_ -> hasOtherNumber).ifPresent(candidates::add);
+        return ask(mention, candidates);
+    }
+
+    private Optional<SolvedProblem> onNeetCode(Mention mention) {
+        Optional<Entry> entry = index.onNeetCode(mention.name().title());
+        if (entry.isPresent()) {
+            return entry.map(SolvedProblem::ours);
+        }
+        boolean isFromOtherCourse = mention.file()
+                .filter(file -> !file.path().contains("Algorithms"))
+                .isPresent();
+        return isFromOtherCourse
+                ? skip(mention, "Onsite doesn't have it, and it isn't in Data Structures & Algorithms")
+                : elsewhere(0, mention);
+    }
+
+    private Optional<SolvedProblem> byNumberAndTitle(Mention mention) {
+        ProblemName name = mention.name();
+        Optional<Entry> numbered = index.numbered(name.number());
+        Optional<Entry> titled = index.titled(name.title());
+        if (numbered.isPresent()
+                && (titled.isPresent() ? titled.equals(numbered) : confirms(mention, numbered.get()))) {
+            return numbered.map(SolvedProblem::ours);
+        }
+        if (numbered.isPresent() || titled.isPresent()) {
+            Stream<Entry> byTitle = titled.isPresent()
+                    ? titled.stream()
+                    : index.all().filter(entry -> entry.resembles(name)).limit(CANDIDATES_MAX - 1);
+            return ask(mention, Stream.concat(byTitle, numbered.stream()).toList());
+        }
+        if (mention.file().isEmpty() && !name.title().isEmpty() && name.text().startsWith(name.title())) {
+            return bySimilarTitle(mention.withoutNumber()); // a number at the end may be a year, or a count
+        }
+        boolean isProblem = mention.file()
+                .map(file -> mention.origin() == Origin.LEETCODE || file.looksLikeLeetCode() || agreeing > disagreeing)
+                .orElseGet(() -> !name.text().matches("\\d+ [a-z ]+"));
+        return isProblem
+                ? elsewhere(name.number(), mention)
+                : skip(mention, "nothing shows that its number is LeetCode's");
+    }
+
+    /// Whether anything besides the number points to this problem. In a list, a number alone is enough.
+    private static boolean confirms(Mention mention, Entry entry) {
+        ProblemName name = mention.name();
+        return entry.resembles(name)
+                || entry.titles().stream().anyMatch(name::beginsWith)
+                || entry.isSolvedBy(identifiers(mention))
+                || (!name.hasEnglishTitle()
+                        && (mention.file().isEmpty() || !name.title().isEmpty()));
+    }
+
+    private Optional<SolvedProblem> byTitle(Mention mention) {
+        ProblemName name = mention.name();
+        Set<String> identifiers = identifiers(mention);
+        Optional<Entry> sure = index.titled(name.title())
+                .or(() -> index.numbered(name.number()).filter(entry -> entry.isSolvedBy(identifiers)));
+        if (sure.isPresent()) {
+            return byExactTitle(mention, sure.get());
+        }
+        if (mention.origin() == Origin.LEETCODE) {
+            return elsewhere(0, mention);
+        }
+        return mention.file().isPresent() ? byCode(mention) : bySimilarTitle(mention);
+    }
+
+    /// People name their own files loosely: `ValidPalindrome.java` may solve Valid Palindrome II.
+    private Optional<SolvedProblem> byExactTitle(Mention mention, Entry entry) {
+        Set<String> identifiers = identifiers(mention);
+        boolean isSure = mention.origin() == Origin.LEETCODE
+                || mention.name().number() == entry.number()
+                || identifiers.isEmpty();
+        if (isSure) {
+            return Optional.of(SolvedProblem.ours(entry));
+        }
+        List<Entry> candidates = Stream.concat(Stream.of(entry), evidence(mention).namesakes().stream())
+                .distinct()
+                .toList();
+        return candidates.size() == 1 && entry.isSolvedBy(identifiers)
+                ? Optional.of(SolvedProblem.ours(entry))
+                : ask(mention, candidates);
+    }
+
+    private Optional<SolvedProblem> bySimilarTitle(Mention mention) {
+        ProblemName name = mention.name();
+        List<Entry> similar = index.all()
+                .filter(entry ->
+                        entry.resembles(name) || name.beginsWith(entry.titles().getFirst()))
+                .toList();
+        if (!similar.isEmpty() && ProblemName.words(name.title()).size() > 1) {
+            return ask(mention, similar);
+        }
+        boolean isProblem = (mention.origin() == Origin.TABLE || name.number() > 0)
+                && !name.title().isBlank();
+        return isProblem
+                ? elsewhere(0, mention)
+                : skip(mention, "Onsite doesn't recognize this title; add its number or its link");
+    }
+
+    private Optional<SolvedProblem> byCode(Mention mention) {
+        ProblemName name = mention.name();
+        SolutionFile file = mention.file().orElseThrow();
+        Optional<Mention> link = Mention.links(0, file.text(), "").stream().findFirst();
+        // A link alone may point to a related problem.
+        if (link.isPresent() && name.abbreviates(link.get().name().title())) {
+            return byLink(Mention.of(file, link.get().name(), link.get().origin()));
+        }
+        FileEvidence evidence = evidence(mention);
+        List<Entry> named = evidence.named();
+        if (named.size() == 1 && evidence.isEnoughFor(named.getFirst())) {
+            return Optional.of(SolvedProblem.ours(named.getFirst()));
+        }
+        ProblemName folder = ProblemName.parse(file.folder(1));
+        if (!ignoresNumbers && folder.number() > 0 && name.abbreviates(folder.title())) {
+            return byNumberAndTitle(Mention.of(file, folder, Origin.USER));
+        }
+        List<Entry> possible = evidence.possible();
+        return possible.isEmpty()
+                ? skip(mention, "its name and its code don't identify a problem; put its LeetCode number first")
+                : ask(mention, possible);
+    }
+
+    /// Somebody pasted the link, so the code may be about something else.
+    private Optional<SolvedProblem> byLink(Mention link) {
+        String slug = link.name().title();
+        Optional<Entry> linked = link.origin() == Origin.NEETCODE ? index.onNeetCode(slug) : index.titled(slug);
+        return linked.isPresent() && !linked.get().isSolvedBy(identifiers(link))
+                ? ask(link, List.of(linked.get()))
+                : match(link);
+    }
+
+    private static Set<String> identifiers(Mention mention) {
+        return mention.file().map(SolutionFile::identifiers).orElse(Set.of());
+    }
+
+    private Optional<SolvedProblem> ask(Mention mention, List<Entry> candidates) {
+        List<Choice> choices = new ArrayList<>();
+        candidates.stream()
+                .distinct()
+                .limit(CANDIDATES_MAX)
+                .forEach(entry -> choices.add(new Choice(String.valueOf(entry.number()), entry.label())));
+        if (!mention.name().title().isBlank()) {
+            choices.add(OTHER);
+        }
+        choices.add(ImportAnswers.SKIP);
+        String what = mention.file().isPresent()
+                ? mention.place()
+                : DisplaySanitizer.quoted(mention.name().text());
+        return answers.ask(mention.place(), "Which problem is " + what + "?", choices, Optional.empty())
+                .flatMap(answer -> switch (answer) {
+                    case "skip" -> Optional.empty();
+                    case "other" -> elsewhere(0, mention);
+                    default -> index.numbered(Integer.parseInt(answer)).map(SolvedProblem::ours);
+                });
+    }
+
+    private static Optional<SolvedProblem> elsewhere(int number, Mention mention) {
+        return Optional.of(SolvedProblem.elsewhere(number, mention.name().title(), mention.origin()));
+    }
+
+    private Optional<SolvedProblem> skip(Mention mention, String cause) {
+        findings.skip(mention, cause);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,80 @@
+package onsite.app.study.lessons;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.report.ReportBlock;
+import onsite.app.platform.web.Html;
+
+/// The view model of a lesson's page.
+///
+/// @param language the id of the one whose code is shown first
+/// @param finished whether they've passed its check
+/// @param checkFirst whether the check is at the top, because they said that they know this
+/// @param unfolded the sections that start at or before this line of the file are visible
+/// @param ran the claim that they've just run
+/// @param answers to the check, by question; empty until they've sent it
+public record LessonView(
+        Lesson lesson,
+        List<LessonBlock> blocks,
+        String language,
+        boolean finished,
+        boolean checkFirst,
+        int unfolded,
+        Optional<Ran> ran,
+        Map<Integer, String> answers,
+        Function<ReportBlock.Figure, Html> figures) {
+
+    /// @param line of the claim
+    /// @param predicted may be empty
+    public record Ran(int line, String predicted, ClaimResult result) {}
+
+    /// The blocks up to and including the next prediction.
+    ///
+    /// @param after the line of the previous prediction; 0 for the first section
+    public record Section(int after, List<LessonBlock> blocks) {}
+
+    public List<Section> sections() {
+        List<Section> sections = new ArrayList<>(List.of(new Section(0, new ArrayList<>())));
+        for (LessonBlock block : blocks) {
+            sections.getLast().blocks().add(block);
+            if (block instanceof LessonBlock.Claim claim && claim.ask().isPresent()) {
+                sections.add(new Section(claim.line(), new ArrayList<>()));
+            }
+        }
+        return sections;
+    }
+
+    public Optional<LessonBlock.Quiz> quiz() {
+        return quiz(blocks);
+    }
+
+    static Optional<LessonBlock.Quiz> quiz(List<LessonBlock> blocks) {
+        return blocks.stream()
+                .filter(LessonBlock.Quiz.class::isInstance)
+                .map(LessonBlock.Quiz.class::cast)
+                .findFirst();
+    }
+
+    /// The check is all that somebody sees who knows this, unless they get it wrong.
+    public boolean showsText() {
+        return !checkFirst || !answers.isEmpty() && !finished;
+    }
+
+    public Optional<Ran> result(LessonBlock.Claim claim) {
+        return ran.filter(it -> it.line() == claim.line());
+    }
+
+    /// The ids of the elements that a claim's run changes.
+    public String parts(LessonBlock.Claim claim) {
+        return "run-" + claim.line()
+                + (claim.line() > unfolded && claim.ask().isPresent() ? " after-" + claim.line() : "");
+    }
+
+    public boolean isWorked() {
+        return lesson.id().is(Lesson.WORKED);
+    }
+}

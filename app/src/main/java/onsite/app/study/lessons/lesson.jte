@@ -1,0 +1,43 @@
+@import onsite.app.study.lessons.LessonBlock
+@import onsite.app.study.lessons.LessonView
+@import onsite.app.platform.web.PageLayout
+@param PageLayout chrome
+@param LessonView view
+!{var lesson = view.lesson();}
+@template.platform.web.layout(chrome = chrome, script = "lesson.js", content = @`
+<div class="page narrow lesson-page" data-reloads="${view.ran().isPresent() || !view.answers().isEmpty() ? lesson.address() : null}">
+  <header>
+    <p class="trail"><a href="/lessons">Lessons</a></p>
+    <h1>${lesson.title()}</h1>
+    <p class="row muted">
+      <span>${view.isWorked() ? "A worked design" : view.finished() ? "You've finished this lesson" : "About 10 minutes"}</span>
+      @if(!view.isWorked() && !view.finished() && !view.checkFirst())<a href="${lesson.address()}?check">I know this</a>@endif
+      @if(view.unfolded() < Integer.MAX_VALUE && view.sections().size() > 1 || !view.showsText())<a href="${lesson.address()}?all">Open the whole ${view.isWorked() ? "design" : "lesson"}</a>@endif
+    </p>
+  </header>
+  @if(view.checkFirst())@template.study.lessons.quiz(view = view)@endif
+  @if(view.showsText())
+  @for(var section : view.sections())
+  <div class="blocks" id="after-${section.after()}" hidden="${section.after() > view.unfolded()}">
+    @for(var block : section.blocks())
+    @if(block instanceof LessonBlock.Prose prose)
+    <div class="prose">${prose.html()}</div>
+    @elseif(block instanceof LessonBlock.Drawn drawn)
+    @template.platform.drawing.drawing(drawing = drawn.drawing())
+    @elseif(block instanceof LessonBlock.Code code)
+    @template.exercises.coding.solutions(solutions = code.tabs(), language = view.language())
+    @elseif(block instanceof LessonBlock.Calculation calculation)
+    <dl class="calculation">@for(var step : calculation.steps())<dt>${step.name()}</dt><dd>${step.formula()} = <strong>${step.result()}</strong></dd>@endfor</dl>
+    @elseif(block instanceof LessonBlock.Claim claim)
+    @template.study.lessons.claim(view = view, claim = claim)
+    @elseif(view.checkFirst())
+    <p><a href="#check">Answer the questions again</a></p>
+    @else
+    @template.study.lessons.quiz(view = view)
+    @endif
+    @endfor
+  </div>
+  @endfor
+  @endif
+</div>
+`)

@@ -1,0 +1,54 @@
+package onsite.app.study.lists;
+
+import java.util.Optional;
+import onsite.app.platform.practice.ExerciseSearch;
+import onsite.app.platform.practice.ProblemQuery.State;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.practice.SearchExcerpt;
+import onsite.exercise.ExerciseInfo;
+
+/// An exercise in a list, or a page in search results.
+///
+/// @param text its teaser question, or the excerpt that matched the search
+/// @param kind such as `Threads`; empty if all items are of one kind
+/// @param exercise empty for a page
+/// @param standing the status text, such as `Done once, due in 8 days`; empty if it's new
+/// @param next present if it's the recommended next step
+public record ExerciseListItem(
+        String address,
+        SearchExcerpt name,
+        SearchExcerpt text,
+        String kind,
+        Optional<ExerciseInfo> exercise,
+        State state,
+        String standing,
+        Optional<Recommendation> next) {
+
+    public boolean done() {
+        return state == State.SOLVED;
+    }
+
+    /// The exercise, if its difficulty and minutes are worth showing: they're the same for all cards.
+    public Optional<ExerciseInfo> measured() {
+        return exercise.filter(each -> !each.isBrief());
+    }
+
+    public boolean brief() {
+        return exercise.filter(ExerciseInfo::isBrief).isPresent();
+    }
+
+    /// The expected time. For the next step, uses the plan's estimate, which is lower for a review.
+    public int minutes() {
+        return next.map(Recommendation::minutes)
+                .orElseGet(() -> exercise.orElseThrow().minutes());
+    }
+
+    ExerciseListItem in(String group) {
+        return new ExerciseListItem(address, name, text, group, exercise, state, standing, next);
+    }
+
+    ExerciseListItem found(ExerciseSearch.Match match, String in) {
+        SearchExcerpt where = match.where().isEmpty() ? text : match.where();
+        return new ExerciseListItem(address, match.name(), where, in, exercise, state, standing, next);
+    }
+}

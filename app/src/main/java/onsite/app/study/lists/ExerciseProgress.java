@@ -1,0 +1,101 @@
+package onsite.app.study.lists;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.practice.ProblemQuery.State;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.practice.RunnableSystemListing;
+import onsite.app.platform.practice.SearchExcerpt;
+import onsite.app.platform.practice.SelfRatingService;
+import onsite.app.platform.practice.SubmissionProgress;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+
+/// A user's progress on each exercise.
+///
+/// @param submitted determines the state of coding problems, and what was attempted
+/// @param running the slug of the system that is running
+record ExerciseProgress(
+        PracticeSnapshot remembered, SubmissionProgress submitted, Optional<String> running, Instant now, ZoneId zone) {
+
+    static ExerciseProgress of(UserContext user, Optional<Language> language, Optional<String> running, Instant now) {
+        return new ExerciseProgress(
+                user.practice().now(),
+                SubmissionProgress.in(language, user.journal().history().standings()),
+                running,
+                now,
+                user.practice().zone());
+    }
+
+    State state(ExerciseId id) {
+        if (id.is(ExerciseId.PROBLEM)) {
+            return submitted.state(id.slug());
+        }
+        if (remembered.isDone(id)) {
+            return State.SOLVED;
+        }
+        boolean tried = isRunning(id) || ExerciseStage.ids(id).stream().anyMatch(submitted.exercises()::containsKey);
+        return tried ? State.TRIED : State.NEW;
+    }
+
+    private boolean isRunning(ExerciseId id) {
+        return id.is(RunnableSystemListing.KIND)
+                && running.equals(Optional.of(id.slug().text()));
+    }
+
+    int done(List<ExerciseInfo> exercises) {
+        return (int) exercises.stream()
+                .filter(each -> state(each.id()) == State.SOLVED)
+                .count();
+    }
+
+    /// Such as `8 of 40`, or `40` if none is done. Runnable systems are never done, so they don't count.
+    String tally(List<ExerciseInfo> exercises) {
+        long total = exercises.stream()
+                .filter(each -> !each.id().is(RunnableSystemListing.KIND))
+                .count();
+        int done = done(exercises);
+        return done == 0 ? String.valueOf(exercises.size()) : done + " of " + total;
+    }
+
+    /// The word after a [#tally]. Cards recur, so they're "seen" rather than "done". In a list with runnable
+    /// systems, it names what was counted.
+    String unit(List<ExerciseInfo> exercises) {
+        boolean cards = exercises.stream().anyMatch(each -> each.id().is(ExerciseId.CARD));
+        if (done(exercises) > 0) {
+            boolean systems = exercises.stream().anyMatch(each -> each.id().is(RunnableSystemListing.KIND));
+            return cards ? "seen" : systems ? "designs done" : "done";
+        }
+        return (cards ? "card" : "exercise") + (exercises.size() == 1 ? "" : "s");
+    }
+
+    ExerciseListItem item(ExerciseInfo exercise, Optional<Recommendation> next) {
+        ExerciseId id = exercise.id();
+        State state = state(id);
+        String standing = switch (state) {
+            case NEW -> "";
+            case TRIED -> isRunning(id) ? "Running" : "Started";
+            case SOLVED ->
+                remembered
+                        .of(id)
+                        .map(known -> SelfRatingService.state(known, now, zone))
+                        .orElse("Done");
+        };
+        return new ExerciseListItem(
+                ExerciseRegistry.address(id),
+                SearchExcerpt.plain(exercise.name()),
+                SearchExcerpt.plain(exercise.question()),
+                "",
+                Optional.of(exercise),
+                state,
+                standing,
+                next);
+    }
+}

@@ -1,0 +1,134 @@
+package onsite.app.study.lists;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.practice.CustomCardDeck;
+import onsite.app.platform.practice.DueCardQueue;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.FilteredProblemList;
+import onsite.app.platform.practice.PracticeArea;
+import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.practice.ProblemQuery;
+import onsite.app.platform.practice.RandomProblemPicker;
+import onsite.app.platform.practice.RankedRecommendations;
+import onsite.app.platform.practice.RunnableSystemListing;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.exercise.ExerciseId;
+import org.jspecify.annotations.Nullable;
+
+/// Routes for the Practice home page, and the list of each exercise type.
+public final class ListPages implements Routes {
+    private static final String MINUTES_COOKIE = "onsite.minutes";
+    private static final int YEAR_SECONDS = 365 * 24 * 60 * 60;
+
+    private final AppContext app;
+    private final List<CuratedProblemList> lists;
+    private final Supplier<Optional<String>> running;
+
+    /// @param running the slug of the system that is running
+    public ListPages(AppContext app, Supplier<Optional<String>> running) {
+        this.app = app;
+        this.lists = CuratedProblemList.of(app.content());
+        this.running = running;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(PracticeArea.HOME, app.withUser(this::home));
+        routes.get(PracticeArea.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
+        routes.get(PracticeMenuPlacement.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
+        routes.get(PracticeMenuPlacement.SYSTEMS.address(), context -> list(context, RunnableSystemListing.KIND));
+        routes.get(PracticeMenuPlacement.INCIDENTS.address(), context -> list(context, ExerciseRegistry.DRILL));
+        routes.get(PracticeMenuPlacement.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
+        routes.get(ProblemQuery.RANDOM, this::random);
+    }
+
+    private void home(UserContext user, Context context) {
+        RankedRecommendations steps = user.next();
+        Optional<Integer> chosen = minutes(context.queryParam("minutes"));
+        chosen.ifPresent(minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
+        int minutes = chosen.or(() -> minutes(context.cookie(MINUTES_COOKIE))).orElseGet(steps::usualMinutes);
+        var standings = ExerciseProgress.of(user, Optional.empty(), running.get(), app.now());
+        DueCardQueue cards = DueCardQueue.of(
+                standings.remembered(),
+                CustomCardDeck.with(app.decks(), user.journal()),
+                user.exercises(),
+                app.now(),
+                user.practice().zone());
+        List<PracticeHomeView.Tile> tiles = PracticeArea.shown(user.exercises()).stream()
+                .map(area -> PracticeHomeView.Tile.of(area, standings, cards))
+                .toList();
+        var view = new PracticeHomeView(minutes, steps.within(minutes), tiles);
+        app.show(context, "study/lists/practice", "Practice", Section.PRACTICE, view);
+    }
+
+    private static Optional<Integer> minutes(@Nullable String text) {
+        return RankedRecommendations.MINUTES.stream()
+                .filter(each -> each.toString().equals(text))
+                .findFirst();
+    }
+
+    private void list(Context context, String kind) {
+        UserContext user = app.user(context);
+        PracticeArea area = PracticeArea.all(user.exercises()).stream()
+                .filter(each -> each.kinds().contains(kind))
+                .findFirst()
+                .orElseThrow(() -> HttpErrors.notFound(
+                        "Nothing to practice here", "The Practice page lists every kind of exercise."));
+        if (!area.address().equals(context.path().replaceFirst("/$", ""))) {
+            context.redirect(area.address(), HttpStatus.SEE_OTHER);
+            return;
+        }
+        Optional<ProblemQuery> query = Optional.of(query(context)).filter(_ -> kind.equals(ExerciseId.PROBLEM));
+        if (query.filter(ProblemQuery::onlySearches).isPresent()) {
+            context.redirect(SearchPages.address(query.orElseThrow().text()), HttpStatus.SEE_OTHER);
+            return;
+        }
+        ListView view = ListView.of(
+                area,
+                ExerciseProgress.of(user, query.flatMap(ProblemQuery::language), running.get(), app.now()),
+                user.next().among(area.kinds()),
+                query.map(asked -> problems(user, asked)),
+                query.isPresent() ? app.catalog().packageDiagnostics().size() : 0);
+        app.show(context, "study/lists/list", view.title(), Section.PRACTICE, view);
+    }
+
+    private static ProblemQuery query(Context context) {
+        return ProblemQuery.parse(name -> FormParams.query(context, name));
+    }
+
+    private FilteredProblemList problems(UserContext user, ProblemQuery query) {
+        return FilteredProblemList.of(
+                query,
+                app.catalog(),
+                app.interview().companies().values(),
+                lists,
+                user.exercises(),
+                app.search(),
+                user.journal().history().standings());
+    }
+
+    private void random(Context context) {
+        ProblemQuery query = query(context);
+        String language =
+                query.language().map(chosen -> "?language=" + chosen.id()).orElse("");
+        // The target is random, so the browser mustn't cache the redirect.
+        context.header("Cache-Control", "no-store")
+                .redirect(
+                        RandomProblemPicker.of(
+                                        problems(app.user(context), query).rows(), app.random())
+                                .map(row -> ProblemQuery.PATH + "/" + row.slug() + language)
+                                .orElse(query.address()),
+                        HttpStatus.SEE_OTHER);
+    }
+}

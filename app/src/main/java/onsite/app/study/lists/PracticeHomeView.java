@@ -1,0 +1,36 @@
+package onsite.app.study.lists;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.practice.DueCardQueue;
+import onsite.app.platform.practice.PracticeArea;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.web.ExerciseThumbnail;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+
+/// The view model of the Practice home page.
+///
+/// @param minutes the user's available time
+/// @param next a recommendation that fits in that time
+public record PracticeHomeView(int minutes, Optional<Recommendation> next, List<Tile> tiles) {
+
+    /// @param tally such as `23 of 200`, or `5 due, 10 new` for cards
+    /// @param unit of the tally, for screen readers
+    public record Tile(
+            String name, String address, ExerciseThumbnail sketch, String tally, String unit, String summary) {
+        static Tile of(PracticeArea area, ExerciseProgress standings, DueCardQueue cards) {
+            List<ExerciseInfo> exercises = area.exercises();
+            boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
+                    && !cards.due().isEmpty();
+
+            return new Tile(
+                    area.name(),
+                    area.address(),
+                    ExerciseThumbnail.named(area.kinds().getFirst()),
+                    due ? cards.words() : standings.tally(exercises),
+                    due ? "" : standings.unit(exercises),
+                    area.listing().summary());
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package onsite.app.study.lists;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.practice.ExerciseSearch.Found;
+import onsite.app.platform.practice.ExerciseSearch.Rank;
+import onsite.app.platform.practice.LazyContent;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonCatalog;
+import onsite.app.platform.practice.PracticeArea;
+import onsite.app.platform.practice.ProblemQuery;
+import onsite.app.platform.practice.ProblemQuery.State;
+import onsite.app.platform.practice.ReferencePage;
+import onsite.app.platform.practice.SearchExcerpt;
+import onsite.app.platform.store.SingleEntryCache;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.app.study.lists.SemanticSearch.Similar;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.ExerciseTeaser;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+
+/// Routes for searching all exercises, companies, and the lists themselves.
+public final class SearchPages implements Routes {
+    private static final String PATH = "/search";
+
+    /// The pseudo exercise type under which pages are indexed. Their `link` is their URL.
+    private static final String PAGE = "page";
+
+    private static final String SIMILAR = "Similar in meaning";
+
+    private final AppContext app;
+    private final SemanticSearch semanticSearch;
+    private final SingleEntryCache<SpellingCorrector> spelling = new SingleEntryCache<>();
+    private final LazyContent<List<ExerciseInfo>> pages = new LazyContent<>(this::pages);
+
+    public SearchPages(AppContext app) {
+        this.app = app;
+        semanticSearch = new SemanticSearch(app.models());
+    }
+
+    private List<ExerciseInfo> pages(LoadedContent content) {
+        return Stream.of(
+                        ReferencePage.read(content.root()).stream().map(SearchPages::page),
+                        LessonCatalog.of(content).byChapter().values().stream()
+                                .flatMap(List::stream)
+                                .map(SearchPages::page),
+                        app.interview().companies().values().stream().map(SearchPages::page),
+                        CuratedProblemList.of(content).stream().map(SearchPages::page))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    static String address(String text) {
+        return FormParams.address(PATH, Map.of("q", text));
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(PATH, app.withUser(this::search));
+    }
+
+    private void search(UserContext user, Context context) {
+        String typed = Objects.requireNonNullElse(context.queryParam("q"), "").strip();
+        List<ExerciseInfo> all = new ArrayList<>(pages.of(app.content()));
+        Map<String, String> areas = new LinkedHashMap<>();
+        for (PracticeArea area : PracticeArea.shown(user.exercises())) {
+            all.add(page(area.name(), area.listing().aliases(), "Lists", area.address(), "The whole list", ""));
+            area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
+            all.addAll(area.exercises());
+            area.kinds().forEach(kind -> areas.put(kind, area.name()));
+        }
+        List<String> kinds = List.copyOf(areas.keySet());
+        boolean hasWords = typed.codePoints().anyMatch(Character::isLetterOrDigit);
+        List<Found> exact = hasWords ? app.search().find(all.stream(), typed) : List.of();
+        String meant = hasWords ? meant(all, typed, exact) : typed;
+        List<Found> matches = meant.equals(typed) ? exact : app.search().find(all.stream(), meant);
+        var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty(), app.now());
+        List<ExerciseListItem> items = matches.stream()
+                .sorted(Comparator.comparing(SearchPages::tier)
+                        .thenComparingInt(
+                                found -> kinds.indexOf(found.exercise().id().kind())))
+                .map(found -> item(found, standings, areas))
+                .toList();
+        Similar similar = hasWords ? semanticSearch.beside(matches, exercises(all), typed) : Similar.NONE;
+        Stream<ExerciseListItem> more = similar.exercises().stream()
+                .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
+        List<ExerciseListItem> shown = Stream.concat(items.stream(), more).toList();
+        var view = new SearchView(typed, meant, shown, similar.partial());
+        app.show(context, "study/lists/search", view.title(), Section.PRACTICE, view);
+    }
+
+    private static List<ExerciseInfo> exercises(List<ExerciseInfo> all) {
+        return all.stream().filter(each -> !each.id().is(PAGE)).toList();
+    }
+
+    /// A result's ranking tier; within a tier, results follow the tab order. A card's name is a whole question, so
+    /// a match in it counts less.
+    private static Rank tier(Found found) {
+        Rank rank = found.match().rank();
+        if (found.exercise().id().is(ExerciseId.CARD) && rank != Rank.IN_TEXT) {
+            return Rank.IN_FACTS;
+        }
+        return rank == Rank.BEGINS ? Rank.IN_NAMES : rank;
+    }
+
+    /// Corrects the query's spelling if it finds nothing. Also does so if it has several words, matches only
+    /// statement text, and a correction is an exercise's whole name.
+    private String meant(List<ExerciseInfo> all, String typed, List<Found> exact) {
+        Optional<Rank> found = best(exact);
+        if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
+            return typed;
+        }
+        SpellingCorrector words =
+                spelling.get(all, () -> new SpellingCorrector(all.stream().flatMap(SearchPages::texts)));
+        return words.guesses(typed).stream()
+                .flatMap(guess ->
+                        best(app.search().find(all.stream(), guess)).map(rank -> Map.entry(guess, rank)).stream())
+                .filter(guess -> found.isEmpty() || guess.getValue() == Rank.NAMED)
+                .min(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(typed);
+    }
+
+    private static Optional<Rank> best(List<Found> matches) {
+        return matches.stream().findFirst().map(found -> found.match().rank());
+    }
+
+    private static Stream<String> texts(ExerciseInfo exercise) {
+        return Stream.of(
+                        List.of(exercise.name(), exercise.group(), exercise.question(), exercise.text()),
+                        exercise.aliases(),
+                        exercise.topics())
+                .flatMap(List::stream);
+    }
+
+    private static ExerciseListItem item(Found found, ExerciseProgress standings, Map<String, String> areas) {
+        ExerciseInfo exercise = found.exercise();
+        if (!exercise.id().is(PAGE)) {
+            return standings
+                    .item(exercise, Optional.empty())
+                    .found(found.match(), areas.getOrDefault(exercise.id().kind(), ""));
+        }
+        return new ExerciseListItem(
+                exercise.link().orElseThrow(),
+                found.match().name(),
+                found.match().where().isEmpty()
+                        ? SearchExcerpt.plain(exercise.question())
+                        : found.match().where(),
+                exercise.group(),
+                Optional.empty(),
+                State.NEW,
+                "",
+                Optional.empty());
+    }
+
+    private static ExerciseInfo page(Company company) {
+        return page(
+                company.name(),
+                "Companies",
+                "/mocks#" + company.slug(),
+                "Its rounds, and what its interviewers look for",
+                Stream.concat(
+                                company.focus().stream().map(trait -> trait.name() + ": " + trait.meaning()),
+                                company.style().stream())
+                        .collect(Collectors.joining(" ")));
+    }
+
+    private static ExerciseInfo page(ReferencePage handout) {
+        return page(handout.title(), "Handouts", handout.address(), handout.about(), plain(handout));
+    }
+
+    /// The text of a worked design would give its interview away.
+    private static ExerciseInfo page(Lesson lesson) {
+        return lesson.id().is(Lesson.WORKED)
+                ? page("Worked example: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), "")
+                : page("Lesson: " + lesson.title(), "Lessons", lesson.address(), lesson.about(), plain(lesson.prose()));
+    }
+
+    private static String plain(ReferencePage page) {
+        return page.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#*]|---", "");
+    }
+
+    private static ExerciseInfo page(CuratedProblemList list) {
+        String address = FormParams.address(ProblemQuery.PATH, Map.of("list", list.id()));
+        return page(list.name(), "Lists", address, "The coding problems on this list", "");
+    }
+
+    private static ExerciseInfo page(String name, String kind, String address, String about, String text) {
+        return page(name, List.of(), kind, address, about, text);
+    }
+
+    private static ExerciseInfo page(
+            String name, List<String> aliases, String kind, String address, String about, String text) {
+        String slug =
+                address.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        return new ExerciseInfo(
+                        new ExerciseId(PAGE, new Slug(slug)),
+                        name,
+                        aliases,
+                        Difficulty.EASY,
+                        kind,
+                        List.of(),
+                        List.of(),
+                        Duration.ofMinutes(1),
+                        Optional.of(address),
+                        text)
+                .with(new ExerciseTeaser(about, ""));
+    }
+}

@@ -1,0 +1,39 @@
+@param onsite.app.platform.web.PageLayout chrome
+@param onsite.app.study.lists.ListView view
+!{var problems = view.problems().orElse(null);}
+@template.platform.web.layout(chrome = chrome, script = "list.js", content = @`
+<div class="page">
+  @template.platform.practice.tabs(chrome = chrome, current = view.area().address())
+  <h1 class="${view.next().isPresent() ? "unseen" : null}">${view.title()}</h1>
+  @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), first = view.fresh())@endif
+  @if(view.mistakes() > 0)
+  <p class="notice warn">Some problems are missing because their files contain ${view.mistakes() == 1 ? "a mistake" : view.mistakes() + " mistakes"}. <a href="/setup#content">See what to fix</a></p>
+  @endif
+  @if(view.area().exercises().isEmpty())
+  @template.platform.web.empty(title = "No exercises yet", text = "The content folder has none of this kind. Setup shows what Onsite found there.", action = "Open Setup", address = "/setup")
+  @else
+  <div class="listing">
+    @if(problems != null)@template.study.lists.filters(list = problems)@endif
+    <div id="results">
+      <p class="list-links">
+        @if(!view.chapters().isEmpty())<span id="count" class="muted">${view.count()}</span>@endif
+        @if(view.filtered())<a href="/problems">Clear filters</a>@else@for(var link : view.area().listing().links())<a class="${problems == null ? "button" : null}" href="${link.address()}">${link.name()}</a>@endfor@endif
+        @if(problems != null && !problems.rows().isEmpty())<a id="random" href="${problems.query().randomAddress()}" title="Opens one of these problems, preferably one you haven't solved (R)">Random problem</a>@endif
+      </p>
+      @if(problems != null && !problems.advice().isEmpty())<p class="lead">${problems.advice()}</p>@endif
+      @if(view.filtered() && view.chapters().isEmpty())
+      <div id="count">@template.platform.web.empty(title = "No matches", text = "No problem matches all of these filters. Try removing one.")</div>
+      @endif
+      <div class="folds">
+        @for(var chapter : view.chapters())
+        @template.platform.web.fold(title = chapter.name(), note = chapter.tally(), unit = chapter.unit(), open = chapter.open(), id = chapter.id(), content = @`
+          @if(view.pictures())@template.study.lists.tiles(items = chapter.items())@else@template.study.lists.some(items = chapter.items(), most = view.filtered() ? chapter.items().size() : 10)@endif
+          @if(chapter.rest().isPresent())<p><a href="${chapter.rest().get()}">See the whole deck</a></p>@endif
+        `)
+        @endfor
+      </div>
+    </div>
+  </div>
+  @endif
+</div>
+`)

@@ -1,0 +1,5 @@
+/// Deciding what to practice, and remembering it: the plan, cards, lessons, lists, progress and imports.
+@NullMarked
+package onsite.app.study;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package onsite.app.study.plan;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.study.plan.UpcomingInterviews.Interview;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.coach.plan.Plan;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
+
+/// Ranks the unfinished exercises, with or without a plan.
+record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanService planning) {
+
+    /// The company of the next interview, from the applications or the plan. Empty if the content
+    /// folder doesn't have it.
+    Optional<Company> company() {
+        Optional<Slug> slug = sooner().flatMap(Interview::slug);
+        return slug.or(() -> target().flatMap(StoredInterviewTarget::company)).flatMap(planning::company);
+    }
+
+    private Optional<StoredInterviewTarget> target() {
+        return practice.target().filter(target -> !target.date().isBefore(planning.today()));
+    }
+
+    /// An interview that comes before the one that the plan is for.
+    Optional<Interview> sooner() {
+        LocalDate planned = target().map(StoredInterviewTarget::date).orElse(LocalDate.MAX);
+        return new UpcomingInterviews(journal, planning)
+                .all().stream().filter(each -> each.date().isBefore(planned)).findFirst();
+    }
+
+    static boolean asks(Company company, ExerciseId id) {
+        return company.typical().names(id);
+    }
+
+    /// The unfinished exercises, best first: those typical of an interview before the planned one; then the plan's
+    /// order; then those for the company's rounds, coding first, in learning order.
+    List<ExerciseInfo> open(PracticeSnapshot remembered) {
+        Optional<Company> company = company();
+        boolean urgent = sooner().flatMap(Interview::slug).isPresent();
+        InterviewLoop loop = company.map(InterviewLoop::of).orElse(InterviewLoop.TYPICAL);
+        Map<ExerciseId, Integer> planned = new HashMap<>();
+        planned().forEach(id -> planned.putIfAbsent(id, planned.size()));
+        Set<Integer> covered = planning.selection().covered();
+        boolean proved = planning.selection()
+                .hasProvedBasics(target().map(StoredInterviewTarget::level).orElse(Level.SENIOR));
+        record Ranked(ExerciseInfo exercise, boolean typical, boolean aside, int place) {}
+        return practice.exercises()
+                .all()
+                .filter(each -> !each.id().is(ExerciseId.CARD) && !remembered.isDone(each.id()))
+                .filter(each -> !practice.exercises().hasHandsOnVersion(each.id()))
+                .map(each -> new Ranked(
+                        each,
+                        company.filter(there -> asks(there, each.id())).isPresent(),
+                        planning.prominence().isAside(each)
+                                || planning.selection().isOutgrown(each, covered, proved)
+                                || !loop.rounds().containsKey(InterviewSkillArea.of(each)),
+                        planning.prominence().place(each)))
+                .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
+                        .thenComparing(
+                                each -> planned.getOrDefault(each.exercise().id(), planned.size()))
+                        .thenComparing(each -> !each.typical())
+                        .thenComparing(Ranked::aside)
+                        .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
+                        .thenComparing(each -> each.exercise().difficulty())
+                        .thenComparingInt(Ranked::place)
+                        .thenComparingInt(each -> ExerciseProminence.age(each.exercise())))
+                .map(Ranked::exercise)
+                .toList();
+    }
+
+    private Stream<ExerciseId> planned() {
+        return target().map(planning::plan).stream()
+                .flatMap(outcome -> outcome instanceof Plan plan ? Stream.of(plan) : Stream.empty())
+                .flatMap(plan -> plan.days().stream())
+                .flatMap(day -> day.sessions().stream())
+                .flatMap(session -> session.items().stream());
+    }
+}

@@ -1,0 +1,145 @@
+package onsite.app.study.plan;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.catalog.guide.Roadmap;
+import onsite.catalog.interview.InterviewContent;
+import onsite.coach.memory.Rating;
+import onsite.coach.plan.PlannableExercises;
+import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.Company.Favorites;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.QuestionFrequency;
+import onsite.exercise.interview.QuestionTheme;
+import onsite.exercise.interview.RoundType;
+
+/// Decides which exercises one candidate's plan needs, and which they have outgrown.
+record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, ExerciseProminence prominence) {
+    /// A company that asks about one of these topics also asks its rarer problems.
+    private static final Set<String> SPECIAL = Set.of("bits", "geometry", "shortest-path");
+
+    /// How many medium or hard problems prove that somebody has the basics.
+    private static final int PROOFS = 3;
+
+    /// The exercises to plan with. Omits topics that the candidate already knows, and questions that only other
+    /// companies ask.
+    ///
+    /// @param typical what the target's companies ask
+    /// @param list the problem list that the target follows
+    PlannableExercises choose(
+            List<ExerciseInfo> all,
+            StoredInterviewTarget target,
+            Favorites typical,
+            Optional<CuratedProblemList> list,
+            boolean proved) {
+        List<Roadmap.Topic> roadmap = prominence.roadmap();
+        Set<String> others = interviews.questions().themes().stream()
+                .filter(theme -> theme.frequency(target.level()) == QuestionFrequency.NONE)
+                .map(QuestionTheme::id)
+                .filter(theme -> !typical.themes().contains(theme))
+                .collect(Collectors.toSet());
+        boolean hasTimeForAll = target.startedOn().plusWeeks(6).isBefore(target.date());
+        Set<Integer> covered = covered();
+        Set<ExerciseId> listed = new HashSet<>();
+        Set<ExerciseId> seldom = new HashSet<>();
+
+        Map<ExerciseId, Integer> places = new HashMap<>();
+        List<ExerciseInfo> exercises = new ArrayList<>();
+        List<ExerciseInfo> cards = new ArrayList<>();
+        for (ExerciseInfo exercise : all) {
+            if (exercise.isBrief()) {
+                cards.add(exercise);
+                continue;
+            }
+            int place = prominence.place(exercise);
+            boolean known =
+                    place >= 0 && target.known().contains(roadmap.get(place).id());
+            boolean foreign = (exercise.id().is(ExerciseId.QUESTION)
+                            || exercise.rounds().contains(RoundType.DESIGN)
+                                    && !exercise.topics().isEmpty())
+                    && !typical.questions().contains(exercise.id().slug())
+                    && others.containsAll(exercise.topics());
+            boolean named = typical.problems().contains(exercise.id().slug());
+            boolean wanted = list.filter(each -> each.has(exercise)).isPresent();
+            boolean rare = !hasTimeForAll
+                    && (prominence.isSeldomAsked(exercise) || prominence.isAbout(exercise, "bits"))
+                    && !named
+                    && !wanted
+                    && exercise.topics().stream().filter(SPECIAL::contains).noneMatch(typical.topics()::contains);
+            if (!known
+                    && !foreign
+                    && !rare
+                    && (wanted || !isOutgrown(exercise, covered, proved))
+                    && !exercise.rounds().isEmpty()) {
+                exercises.add(exercise);
+                // Gaps come before the topics that an imported history covers.
+                places.put(exercise.id(), covered.contains(place) ? roadmap.size() + place : place);
+
+                if (wanted) {
+                    listed.add(exercise.id());
+                }
+                if (prominence.isAside(exercise)) {
+                    seldom.add(exercise.id());
+                }
+            }
+        }
+        return new PlannableExercises(prominence.bestKnownFirst(exercises, seldom), cards, places, listed, seldom);
+    }
+    /// Whether the candidate solved several medium or hard problems here, in time and without help, and fewer than
+    /// half as many went worse. Juniors get easy problems in their interviews, so they never outgrow them.
+    boolean hasProvedBasics(Level level) {
+        PracticeSnapshot remembered = practice.now();
+        List<Boolean> results = practice.exercises()
+                .all(ExerciseId.PROBLEM)
+                .filter(each -> each.difficulty() != Difficulty.EASY)
+                .flatMap(each -> remembered.failed().containsKey(each.id())
+                        ? Stream.of(false)
+                        : remembered
+                                .of(each.id())
+                                .filter(known -> known.last().isSubmission()
+                                        && !known.last().wasImported())
+                                .map(known -> known.rating().compareTo(Rating.GOOD) >= 0)
+                                .stream())
+                .toList();
+        int good = Collections.frequency(results, true);
+        return level != Level.JUNIOR && good >= PROOFS && good > 2 * (results.size() - good);
+    }
+    /// The [ExerciseProminence#place] of each topic in which the candidate solved a medium or hard problem on
+    /// another site.
+    Set<Integer> covered() {
+        PracticeSnapshot remembered = practice.now();
+        return practice.exercises()
+                .all(ExerciseId.PROBLEM)
+                .filter(each -> each.difficulty() != Difficulty.EASY
+                        && remembered.imported().containsKey(each.id()))
+                .map(prominence::place)
+                .collect(Collectors.toSet());
+    }
+    /// Whether it's an untried easy problem that the candidate doesn't need.
+    ///
+    /// @param proved see [#hasProvedBasics]
+    boolean isOutgrown(ExerciseInfo exercise, Set<Integer> covered, boolean proved) {
+        return exercise.id().is(ExerciseId.PROBLEM)
+                && exercise.difficulty() == Difficulty.EASY
+                && (proved || covered.contains(prominence.place(exercise)))
+                && !isStarted(exercise.id());
+    }
+    /// A started exercise stays in the plan, whatever its language.
+    boolean isStarted(ExerciseId id) {
+        return practice.now().isDone(id) || practice.now().unsolved().containsKey(id);
+    }
+}

@@ -1,0 +1,209 @@
+package onsite.app.study.plan;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.AssignedExercise;
+import onsite.app.platform.practice.DueCardQueue;
+import onsite.app.platform.practice.ExerciseReviewState;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.practice.RankedRecommendations;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.platform.store.SingleEntryCache;
+import onsite.app.platform.web.ExerciseThumbnail;
+import onsite.app.platform.web.FormattedTime;
+import onsite.app.study.plan.TodaysList.Line;
+import onsite.career.application.Appointment;
+import onsite.career.application.FollowUp;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.RoundType;
+
+/// Recommends the next step for every page: a group's homework, the rest of today's list, then follow-ups, then
+/// [PracticeSuggester].
+public final class NextStepRecommender {
+    private static final Recommendation GOOD_LUCK = new Recommendation(
+            Optional.empty(),
+            "Good luck!",
+            "Your interview is today. Take a breath, and go through your checklist.",
+            ExerciseThumbnail.named("mock"),
+            10,
+            "",
+            "Open the checklist",
+            "/day",
+            Optional.empty(),
+            true);
+
+    private final TodaysList list;
+    private final PracticeHistory practice;
+    private final StudyPlanService planning;
+    private final SingleEntryCache<RankedRecommendations> latest = new SingleEntryCache<>();
+
+    public NextStepRecommender(TodaysList list, PracticeHistory practice, StudyPlanService planning) {
+        this.list = list;
+        this.practice = practice;
+        this.planning = planning;
+    }
+
+    /// Most pages call this, so the result is cached until the journal changes, a card becomes due, or the minute
+    /// ends.
+    public RankedRecommendations steps(List<AssignedExercise> homework) {
+        long newest = practice.newest();
+        PracticeSnapshot remembered = practice.now();
+        Instant now = planning.now();
+        long due = remembered.exercises().values().stream()
+                .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
+                .count();
+        return latest.get(
+                List.of(newest, practice.newest(), due, now.truncatedTo(ChronoUnit.MINUTES), homework),
+                () -> steps(remembered, homework));
+    }
+
+    private RankedRecommendations steps(PracticeSnapshot remembered, List<AssignedExercise> homework) {
+        List<Step> listed = Stream.concat(list.open(), list.followUps().stream().map(Line::step))
+                .toList();
+        List<Recommendation> first = new ArrayList<>();
+        UpcomingDates dates = list.fixed();
+        dates.next(LocalDateTime.ofInstant(planning.now(), practice.zone()))
+                .map(each -> fixed(each, dates.today()))
+                .or(() -> Optional.of(GOOD_LUCK).filter(_ -> list.isInterviewDay()))
+                .ifPresent(first::add);
+        first.addAll(assigned(homework, remembered));
+        first.addAll(described(listed.stream(), remembered, true));
+        var more = new SingleEntryCache<List<Recommendation>>();
+        return new RankedRecommendations(first, () -> more.of(listed, _ -> more(listed, remembered)));
+    }
+
+    private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeSnapshot remembered) {
+        Function<ExerciseId, Optional<ExerciseInfo>> exercises =
+                practice.exercises().finder();
+        List<Recommendation> steps = new ArrayList<>();
+        for (AssignedExercise assigned : homework) {
+            Optional<ExerciseInfo> found = exercises.apply(assigned.exercise());
+            if (found.isPresent()) {
+                Step step = PracticeSuggester.step(StudySession.Kind.NEW, found.get());
+                steps.add(exercise(step, found.get(), remembered, assigned.note(), true));
+            }
+        }
+        return steps;
+    }
+
+    private List<Recommendation> more(List<Step> listed, PracticeSnapshot remembered) {
+        Set<String> addresses = listed.stream().map(Step::address).collect(Collectors.toSet());
+        return described(
+                list.suggestions().more(remembered).filter(step -> !addresses.contains(step.address())),
+                remembered,
+                false);
+    }
+
+    private List<Recommendation> described(Stream<Step> steps, PracticeSnapshot remembered, boolean listed) {
+        Optional<Company> company = list.suggestions().company();
+        Function<ExerciseId, Optional<ExerciseInfo>> exercises =
+                practice.exercises().finder();
+        return steps.map(step -> step.ids().stream()
+                        .findFirst()
+                        .filter(_ -> !step.kind().equals(PracticeSuggester.CARDS))
+                        .flatMap(exercises)
+                        .map(each -> exercise(step, each, remembered, typical(company, each), listed))
+                        .orElseGet(() -> other(step, remembered, listed)))
+                .toList();
+    }
+
+    private static Recommendation fixed(FollowUp date, LocalDate today) {
+        boolean interview = date.is(Appointment.Kind.INTERVIEW);
+        return new Recommendation(
+                Optional.empty(),
+                date.title(),
+                date.when(today)
+                        + (interview
+                                ? ". Good luck! Take a breath, and go through your checklist."
+                                : ". They're waiting to hear from you."),
+                GOOD_LUCK.sketch(),
+                GOOD_LUCK.minutes(),
+                "",
+                interview ? GOOD_LUCK.button() : "Open",
+                interview
+                        ? GOOD_LUCK.address()
+                        : "/applications/" + date.application().id(),
+                Optional.empty(),
+                true);
+    }
+
+    private Recommendation exercise(
+            Step step, ExerciseInfo exercise, PracticeSnapshot remembered, String note, boolean listed) {
+        return new Recommendation(
+                Optional.of(exercise.id()),
+                TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
+                remembered
+                        .of(exercise.id())
+                        .filter(_ -> step.kind().equals(StudySession.Kind.REVIEW.id()))
+                        .map(this::again)
+                        .orElseGet(() -> about(exercise)),
+                ExerciseThumbnail.of(exercise),
+                step.minutes(),
+                note,
+                remembered.unsolved().containsKey(exercise.id()) ? "Continue" : "Start",
+                step.address(),
+                Optional.empty(),
+                listed);
+    }
+
+    private static String typical(Optional<Company> company, ExerciseInfo exercise) {
+        return company.filter(there -> ExerciseRanking.asks(there, exercise.id()))
+                .map(there -> "Typical at " + there.name())
+                .orElse("");
+    }
+
+    private String again(ExerciseReviewState known) {
+        return "You last did this "
+                + FormattedTime.of(known.at(), planning.now(), practice.zone()).words()
+                + ". Can you still do it?";
+    }
+
+    private static String about(ExerciseInfo exercise) {
+        return exercise.question().isEmpty() ? ExerciseTextPreview.of(exercise.text()) : exercise.question();
+    }
+
+    private static String aboutFollowUp(String urgency) {
+        return (urgency.isEmpty() ? "Each" : urgency + ". It") + " only takes a few minutes.";
+    }
+
+    private static String aboutCards(Step step, DueCardQueue queue) {
+        boolean isAll = !queue.due().isEmpty() && step.exercises().size() == queue.left();
+        return (isAll ? queue.words() : "Short questions") + ". The ones you know come back less and less often.";
+    }
+
+    private Recommendation other(Step step, PracticeSnapshot remembered, boolean listed) {
+        record Look(String text, String sketch, String button) {}
+        Optional<RoundType> round = TodaysList.round(step);
+        Look look = switch (step.kind()) {
+            case PracticeSuggester.CARDS ->
+                new Look(aboutCards(step, list.suggestions().queue(remembered)), "card", "Start");
+            case TodaysList.FOLLOW_UP -> new Look(aboutFollowUp(list.urgency(step)), "letter", "Open");
+            default -> new Look(round.isPresent() ? "The clock starts when you do." : "", "mock", "Start");
+        };
+        return new Recommendation(
+                step.ids().stream().findFirst(),
+                step.title(),
+                look.text(),
+                ExerciseThumbnail.named(look.sketch()),
+                step.minutes(),
+                "",
+                look.button(),
+                step.address(),
+                round,
+                listed);
+    }
+}

@@ -1,0 +1,123 @@
+package onsite.app.study.plan;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.terminal.ExitCode;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanOutcome;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "plan",
+        description = {
+            "Plans every day until your interview.",
+            "Options that you leave out come from the target on the Plan page."
+        },
+        sortOptions = false)
+public final class PlanCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Option(names = "--company", paramLabel = "C", description = "such as google or stripe")
+    private String company = "";
+
+    @Option(names = "--kind", paramLabel = "K", description = "kind of company: large or startup")
+    private String kind = "";
+
+    @Option(names = "--level", paramLabel = "L", description = "junior, senior or staff")
+    private String level = "";
+
+    @Option(names = "--date", paramLabel = "D", description = "date of the interview, such as 2026-05-25")
+    private String date = "";
+
+    @Option(names = "--weeks", paramLabel = "N", description = "weeks until the interview")
+    private String weeks = "";
+
+    @Option(names = "--hours", paramLabel = "H", description = "hours per day, such as 3 or 1.5")
+    private String hours = "";
+
+    @Option(names = "--days-off", paramLabel = "D,D,…", description = "weekdays and dates, such as sat,sun")
+    private String daysOff = "";
+
+    @Option(names = "--languages", paramLabel = "L,L,…", description = "java, python, go")
+    private String languages = "";
+
+    @Option(names = "--known", paramLabel = "T,T,…", description = "roadmap topics that you already know")
+    private String known = "";
+
+    @Option(names = "--list", paramLabel = "L", description = "problems to do first, such as neetcode-150")
+    private String list = "";
+
+    @Option(names = "--json", description = "print one JSON object")
+    private boolean json;
+
+    @Option(
+            names = "--ics",
+            paramLabel = "FILE",
+            description = "write an iCalendar file instead; - for standard output")
+    private String calendar = "";
+
+    public PlanCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        try (Store store = context.openStore()) {
+            StudyPlanService planning = StudyPlanService.open(context, store);
+            Optional<StoredInterviewTarget> before = planning.target();
+            var words =
+                    new InterviewTargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
+            StoredInterviewTarget read = planning.read(words, before);
+            // Options that name an interview ask for a plan for that one alone.
+            boolean namesOne = !(company + kind + date + weeks).isBlank();
+            StoredInterviewTarget target =
+                    namesOne || before.isEmpty() ? read : read.replacing(before.get(), planning.today());
+            switch (planning.plan(target)) {
+                case PlanOutcome.Refused(String sentence) -> throw new BadInputException(sentence);
+                case Plan plan -> show(plan, target, store.journal(), planning);
+            }
+        } catch (InterviewTargetInput.InvalidTargetException e) {
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
+        }
+        return ExitCode.DONE;
+    }
+
+    private void show(Plan plan, StoredInterviewTarget target, Journal journal, StudyPlanService planning) {
+        Optional<ProblemListProgress> progress = planning.progress(target);
+        var terminal = context.terminal();
+        if (calendar.equals("-")) {
+            terminal.out().print(PlanCalendar.of(plan, target, journal, planning));
+        } else if (!calendar.isEmpty()) {
+            write(plan, PlanCalendar.of(plan, target, journal, planning));
+        } else if (json) {
+            terminal.out().println(PlanJson.of(plan, progress));
+        } else {
+            UpcomingDates.of(journal, planning).lines().forEach(terminal.out()::println);
+            PlanPrinter.print(
+                    plan,
+                    progress,
+                    planning.reasons(Optional.of(target), journal).principles(),
+                    terminal);
+        }
+    }
+
+    private void write(Plan plan, String text) {
+        try {
+            Path file = Path.of(calendar);
+            Files.writeString(file, text);
+            context.out().println("Wrote " + file + " with " + plan.days().size() + " study days.");
+        } catch (IOException | InvalidPathException e) {
+            throw new BadInputException(calendar + " can't be written. Name a file in an existing folder.", e);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package onsite.app.study.plan;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.LocalDate;
+import java.util.Optional;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.coach.plan.DifficultyCounts;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanDay;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.ExerciseId;
+
+/// Serializes a plan as JSON, which scripts rely on. `goals` and `discipline` remain for backward compatibility.
+public final class PlanJson {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// How many problems fit into 84 hours of coding.
+    private static final DifficultyCounts USUAL = new DifficultyCounts(60, 60, 20);
+
+    private static final double USUAL_MINUTES = 84 * 60;
+
+    private PlanJson() {}
+
+    public static ObjectNode of(Plan plan, Optional<ProblemListProgress> list) {
+        ObjectNode node = JSON.createObjectNode();
+        node.put("date", plan.target().date().toString());
+        node.put("from", plan.from().toString());
+        node.put("company", plan.target().loop().id());
+        ArrayNode later = node.putArray("later");
+        plan.target()
+                .later()
+                .forEach(each -> later.addObject()
+                        .put("company", each.loop().id())
+                        .put("date", each.date().toString()));
+        node.put("level", plan.target().level().id());
+        node.put("minutesADay", plan.target().minutesADay());
+        node.put("studyDays", plan.days().size());
+        node.put("minutes", plan.minutes());
+        node.set("goals", JSON.valueToTree(goals(plan)));
+        node.set("planned", JSON.valueToTree(plan.planned()));
+        list.ifPresent(each -> node.set("list", JSON.valueToTree(each)));
+        node.set("standing", JSON.valueToTree(plan.standing()));
+        node.set("gaveWay", JSON.valueToTree(plan.gaveWay()));
+        ArrayNode days = node.putArray("days");
+        plan.days().forEach(day -> days.add(day(day)));
+        return node;
+    }
+
+    /// How many problems fit into the time for coding.
+    private static DifficultyCounts goals(Plan plan) {
+        int minutes = plan.days().stream()
+                .flatMap(day -> day.sessions().stream())
+                .filter(session -> InterviewSkillArea.of(session.round()) == InterviewSkillArea.CODING)
+                .mapToInt(StudySession::minutes)
+                .sum();
+        double part = minutes / USUAL_MINUTES;
+        return new DifficultyCounts(
+                (int) Math.round(USUAL.easy() * part), (int) Math.round(USUAL.medium() * part), (int)
+                        Math.round(USUAL.hard() * part));
+    }
+
+    /// @param day empty on a day off
+    public static ObjectNode today(Plan plan, LocalDate today, Optional<PlanDay> day) {
+        ObjectNode node = JSON.createObjectNode();
+        node.put("date", today.toString());
+        node.put("interview", plan.target().date().toString());
+        node.put("off", day.isEmpty());
+        day.map(PlanJson::day).ifPresent(node::setAll);
+        return node;
+    }
+
+    private static ObjectNode day(PlanDay day) {
+        ObjectNode node = JSON.createObjectNode();
+        node.put("date", day.date().toString());
+        node.put("phase", day.phase().id());
+        node.put("minutes", day.minutes());
+        node.put("doneMinutes", day.doneMinutes());
+        ArrayNode sessions = node.putArray("sessions");
+        day.sessions().forEach(session -> sessions.add(session(session)));
+        return node;
+    }
+
+    private static ObjectNode session(StudySession session) {
+        ObjectNode node = JSON.createObjectNode();
+        node.put("kind", session.kind().id());
+        node.put("round", session.round().id());
+        InterviewSkillArea discipline = InterviewSkillArea.of(session.round());
+        node.put("discipline", discipline == InterviewSkillArea.BEHAVIORAL ? "behavioural" : discipline.id());
+        node.put("title", session.title());
+        node.put("minutes", session.minutes());
+        node.set(
+                "items",
+                JSON.valueToTree(
+                        session.items().stream().map(ExerciseId::shortText).toList()));
+        node.put("link", session.link().orElse(null));
+        session.loop().ifPresent(company -> node.put("loop", company.text()));
+        return node;
+    }
+}

@@ -1,0 +1,189 @@
+package onsite.app.study.plan;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.web.Form;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.app.study.plan.UpcomingInterviews.Interview;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanOutcome;
+import onsite.exercise.Slug;
+
+/// Routes for the Plan page: the interview target, the study plan, and exercises from other sites.
+public record PlanPages(AppContext app, PerPersonCache<StudyPlanService> plans, PerPersonCache<TodaysList> lists)
+        implements Routes {
+    private static final String PATH = "/plan";
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(PATH, context -> show(app.user(context), context, CustomExerciseForm.empty()));
+        routes.post(PATH, app.withUser(this::set));
+        routes.post(PATH + "/interview", app.withUser(this::planForInterview));
+        routes.post(PATH + "/interviews", app.withUser(this::addInterview));
+        routes.post(PATH + "/interviews/remove", app.withUser(this::removeInterview));
+        routes.get("/plan.ics", app.withUser(this::calendar));
+        routes.post("/plan/exercises", app.withUser(this::add));
+        routes.post("/plan/exercises/{id}/remove", app.withUser(this::remove));
+    }
+
+    private void show(UserContext user, Context context, Form adding) {
+        show(user, context, InterviewTargetForm.of(user.target(), plans.of(user)), adding);
+    }
+
+    private void show(UserContext user, Context context, InterviewTargetForm form, Form adding) {
+        Optional<StoredInterviewTarget> target = user.target();
+        List<CustomExercise> own = user.journal().entries(JournalEntryKind.OWN_EXERCISE).current().stream()
+                .map(JournalEntry::body)
+                .toList();
+        var view = new PlanView(
+                form,
+                adding,
+                user.next().now().filter(Recommendation::listed),
+                target.map(there -> plans.of(user).plan(there)),
+                lists.of(user).open().toList(),
+                plans.of(user).exercises(),
+                own,
+                plans.of(user).topics(),
+                interviews(user).notice(target),
+                lists.of(user).fixed(),
+                plans.of(user).reasons(target, user.journal()),
+                target.flatMap(plans.of(user)::progress),
+                app.lessons(user));
+        app.templates().show(context, "study/plan/plan", "Plan", Section.TODAY, view);
+    }
+
+    private void refuse(
+            UserContext user,
+            Context context,
+            InterviewTargetForm form,
+            InterviewTargetInput.InvalidTargetException why) {
+        form.fields().accept(why.field(), why.reading());
+        context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+        show(user, context, form, CustomExerciseForm.empty());
+    }
+
+    private void set(UserContext user, Context context) {
+        try {
+            save(user, context, plans.of(user).replace(InterviewTargetForm.words(context), user.target()));
+        } catch (InterviewTargetInput.InvalidTargetException e) {
+            refuse(user, context, InterviewTargetForm.typed(context, plans.of(user)), e);
+        }
+    }
+
+    private void save(UserContext user, Context context, StoredInterviewTarget target) {
+        user.journal().targets().put(plans.of(user).checked(target), target.at());
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    /// Adds an application's interview to the target. Without a plan, sends the candidate to
+    /// onboarding first.
+    private void planForInterview(UserContext user, Context context) {
+        String id = FormParams.text(context, "application", 40);
+        Interview interview = interviews(user).all().stream()
+                .filter(each -> each.application().equals(id))
+                .findFirst()
+                .orElseThrow(() -> HttpErrors.conflict(
+                        "No interview", "This application has no interview ahead. Enter its date first."));
+        Optional<StoredInterviewTarget> before = user.target();
+        if (before.isEmpty()) {
+            context.redirect(
+                    "/welcome?company=" + interview.slug().map(Slug::text).orElse("") + "&date=" + interview.date(),
+                    HttpStatus.SEE_OTHER);
+            return;
+        }
+        StoredInterviewTarget target =
+                interview.target(before.get(), plans.of(user).today(), app.now());
+        try {
+            save(user, context, target);
+        } catch (InterviewTargetInput.InvalidTargetException e) {
+            refuse(user, context, InterviewTargetForm.of(Optional.of(target), plans.of(user)), e);
+        }
+    }
+
+    private void addInterview(UserContext user, Context context) {
+        StoredInterviewTarget before = target(user);
+        StudyPlanService planning = plans.of(user);
+        var form = new Form(
+                Map.of("with", FormParams.field(context, "with"), "on", InterviewTargetForm.answered(context, "on")));
+        try {
+            StoredInterviewTarget.Interview added = planning.checked(planning.read(
+                            InterviewTargetInput.of(form.value("with"), form.value("on")), Optional.empty()))
+                    .interview();
+            save(user, context, before.adding(added, planning.today(), app.now()));
+        } catch (InterviewTargetInput.InvalidTargetException e) {
+            form.accept("on", e.reading());
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            show(user, context, form);
+        }
+    }
+
+    /// Keeps the last interview: a plan needs one.
+    private void removeInterview(UserContext user, Context context) {
+        LocalDate today = plans.of(user).today();
+        StoredInterviewTarget before = target(user);
+        before.from(today).stream()
+                .filter(each -> each.date().toString().equals(FormParams.field(context, "date")))
+                .findFirst()
+                .flatMap(each -> before.without(each.date(), today, app.now()))
+                .ifPresent(target -> user.journal().targets().put(target, target.at()));
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    private static StoredInterviewTarget target(UserContext user) {
+        return user.target()
+                .orElseThrow(() ->
+                        HttpErrors.notFound("No plan yet", "You don't have a plan yet. Make one on the Plan page."));
+    }
+
+    private void calendar(UserContext user, Context context) {
+        StoredInterviewTarget target = target(user);
+        switch (plans.of(user).plan(target)) {
+            case PlanOutcome.Refused(String sentence) -> throw HttpErrors.conflict("No plan", sentence);
+            case Plan plan ->
+                context.contentType("text/calendar; charset=utf-8")
+                        .header("Content-Disposition", "attachment; filename=onsite.ics")
+                        .result(PlanCalendar.of(plan, target, user.journal(), plans.of(user)));
+        }
+    }
+
+    private void add(UserContext user, Context context) {
+        CustomExerciseForm form = CustomExerciseForm.typed(context);
+        String id = app.newId().text();
+        Optional<CustomExercise> exercise =
+                form.exercise(id, plans.of(user).topics().keySet(), app.now());
+        if (exercise.isEmpty()) {
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            show(user, context, form);
+            return;
+        }
+        user.journal()
+                .entries(JournalEntryKind.OWN_EXERCISE)
+                .put(id, exercise.get(), exercise.get().at());
+        context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
+    }
+
+    private void remove(UserContext user, Context context) {
+        user.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(context.pathParam("id"), app.now());
+        context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
+    }
+
+    private UpcomingInterviews interviews(UserContext user) {
+        return new UpcomingInterviews(user.journal(), plans.of(user));
+    }
+}

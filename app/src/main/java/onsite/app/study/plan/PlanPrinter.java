@@ -1,0 +1,118 @@
+package onsite.app.study.plan;
+
+import java.io.PrintStream;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import onsite.app.platform.terminal.Terminal;
+import onsite.app.platform.text.TextLayout;
+import onsite.coach.plan.InterviewTarget;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanDay;
+import onsite.coach.plan.StudyPhase;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.text.HumanFormat;
+
+/// Prints a plan in the terminal, one aligned line per session.
+public final class PlanPrinter {
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE, MMM d", Locale.US);
+    private static final int LABEL = 10;
+    private static final int DATE = 12;
+    private static final int MINUTES = 3;
+    private static final int KIND = 10;
+
+    private PlanPrinter() {}
+
+    public static void print(
+            Plan plan, Optional<ProblemListProgress> list, List<CompanyPrinciples> principles, Terminal terminal) {
+        PrintStream out = terminal.out();
+        out.println(terminal.paint()
+                .strong(HumanFormat.count(plan.days().size(), "study day")
+                        + " of "
+                        + InterviewTarget.time(plan.target().minutesADay())
+                        + (plan.target().later().isEmpty()
+                                ? " until your interview on "
+                                : " until your last interview on ")
+                        + plan.target().interviews().getLast().date()));
+        paragraphs(
+                "target",
+                plan.target().interviews().stream()
+                        .map(each -> each.loop().name() + (plan.target().later().isEmpty() ? "" : " on " + each.date()))
+                        .toList(),
+                out);
+        out.println(TextLayout.padded("planned", LABEL) + plan.planned().words());
+        list.ifPresent(each -> out.println(TextLayout.padded("list", LABEL) + each.words()));
+        if (plan.standing().studyDays() > 0) {
+            standing(plan, out);
+        }
+        paragraphs(
+                "stories",
+                principles.stream()
+                        .filter(each -> !each.missing().isEmpty())
+                        .map(each -> each.company().name() + " asks about these, and you have no story yet: "
+                                + String.join(" · ", each.missing()))
+                        .toList(),
+                out);
+        paragraphs("left out", plan.gaveWay(), out);
+        StudyPhase phase = null;
+        for (PlanDay day : plan.days()) {
+            if (day.phase() != phase) {
+                phase = day.phase();
+                out.println();
+                out.println(terminal.paint().strong(phase.label()));
+            }
+            day(day, terminal);
+        }
+    }
+
+    /// @param day empty on a day off
+    public static void today(Plan plan, Optional<PlanDay> day, Terminal terminal) {
+        long left = ChronoUnit.DAYS.between(plan.from(), plan.target().date());
+        terminal.out()
+                .println(terminal.paint()
+                        .strong(left == 1 ? "Your interview is tomorrow" : left + " days until your interview"));
+        if (day.isEmpty()) {
+            terminal.out().println("Today is a day off.");
+        } else if (day.get().sessions().isEmpty()) {
+            terminal.out().println("You're done for today.");
+        } else {
+            day(day.get(), terminal);
+        }
+    }
+
+    private static void standing(Plan plan, PrintStream out) {
+        var standing = plan.standing();
+        String time = InterviewTarget.time(standing.actualMinutes()) + " of "
+                + InterviewTarget.time(standing.expectedMinutes());
+        String problems =
+                standing.actualExercises() + " of " + HumanFormat.count(standing.expectedExercises(), "problem");
+        out.println(TextLayout.padded("so far", LABEL) + time + ", " + problems);
+    }
+
+    private static void paragraphs(String label, List<String> sentences, PrintStream out) {
+        List<String> lines = new ArrayList<>();
+        sentences.forEach(sentence -> lines.addAll(TextLayout.wrapped(sentence, Terminal.WIDTH - LABEL)));
+        for (int i = 0; i < lines.size(); i++) {
+            out.println(TextLayout.padded(i == 0 ? label : "", LABEL) + lines.get(i));
+        }
+    }
+
+    private static void day(PlanDay day, Terminal terminal) {
+        String start = DAY.format(day.date());
+        for (StudySession session : day.sessions()) {
+            String kind = session.kind().id();
+            int width = Terminal.WIDTH - DATE - MINUTES - 2 - KIND;
+            String link = session.link().map(to -> " " + to).orElse("");
+            terminal.out()
+                    .println(TextLayout.padded(start, DATE)
+                            + TextLayout.right(String.valueOf(session.minutes()), MINUTES)
+                            + "  "
+                            + terminal.paint().faint(TextLayout.padded(kind, KIND))
+                            + TextLayout.cut(session.title() + link, width));
+            start = "";
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package onsite.app.study.plan;
+
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonProgress;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.store.CustomExercise;
+import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.platform.web.Form;
+import onsite.coach.plan.InterviewTarget;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanDay;
+import onsite.coach.plan.PlanOutcome;
+import onsite.coach.plan.PlanProgress;
+import onsite.exercise.text.HumanFormat;
+
+/// The view model of the Plan page.
+///
+/// @param adding the form for an exercise from another site, or for another interview
+/// @param next empty if nothing is left for today
+/// @param outcome empty before a target is set
+/// @param today today's remaining steps
+/// @param topics names by id
+/// @param interview a notice about an interview from the candidate's applications
+public record PlanView(
+        InterviewTargetForm form,
+        Form adding,
+        Optional<Recommendation> next,
+        Optional<PlanOutcome> outcome,
+        List<Step> today,
+        ExerciseRegistry exercises,
+        List<CustomExercise> own,
+        Map<String, String> topics,
+        Optional<UpcomingInterviews.Notice> interview,
+        UpcomingDates dates,
+        RecommendationReasons reasons,
+        Optional<ProblemListProgress> list,
+        LessonProgress lessons) {
+
+    /// Such as `Google: 84 days until your interview on May 25, 2026`.
+    public static String heading(Plan plan, InterviewTarget.Interview interview) {
+        LocalDate date = interview.date();
+        return HumanFormat.capitalize(interview.loop().name())
+                + ": "
+                + HumanFormat.count(ChronoUnit.DAYS.between(plan.from(), date), "day")
+                + " until your interview on "
+                + date(date, "MMMM d, uuuu");
+    }
+
+    /// The plan's summary, as label-value pairs.
+    public static Map<String, String> facts(Plan plan) {
+        PlanProgress standing = plan.standing();
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put(
+                "Time left",
+                HumanFormat.count(plan.days().size(), "study day") + ", " + HumanFormat.minutes(plan.minutes()));
+        String problems = Stream.of(plan.planned().words().split(", ", -1))
+                .filter(count -> !count.startsWith("0 "))
+                .collect(Collectors.joining(", "));
+        if (!problems.isEmpty()) {
+            facts.put("Planned problems", problems);
+        }
+        if (standing.studyDays() > 0) {
+            facts.put("Goal before today", fact(standing.expectedMinutes(), standing.expectedExercises()));
+            facts.put("Done before today", fact(standing.actualMinutes(), standing.actualExercises()));
+        }
+        return facts;
+    }
+
+    private static String fact(int minutes, int problems) {
+        if (problems == 0) {
+            return minutes == 0 ? "Nothing yet" : HumanFormat.minutes(minutes);
+        }
+        return HumanFormat.minutes(minutes) + ", " + HumanFormat.count(problems, "problem");
+    }
+
+    /// Study days by the Monday of their week.
+    public static SortedMap<LocalDate, List<PlanDay>> weeks(Plan plan) {
+        var monday = TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY);
+        return plan.days().stream()
+                .collect(Collectors.groupingBy(day -> day.date().with(monday), TreeMap::new, Collectors.toList()));
+    }
+
+    /// Such as `Next week` or `Week of Jan 4`.
+    public static String week(Plan plan, LocalDate monday) {
+        if (!monday.isAfter(plan.from())) {
+            return "This week";
+        }
+        return monday.minusWeeks(1).isAfter(plan.from()) ? "Week of " + date(monday, "MMM d") : "Next week";
+    }
+
+    /// Such as `Foundations, Practice`.
+    public static String phases(List<PlanDay> week) {
+        return week.stream().map(day -> day.phase().label()).distinct().collect(Collectors.joining(", "));
+    }
+
+    public List<Step> steps(Plan plan, PlanDay day) {
+        return day.date().equals(plan.from())
+                ? today
+                : TodaysList.without(
+                        today,
+                        TodaysList.steps(day.sessions(), exercises),
+                        day.date().equals(plan.from().plusDays(1)));
+    }
+
+    /// The lessons, by the step that each comes before.
+    public Map<Step, Lesson> lessons(Plan plan) {
+        return lessons.before(plan.days().stream().flatMap(day -> steps(plan, day).stream()));
+    }
+
+    public String kind(Step step) {
+        return switch (step.kind()) {
+            case "retry" -> "Try again";
+            case "review" -> "Review";
+            case "new" ->
+                step.ids().stream()
+                        .findFirst()
+                        .flatMap(exercises::find)
+                        .map(exercises::label)
+                        .orElse("");
+            default -> ""; // the title says it
+        };
+    }
+
+    /// @param pattern such as `MMM d`
+    public static String date(LocalDate date, String pattern) {
+        return DateTimeFormatter.ofPattern(pattern, Locale.US).format(date);
+    }
+}

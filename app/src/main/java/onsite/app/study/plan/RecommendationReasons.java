@@ -1,0 +1,132 @@
+package onsite.app.study.plan;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.store.DailyTodoList;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.catalog.guide.Roadmap;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.QuestionFrequency;
+import onsite.exercise.interview.QuestionTheme;
+
+/// Explains why an exercise is recommended: who asks it, how often, and at which level.
+public final class RecommendationReasons {
+    private final StudyPlanService planning;
+    private final Collection<QuestionTheme> themes;
+    private final List<Company> companies;
+    private final List<CompanyPrinciples> principles;
+    private final Optional<CuratedProblemList> list;
+    private final Level level;
+
+    RecommendationReasons(
+            StudyPlanService planning, Optional<StoredInterviewTarget> target, List<CompanyPrinciples> principles) {
+        this.planning = planning;
+        this.themes = planning.content().questions().themes();
+        this.companies = target.map(planning::companies).orElse(List.of());
+        this.principles = principles;
+        this.list = target.flatMap(planning::list);
+        this.level = target.map(StoredInterviewTarget::level).orElse(Level.SENIOR);
+    }
+
+    public List<CompanyPrinciples> principles() {
+        return principles;
+    }
+
+    /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; empty unless the step
+    /// is a new exercise.
+    public String of(DailyTodoList.Step step) {
+        return step.ids().stream()
+                .findFirst()
+                .filter(_ -> step.kind().equals(StudySession.Kind.NEW.id()))
+                .flatMap(planning.exercises()::find)
+                .map(this::of)
+                .orElse("");
+    }
+
+    private String of(ExerciseInfo exercise) {
+        return Stream.of(
+                        list.filter(each -> each.has(exercise)).map(each -> "On " + each.name() + "."),
+                        companies.stream()
+                                .filter(each -> each.typical().names(exercise.id()))
+                                .findFirst()
+                                .map(each -> "Typical at " + each.name() + "."),
+                        principle(exercise),
+                        laterRound(exercise),
+                        exercise.id().is(ExerciseId.PROBLEM)
+                                ? planning.prominence().topic(exercise).flatMap(RecommendationReasons::topic)
+                                : theme(exercise))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" "));
+    }
+
+    private Optional<String> principle(ExerciseInfo question) {
+        return principles.stream()
+                .flatMap(each -> each
+                        .behind(question)
+                        .map(principle -> "%s asks about “%s”. %s"
+                                .formatted(
+                                        each.company().name(), principle.theme().label(), principle.words()))
+                        .stream())
+                .findFirst();
+    }
+
+    /// Names the company if only a later interview has such a round.
+    private Optional<String> laterRound(ExerciseInfo exercise) {
+        return companies.stream()
+                .filter(each -> each.rounds().stream()
+                        .anyMatch(round -> exercise.rounds().indexOf(round.type()) == 0))
+                .findFirst()
+                .filter(each -> !each.equals(companies.getFirst()))
+                .map(each -> each.name() + " has a round like this.");
+    }
+
+    private static Optional<String> topic(Roadmap.Topic topic) {
+        String priority = topic.priority()
+                .map(each -> switch (each) {
+                    case MUST -> ", a must at every level";
+                    case SHOULD -> ", worth knowing";
+                    case NICE -> ", only for some roles";
+                })
+                .orElse("");
+        return topic.asked()
+                .map(asked -> topic.name()
+                        + ": "
+                        + switch (asked) {
+                            case OFTEN -> "asked often";
+                            case SOMETIMES -> "asked sometimes";
+                            case RARELY -> "rarely asked";
+                            case ALMOST_NEVER -> "almost never asked";
+                        }
+                        + priority
+                        + ".");
+    }
+
+    /// Empty unless the content gives the theme's frequency.
+    private Optional<String> theme(ExerciseInfo exercise) {
+        return themes.stream()
+                .filter(theme -> exercise.rounds().contains(theme.round())
+                        && exercise.topics().contains(theme.id()))
+                .filter(theme ->
+                        theme.frequencies().containsKey(level) && theme.frequency(level) != QuestionFrequency.NONE)
+                .findFirst()
+                .map(theme -> theme.label()
+                        + ": "
+                        + switch (theme.frequency(level)) {
+                            case VERY_HIGH -> "asked very often";
+                            case HIGH -> "asked often";
+                            case MEDIUM -> "asked sometimes";
+                            case LOW, NONE -> "rarely asked";
+                        }
+                        + " at the "
+                        + level.id()
+                        + " level.");
+    }
+}

@@ -1,0 +1,245 @@
+package onsite.app.study.plan;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.SingleEntryCache;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.catalog.interview.InterviewContent;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.memory.StudyDay;
+import onsite.coach.plan.InterviewTarget;
+import onsite.coach.plan.InterviewTargetValidator;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanOutcome;
+import onsite.coach.plan.PlannableExercises;
+import onsite.coach.plan.Planner;
+import onsite.coach.plan.StudyHistory;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Company.Favorites;
+
+/// Builds one user's study plan from the exercises, roadmap, companies and practice history. Thread-safe.
+public final class StudyPlanService {
+    private final InterviewContent interviews;
+    private final PracticeHistory practice;
+    private final Clock clock;
+    private final List<CuratedProblemList> lists;
+    private final ExerciseProminence prominence;
+    private final ExerciseSelection selection;
+
+    /// Caches the latest plan. Practice doesn't change it during the day, except by proving the basics.
+    private final SingleEntryCache<PlanOutcome> latest = new SingleEntryCache<>();
+
+    public StudyPlanService(LoadedContent content, PracticeHistory practice, Clock clock) {
+        this.interviews = content.interview();
+        this.practice = practice;
+        this.clock = clock;
+        this.lists = CuratedProblemList.of(content);
+        this.prominence = new ExerciseProminence(content, lists);
+        this.selection = new ExerciseSelection(practice, interviews, prominence);
+    }
+
+    /// Creates one for a command-line command.
+    static StudyPlanService open(CommandContext context, Store store) {
+        LoadedContent content = context.loadContent();
+        return new StudyPlanService(content, context.practice(content, store.journal()), context.clock());
+    }
+
+    ExerciseRegistry exercises() {
+        return practice.exercises();
+    }
+
+    ExerciseProminence prominence() {
+        return prominence;
+    }
+
+    ExerciseSelection selection() {
+        return selection;
+    }
+
+    Optional<StoredInterviewTarget> target() {
+        return practice.target();
+    }
+
+    InterviewContent content() {
+        return interviews;
+    }
+
+    ZoneId zone() {
+        return practice.zone();
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    /// The current [StudyDay].
+    public LocalDate today() {
+        return StudyDay.of(clock.instant(), practice.zone());
+    }
+
+    /// The calendar date, for interviews and deadlines. It's ahead of [#today] just after midnight.
+    LocalDate date() {
+        return LocalDate.ofInstant(clock.instant(), practice.zone());
+    }
+
+    public Collection<Company> companies() {
+        return interviews.companies().values();
+    }
+
+    /// Topic names by id, in roadmap order.
+    public Map<String, String> topics() {
+        Map<String, String> topics = new LinkedHashMap<>();
+        prominence.roadmap().forEach(topic -> topics.put(topic.id(), topic.name()));
+        return topics;
+    }
+
+    /// @param before the current target
+    /// @throws InterviewTargetInput.InvalidTargetException if a value is invalid
+    public StoredInterviewTarget read(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
+        SortedSet<String> topics = new TreeSet<>(topics().keySet());
+        return words.read(before, companies(), topics, lists, today(), clock.instant());
+    }
+
+    /// Parses a complete form, in which an empty field means "none" rather than "keep the previous value".
+    StoredInterviewTarget replace(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
+        StoredInterviewTarget read = read(words, Optional.empty());
+        return before.map(old -> read.replacing(old, today())).orElse(read);
+    }
+
+    /// @throws InterviewTargetInput.InvalidTargetException if no plan is possible for it
+    StoredInterviewTarget checked(StoredInterviewTarget target) {
+        List<StoredInterviewTarget.Interview> ahead = target.from(today());
+        if (ahead.stream().map(StoredInterviewTarget.Interview::date).distinct().count() < ahead.size()) {
+            throw new InterviewTargetInput.InvalidTargetException(
+                    "date", "You already have an interview on that day. Choose another date.");
+        }
+        if (plan(target) instanceof PlanOutcome.Refused(String sentence)) {
+            boolean time = InterviewTargetValidator.ofTime(target.minutesADay()).isPresent();
+            throw new InterviewTargetInput.InvalidTargetException(time ? "hours" : "date", sentence);
+        }
+        return target;
+    }
+
+    public PlanOutcome plan(StoredInterviewTarget target) {
+        ExerciseRegistry all = practice.exercises().in(target.languages(), selection::isStarted);
+        PracticeSnapshot remembered = practice.now();
+        List<ExerciseInfo> exercises = all.all()
+                // Imported exercises that we don't have would skew the shares of topics, and need no review.
+                .filter(each ->
+                        !each.id().is(ExerciseId.OWN) || !remembered.imported().containsKey(each.id()))
+                .filter(each -> !all.hasHandsOnVersion(each.id()) || remembered.isDone(each.id()))
+                .toList();
+        LocalDate today = today();
+        boolean proved = selection.hasProvedBasics(target.level());
+        return latest.get(List.of(target, exercises, today, remembered.imported(), proved), () -> {
+            StudyHistory history = practice.history(target.startedOn(), clock.instant());
+            Favorites typical = companies(target).stream().map(Company::typical).reduce(Favorites.NONE, Favorites::and);
+            PlannableExercises chosen = selection.choose(exercises, target, typical, list(target), proved);
+            PlanOutcome outcome = Planner.plan(target(target), chosen, history, today);
+            return proved && outcome instanceof Plan plan
+                    ? plan.leavingOut("Easy problems, because you solve harder ones in time and without hints.")
+                    : outcome;
+        });
+    }
+
+    /// Whether the plan has dropped this exercise, because the candidate proved the basics.
+    boolean hasOutgrown(ExerciseId id) {
+        return exercises()
+                .find(id)
+                .filter(exercise -> selection.isOutgrown(exercise, Set.of(), true))
+                .flatMap(exercise -> target().filter(target ->
+                        list(target).filter(list -> list.has(exercise)).isEmpty()))
+                .filter(target -> selection.hasProvedBasics(target.level()))
+                .isPresent();
+    }
+
+    List<CuratedProblemList> lists() {
+        return lists;
+    }
+
+    /// The problem list that the target follows; empty if there's none, or it was removed from the content.
+    Optional<CuratedProblemList> list(StoredInterviewTarget target) {
+        return lists.stream()
+                .filter(each -> target.list().equals(Optional.of(each.id())))
+                .findFirst();
+    }
+
+    /// The candidate's progress on their problem list.
+    Optional<ProblemListProgress> progress(StoredInterviewTarget target) {
+        return list(target).map(list -> ProblemListProgress.of(list, exercises(), practice.now()));
+    }
+
+    RecommendationReasons reasons(Optional<StoredInterviewTarget> target, Journal journal) {
+        return new RecommendationReasons(
+                this, target, CompanyPrinciples.of(target.map(this::companies).orElse(List.of()), journal, interviews));
+    }
+
+    Optional<Company> company(Slug slug) {
+        return interviews.company(slug);
+    }
+
+    /// The companies of the interviews that are ahead, in order.
+    List<Company> companies(StoredInterviewTarget target) {
+        return target.from(target.date()).stream()
+                .flatMap(each -> each.company().flatMap(interviews::company).stream())
+                .distinct()
+                .toList();
+    }
+
+    /// The name of the company; empty if the candidate has no particular one in mind.
+    Optional<String> company(StoredInterviewTarget target) {
+        return target.company().flatMap(interviews::company).map(Company::name);
+    }
+
+    /// A target's interview loop. Falls back to a typical one if the company isn't in the content.
+    public static InterviewLoop loop(StoredInterviewTarget target, InterviewContent interviews) {
+        return target.company()
+                .flatMap(interviews::company)
+                .map(InterviewLoop::of)
+                .orElse(InterviewLoop.TYPICAL);
+    }
+
+    private InterviewTarget target(StoredInterviewTarget stored) {
+        Set<LocalDate> off = new HashSet<>(stored.datesOff());
+        List<InterviewTarget.Interview> later = new ArrayList<>();
+        for (StoredInterviewTarget.Interview other : stored.others()) {
+            if (other.date().isAfter(stored.date())) {
+                later.add(new InterviewTarget.Interview(other.company().flatMap(interviews::company), other.date()));
+            } else {
+                off.add(other.date());
+            }
+        }
+        return new InterviewTarget(
+                stored.company().flatMap(interviews::company),
+                stored.level(),
+                stored.date(),
+                stored.minutesADay(),
+                stored.daysOff(),
+                off,
+                stored.languages(),
+                later);
+    }
+}

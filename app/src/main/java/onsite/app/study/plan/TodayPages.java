@@ -1,0 +1,235 @@
+package onsite.app.study.plan;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.DailyPracticeTotals;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.app.platform.web.Html;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.app.study.plan.TodaysList.Line;
+import onsite.career.application.DateLabels;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+import onsite.exercise.interview.Company;
+import onsite.exercise.text.HumanFormat;
+
+/// Routes for the Today page: the next step, today's list, and the days left.
+public final class TodayPages implements Routes {
+    private static final String PATH = "/today";
+    private static final int UNFINISHED = 3;
+
+    private final AppContext app;
+    private final PerPersonCache<StudyPlanService> plans;
+    private final PerPersonCache<TodaysList> lists;
+    private final Function<Context, Html> assigned;
+    private final Executor whenJudgeIsOpen;
+
+    /// Generated tests stay on disk, so each problem is prepared only once.
+    private final PerPersonCache<Set<ExerciseId>> prepared = new PerPersonCache<>(_ -> ConcurrentHashMap.newKeySet());
+
+    /// @param assigned renders a group's assignments
+    /// @param whenJudgeIsOpen defers a task until the judge has started, because starting it would slow the first
+    ///     page
+    public TodayPages(
+            AppContext app,
+            PerPersonCache<StudyPlanService> plans,
+            PerPersonCache<TodaysList> lists,
+            Function<Context, Html> assigned,
+            Executor whenJudgeIsOpen) {
+        this.assigned = assigned;
+        this.whenJudgeIsOpen = whenJudgeIsOpen;
+        this.app = app;
+        this.plans = plans;
+        this.lists = lists;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(PATH, app.withUser(this::show));
+        routes.post(PATH + "/another", context -> change(context, TodaysList::pickAnother));
+        routes.post(PATH + "/finished", context -> change(context, TodaysList::finishNext));
+    }
+
+    private void change(Context context, Consumer<TodaysList> change) {
+        change.accept(lists.of(app.user(context)));
+        context.redirect(PATH, HttpStatus.SEE_OTHER);
+    }
+
+    private void show(UserContext user, Context context) {
+        LocalDate today = plans.of(user).today();
+        Optional<StoredInterviewTarget> target = user.target();
+        // Done first: after a server start, this doesn't have to wait for the practice history.
+        List<Line> followUps = lists.of(user).followUps();
+        PracticeSnapshot remembered = user.practice().now();
+        List<Line> practice = lists.of(user).lines();
+        List<Line> lines = Stream.concat(practice.stream(), followUps.stream()).toList();
+        Optional<Recommendation> next = user.next().now();
+        Optional<Step> now = lines.stream()
+                .filter(line -> !line.done())
+                .map(Line::step)
+                .findFirst()
+                .filter(step -> next.map(Recommendation::address).equals(Optional.of(step.address())));
+        Optional<Step> own = now.filter(step -> !step.kind().equals(TodaysList.FOLLOW_UP));
+        String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
+        Map<Step, Lesson> lessons = app.lessons(user).before(lists.of(user).open());
+        var view = new TodayView(
+                next,
+                now.map(plans.of(user).reasons(target, user.journal())::of).orElse(""),
+                next.filter(Recommendation::listed).isPresent() ? "" : rest,
+                own.filter(step -> !step.kind().equals(PracticeSuggester.CARDS))
+                        .filter(step -> !step.exercises().isEmpty())
+                        .isPresent(),
+                own.filter(step -> step.exercises().isEmpty()).isPresent(),
+                lists.of(user).fixed().withinAWeek(),
+                lines.stream()
+                        .map(line -> row(user, line, now, remembered, today, lessons))
+                        .toList(),
+                summary(lines),
+                target.map(there -> tomorrow(user, there, today)).orElse(""),
+                target.map(there -> there.asOf(today.plusDays(1)))
+                        .filter(there -> there.date().isAfter(today))
+                        .map(there -> countdown(user, there, today)),
+                target.filter(there -> there.date().equals(today)).isPresent(),
+                WeeklyPracticeChart.of(remembered, target, today),
+                unfinished(user, remembered, lines),
+                target.flatMap(plans.of(user)::progress),
+                assigned.apply(context));
+        app.show(context, "study/plan/today", "Today", Section.TODAY, view);
+        prepare(user, practice);
+    }
+
+    /// Generates the tests of today's remaining problems in advance.
+    private void prepare(UserContext user, List<Line> lines) {
+        Set<ExerciseId> known = prepared.of(user);
+        List<ExerciseId> problems = lines.stream()
+                .filter(line -> !line.done())
+                .flatMap(line -> line.step().ids().stream())
+                .filter(id -> id.is(ExerciseId.PROBLEM) && !known.contains(id))
+                .toList();
+        if (known.addAll(problems)) {
+            Language language = user.usualLanguage().orElse(Language.JAVA);
+            for (ExerciseId problem : problems.reversed()) { // the judge starts with the newest
+                whenJudgeIsOpen.execute(() -> app.submissions().prepare(problem, language));
+            }
+        }
+    }
+
+    private List<TodayView.Link> unfinished(UserContext user, PracticeSnapshot remembered, List<Line> lines) {
+        return remembered.unsolved().entrySet().stream()
+                .filter(tried ->
+                        lines.stream().noneMatch(line -> line.step().ids().contains(tried.getKey())))
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(tried -> user.exercises().find(tried.getKey()).stream()
+                        .map(exercise -> new TodayView.Link(
+                                ExerciseRegistry.address(exercise.id()),
+                                exercise.name(),
+                                HumanFormat.count(tried.getValue(), "try", "tries"))))
+                .limit(UNFINISHED)
+                .toList();
+    }
+
+    private Optional<ExerciseInfo> exercise(UserContext user, Step step) {
+        return step.ids().stream().findFirst().flatMap(user.exercises()::find);
+    }
+
+    private TodayView.Row row(
+            UserContext user,
+            Line line,
+            Optional<Step> next,
+            PracticeSnapshot remembered,
+            LocalDate today,
+            Map<Step, Lesson> lessons) {
+        Step step = line.step();
+        return new TodayView.Row(
+                line.done() ? "done" : next.filter(step::equals).isPresent() ? "now" : "",
+                step.address(),
+                step.title(),
+                line.isCards()
+                        ? line.done() ? cards(remembered.on(today)) : ""
+                        : exercise(user, step)
+                                .map(user.exercises()::label)
+                                .orElseGet(() -> lists.of(user).urgency(step)),
+                HumanFormat.minutes(step.minutes()),
+                Optional.ofNullable(lessons.get(step)));
+    }
+
+    private static String cards(DailyPracticeTotals day) {
+        if (day.reviews() == 0) {
+            return "None due";
+        }
+        return day.recalled() == 0 ? "" : day.recalled() + " remembered";
+    }
+
+    private static String summary(List<Line> lines) {
+        int left = lines.stream()
+                .filter(line -> !line.done())
+                .mapToInt(line -> line.step().minutes())
+                .sum();
+        long done = lines.stream().filter(Line::done).count();
+        if (done == 0) {
+            return HumanFormat.minutes(left);
+        }
+        return done + " of " + lines.size() + " done" + (left == 0 ? "" : ", " + HumanFormat.minutes(left) + " left");
+    }
+
+    private String tomorrow(UserContext user, StoredInterviewTarget target, LocalDate today) {
+        TodaysList list = lists.of(user);
+        List<String> titles =
+                TodaysList.without(list.open().toList(), list.planned(target, today.plusDays(1)), true).stream()
+                        .map(Step::title)
+                        .toList();
+        return switch (titles.size()) {
+            case 0 -> "";
+            case 1, 2 -> "Tomorrow: " + String.join(" and ", titles) + ".";
+            default ->
+                "Tomorrow: "
+                        + titles.stream().limit(titles.size() - 1L).collect(Collectors.joining(", "))
+                        + ", and "
+                        + titles.getLast()
+                        + ".";
+        };
+    }
+
+    private TodayView.Countdown countdown(UserContext user, StoredInterviewTarget target, LocalDate today) {
+        int left = (int) ChronoUnit.DAYS.between(today, target.date());
+        int days = (int) ChronoUnit.DAYS.between(target.startedOn(), target.date());
+        return new TodayView.Countdown(
+                left,
+                (left == 1 ? "day to " : "days to ")
+                        + plans.of(user).company(target).orElse("your interview"),
+                DateLabels.full(target.date()),
+                Math.clamp(days - left + 1, 1, Math.max(days, 1)),
+                Math.max(days, 1),
+                target.from(target.date().plusDays(1)).stream()
+                        .map(each -> "Then "
+                                + each.company()
+                                        .flatMap(plans.of(user)::company)
+                                        .map(Company::name)
+                                        .orElse("another interview")
+                                + " on " + PlanView.date(each.date(), "MMMM d"))
+                        .toList());
+    }
+}

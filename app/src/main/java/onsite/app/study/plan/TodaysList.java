@@ -1,0 +1,354 @@
+package onsite.app.study.plan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.ExerciseReviewState;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.DailyTodoList;
+import onsite.app.platform.store.DailyTodoList.Step;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.StoreException;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.DateLabels;
+import onsite.career.application.FollowUp;
+import onsite.catalog.Decks;
+import onsite.coach.plan.Plan;
+import onsite.coach.plan.PlanDay;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.interview.RoundType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Today's to-do list. It's created when the candidate first looks at it, and stays fixed until 4 a.m., so that they
+/// can finish it. Only a new target or interview changes it, and easy problems leave it once they're outgrown.
+///
+/// Thread-safe.
+public final class TodaysList {
+    private static final Logger log = LoggerFactory.getLogger(TodaysList.class);
+
+    /// The step kind for following up on an application. The application's page marks it as done.
+    static final String FOLLOW_UP = "follow-up";
+
+    private static final String MOCK = "/mocks?round=";
+    private static final String LOOP = "/mocks?company=";
+    private static final int FOLLOW_UPS_MAX = 3;
+    private static final int EMAIL_MINUTES = 5;
+
+    /// A shorter mock round doesn't count as practice.
+    private static final Duration ROUND_MIN = Duration.ofMinutes(5);
+
+    private final StudyPlanService planning;
+    private final PracticeHistory practice;
+    private final PracticeSuggester suggestions;
+    private final Journal journal;
+
+    public TodaysList(Journal journal, Decks decks, PracticeHistory practice, StudyPlanService planning) {
+        this.planning = planning;
+        this.practice = practice;
+        this.suggestions =
+                new PracticeSuggester(journal, decks, planning, new ExerciseRanking(journal, practice, planning));
+        this.journal = journal;
+    }
+
+    PracticeSuggester suggestions() {
+        return suggestions;
+    }
+
+    /// The kind of round, if the step is a mock round.
+    static Optional<RoundType> round(Step step) {
+        return step.address().startsWith(MOCK)
+                ? RoundType.of(step.address().substring(MOCK.length()))
+                : Optional.empty();
+    }
+
+    /// @param done today
+    record Line(Step step, boolean done) {
+        boolean isCards() {
+            return step.kind().equals(PracticeSuggester.CARDS);
+        }
+    }
+
+    /// Follow-ups on applications that are due or overdue. They aren't part of the stored list, so
+    /// they disappear as soon as they're done.
+    List<Line> followUps() {
+        List<FollowUp> due = due();
+        int shown = due.size() > FOLLOW_UPS_MAX ? FOLLOW_UPS_MAX - 1 : due.size();
+        List<Line> lines = new ArrayList<>();
+        for (FollowUp each : due.subList(0, shown)) {
+            lines.add(
+                    followUp(each.title(), "/applications/" + each.application().id(), 1));
+        }
+        int more = due.size() - shown;
+        if (more > 0) {
+            lines.add(followUp(more + " more follow-ups", "/applications", more));
+        }
+        return lines;
+    }
+
+    private List<FollowUp> due() {
+        // Upcoming deadlines are already shown with the fixed dates.
+        return board().due().stream()
+                .filter(each -> !each.isFixed() || each.on().isBefore(planning.date()))
+                .toList();
+    }
+
+    private ApplicationBoard board() {
+        return journal.applications().board(practice.zone(), planning.date());
+    }
+
+    /// Interviews and deadlines from today on.
+    UpcomingDates fixed() {
+        return UpcomingDates.of(journal, planning);
+    }
+
+    /// Such as `Due today`, for one of [#followUps]; empty if the step stands for several.
+    String urgency(Step step) {
+        LocalDate today = planning.date();
+        return due().stream()
+                .filter(each -> step.address()
+                        .equals("/applications/" + each.application().id()))
+                .findFirst()
+                .map(each -> DateLabels.due(each.on(), today))
+                .orElse("");
+    }
+
+    private static Line followUp(String title, String address, int emails) {
+        return new Line(new Step(FOLLOW_UP, title, address, List.of(), EMAIL_MINUTES * emails, false), false);
+    }
+
+    boolean isInterviewDay() {
+        return practice.target()
+                .filter(target -> target.date().equals(planning.today()))
+                .isPresent();
+    }
+
+    /// The unfinished steps.
+    Stream<Step> open() {
+        return lines().stream().filter(line -> !line.done()).map(Line::step);
+    }
+
+    List<Line> lines() {
+        PracticeSnapshot remembered = practice.now();
+        List<Step> steps = list(remembered).steps();
+        return steps.stream()
+                .map(step -> new Line(step, isDone(step, steps, remembered)))
+                .filter(line -> line.isCards() || stillExists(line.step()))
+                .filter(line -> line.step().ids().stream().noneMatch(planning::hasOutgrown))
+                .toList();
+    }
+
+    /// Users can delete their own stories and exercises, even those on the list.
+    private boolean stillExists(Step step) {
+        return step.ids().stream().allMatch(id -> practice.exercises().find(id).isPresent());
+    }
+
+    private synchronized DailyTodoList list(PracticeSnapshot remembered) {
+        Optional<DailyTodoList> kept =
+                journal.entries(JournalEntryKind.DAY).find(today()).map(JournalEntry::body);
+        Optional<StoredInterviewTarget> target = practice.target();
+        // Without a plan, the list follows the next interview among the applications.
+        Instant targetAt = target.map(StoredInterviewTarget::at)
+                .or(suggestions::interviewDay)
+                .orElse(Instant.EPOCH);
+        if (kept.isPresent() && kept.get().targetAt().equals(targetAt)) {
+            return kept.get();
+        }
+        List<Step> steps = new ArrayList<>();
+        kept.stream()
+                .flatMap(list -> list.steps().stream().filter(step -> isDone(step, list.steps(), remembered)))
+                .forEach(steps::add);
+        target
+                .filter(there -> !there.date().isBefore(planning.today()))
+                .map(there -> planned(there, planning.today()))
+                .orElseGet(() -> suggestions.steps(remembered))
+                .stream()
+                .map(step -> withoutCardsOfLaterDays(step, remembered))
+                .filter(step -> steps.stream().noneMatch(s -> isSame(s, step)))
+                .forEach(steps::add);
+        if (remembered.exercises().isEmpty()) { // newcomers want to start with a problem
+            steps.sort(Comparator.comparing(step -> !isProblem(step)));
+        }
+        var list = new DailyTodoList(steps, targetAt);
+        if (!steps.isEmpty()) {
+            keep(list);
+        }
+        return list;
+    }
+
+    /// Trims a card step to the daily limit on new cards.
+    private Step withoutCardsOfLaterDays(Step step, PracticeSnapshot remembered) {
+        int left = step.kind().equals(PracticeSuggester.CARDS)
+                ? suggestions.queue(remembered).left()
+                : 0;
+        return 0 < left && left < step.exercises().size()
+                ? PracticeSuggester.cards(step.ids().subList(0, left), Math.min(step.minutes(), 2 * left))
+                : step;
+    }
+
+    private static boolean isSame(Step one, Step other) {
+        return one.title().equals(other.title())
+                || one.kind().equals(PracticeSuggester.CARDS) && other.kind().equals(PracticeSuggester.CARDS);
+    }
+
+    private static boolean isProblem(Step step) {
+        return step.ids().stream().anyMatch(id -> id.is(ExerciseId.PROBLEM));
+    }
+
+    private String today() {
+        return planning.today().toString();
+    }
+
+    private void keep(DailyTodoList list) {
+        try {
+            journal.entries(JournalEntryKind.DAY).put(today(), list, planning.now());
+        } catch (StoreException e) {
+            log.warn("today's list may change: {}", e.getMessage());
+        }
+    }
+
+    /// The plan for a day; empty on a day off.
+    List<Step> planned(StoredInterviewTarget target, LocalDate day) {
+        return planning.plan(target) instanceof Plan plan
+                ? plan.days().stream()
+                        .filter(each -> each.date().equals(day))
+                        .findFirst()
+                        .map(PlanDay::sessions)
+                        .map(sessions -> steps(sessions, practice.exercises()))
+                        .orElse(List.of())
+                : List.of();
+    }
+
+    /// A later day's steps, without those on today's list. The list is fixed, but the plan changes during the day, and
+    /// may move one of them.
+    ///
+    /// @param isTomorrow on days after that, a review may be due again
+    static List<Step> without(List<Step> today, List<Step> later, boolean isTomorrow) {
+        return later.stream()
+                .filter(step -> step.exercises().isEmpty()
+                        || step.kind().equals(PracticeSuggester.CARDS)
+                        || !(isTomorrow || step.kind().equals(StudySession.Kind.NEW.id()))
+                        || today.stream().noneMatch(each -> each.exercises().equals(step.exercises())))
+                .toList();
+    }
+
+    static List<Step> steps(List<StudySession> sessions, ExerciseRegistry exercises) {
+        return sessions.stream().map(session -> step(session, exercises)).toList();
+    }
+
+    private static Step step(StudySession session, ExerciseRegistry exercises) {
+        return session.kind() == StudySession.Kind.CARDS
+                ? PracticeSuggester.cards(session.items(), session.minutes())
+                : new Step(
+                        session.kind().id(),
+                        session.title(),
+                        session.kind() == StudySession.Kind.MOCK
+                                ? session.loop()
+                                        .map(company -> LOOP + company)
+                                        .orElse(MOCK + session.round().id())
+                                : ExerciseRegistry.address(session.items().getFirst()),
+                        session.items().stream().map(ExerciseId::text).toList(),
+                        minutes(session, exercises),
+                        false);
+    }
+
+    /// A step's displayed minutes. The planner uses rough allowances, but users should see the same time as in
+    /// lists and on the exercise's page. Only a review is shorter.
+    private static int minutes(StudySession session, ExerciseRegistry exercises) {
+        return switch (session.kind()) {
+            case NEW, RETRY ->
+                exercises
+                        .find(session.items().getFirst())
+                        .map(ExerciseInfo::minutes)
+                        .orElse(session.minutes());
+            case REVIEW, READ, MOCK, CARDS -> session.minutes();
+        };
+    }
+
+    private boolean isDone(Step step, List<Step> all, PracticeSnapshot remembered) {
+        if (step.done()) {
+            return true;
+        }
+        LocalDate today = planning.today();
+        if (step.kind().equals(PracticeSuggester.CARDS)) {
+            int reviews = remembered.on(today).reviews();
+            return reviews >= step.exercises().size()
+                    || suggestions.queue(remembered).left() == 0;
+        }
+        if (round(step).isPresent()) {
+            return roundsOf(today).anyMatch(plan -> plan.type() == round(step).get());
+        }
+        if (step.address().startsWith(LOOP)) { // they may be behind the plan, so any round of a loop counts
+            long earlier = all.subList(0, all.indexOf(step)).stream()
+                    .filter(each -> each.address().startsWith(LOOP))
+                    .count();
+            return roundsOf(today).filter(plan -> plan.loop().isPresent()).count() > earlier;
+        }
+        return !step.exercises().isEmpty()
+                && step.ids().stream()
+                        .allMatch(id -> remembered
+                                .of(id)
+                                .map(ExerciseReviewState::day)
+                                .filter(today::equals)
+                                .isPresent());
+    }
+
+    private Stream<RoundPlan> roundsOf(LocalDate today) {
+        return practice.rounds().all().stream()
+                .filter(round -> round.used(planning.now()).compareTo(ROUND_MIN) >= 0)
+                .filter(round -> round.endedAt().map(practice::dayOf).equals(Optional.of(today)))
+                .map(RoundState::plan);
+    }
+
+    /// Replaces the next exercise with another one of the same kind: a later one from the plan if
+    /// possible.
+    synchronized void pickAnother() {
+        PracticeSnapshot remembered = practice.now();
+        DailyTodoList list = list(remembered);
+        List<Step> steps = new ArrayList<>(list.steps());
+        Optional<Step> next = open().findFirst();
+        if (next.isEmpty() || next.get().ids().isEmpty() || next.get().kind().equals(PracticeSuggester.CARDS)) {
+            return;
+        }
+        Set<ExerciseId> offered = new HashSet<>();
+        journal.entries(JournalEntryKind.DAY)
+                .all(today())
+                .forEach(each -> each.body().steps().forEach(step -> offered.addAll(step.ids())));
+        String kind = next.get().ids().getFirst().kind();
+        suggestions
+                .untried(remembered)
+                .filter(exercise -> exercise.id().is(kind))
+                .filter(exercise -> !offered.contains(exercise.id()))
+                .findFirst()
+                .ifPresent(exercise -> {
+                    steps.set(steps.indexOf(next.get()), PracticeSuggester.step(StudySession.Kind.NEW, exercise));
+                    keep(new DailyTodoList(steps, list.targetAt()));
+                });
+    }
+
+    /// Checks off the next step if Onsite can't tell on its own that it's done.
+    synchronized void finishNext() {
+        DailyTodoList list = list(practice.now());
+        List<Step> steps = new ArrayList<>(list.steps());
+        open().findFirst().filter(step -> step.exercises().isEmpty()).ifPresent(step -> {
+            steps.set(steps.indexOf(step), step.finished());
+            keep(new DailyTodoList(steps, list.targetAt()));
+        });
+    }
+}

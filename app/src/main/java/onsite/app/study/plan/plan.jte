@@ -1,0 +1,127 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.platform.web.Icons
+@import onsite.app.platform.web.ExerciseThumbnail
+@import onsite.exercise.text.HumanFormat
+@import onsite.app.study.plan.PlanView
+@import onsite.coach.plan.Plan
+@import onsite.coach.plan.PlanOutcome
+@import onsite.exercise.Difficulty
+@param PageLayout chrome
+@param PlanView view
+!{var fields = view.form().fields(); var adding = view.adding(); var outcome = view.outcome().orElse(null);}
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page narrow sections">
+  <header>
+    <p class="trail"><a href="/today">Today</a></p>
+    <h1 class="${outcome instanceof Plan ? null : "unseen"}">Your plan</h1>
+    @if(outcome instanceof Plan plan)
+    @for(var each : plan.target().interviews())
+    <form method="post" action="/plan/interviews/remove" class="row lead">
+      <span>${PlanView.heading(plan, each)}.</span>
+      @if(each.date().equals(plan.target().date()))<a href="#target">Change</a>@endif
+      @if(!plan.target().later().isEmpty())<button class="link" name="date" value="${each.date().toString()}" aria-label="Remove ${each.loop().name()}">Remove</button>@endif
+    </form>
+    @endfor
+    @endif
+    @if(view.list().isPresent())<p><a href="${view.list().get().address()}">${view.list().get().words()}</a></p>@endif
+    @if(view.interview().isPresent())
+    !{var interview = view.interview().get();}
+    <form method="post" action="/plan/interview" class="row muted">
+      ${interview.text()}
+      @if(!interview.application().isEmpty())<button name="application" value="${interview.application()}">Plan for it</button>@endif
+    </form>
+    @endif
+  </header>
+  @template.study.plan.dates(dates = view.dates())
+  @if(outcome instanceof Plan plan)
+  @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "low")@endif
+  !{var lessons = view.lessons(plan);}
+  <div class="folds" id="weeks">
+    @for(var week : PlanView.weeks(plan).entrySet())
+    @template.platform.web.fold(title = PlanView.week(plan, week.getKey()), note = PlanView.phases(week.getValue()), open = week.getValue().contains(plan.days().getFirst()), content = @`
+      @for(var day : week.getValue())
+      !{var steps = view.steps(plan, day);}
+      <section class="part">
+        <h3>${day.date().equals(plan.from()) ? "Today" : PlanView.date(day.date(), "EEEE")} <small>${PlanView.date(day.date(), "MMM d")}</small></h3>
+        <ul class="tasks">
+          @for(var step : steps)
+          @if(lessons.containsKey(step))@template.platform.practice.lesson-row(lesson = lessons.remove(step))@endif
+          <li><a href="${step.address()}">!{var why = view.reasons().of(step);}<span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span> <small>${view.kind(step)}</small> <span class="time">${step.minutes()} min</span></a></li>
+          @endfor
+          @if(steps.isEmpty())<li class="done"><div>${Icons.of("circle-check")}<span class="name">You're done for the day</span></div></li>@endif
+        </ul>
+      </section>
+      @endfor
+    `)
+    @endfor
+  </div>
+  @else
+  @template.platform.web.panel(eyebrow = "Start here", note = "1 min", title = "When's your interview?", text = outcome instanceof PlanOutcome.Refused refused ? refused.sentence() : "Answer five questions, and get a plan for every day until then.", sketch = ExerciseThumbnail.named("appointment"), actions = @`<a class="button primary big" href="/welcome">Make a plan</a>`)
+  @endif
+
+  <div class="folds">
+    @if(outcome instanceof Plan plan)
+    @template.platform.web.fold(title = "Your time", note = HumanFormat.count(plan.days().size(), "study day", "study days"), content = @`
+    <div class="inside">
+      <dl class="facts">@for(var fact : PlanView.facts(plan).entrySet())<div><dt>${fact.getKey()}</dt><dd>${fact.getValue()}</dd></div>@endfor</dl>
+      @if(!plan.gaveWay().isEmpty())
+      <h3>What's left out</h3>
+      <ul class="plain-list">@for(var sentence : plan.gaveWay())<li>${sentence}</li>@endfor</ul>
+      @endif
+    </div>`)
+    @for(var principles : view.reasons().principles())
+    @template.platform.web.fold(title = principles.title(), note = principles.tally(), content = @`
+    <ul class="tasks">
+      @for(var each : principles.all())
+      <li><a href="${each.address()}"><span class="name">${each.theme().label()}<small class="why">${each.words()}</small></span> @if(each.stories().isEmpty())<small>Write one</small>@endif</a></li>
+      @endfor
+    </ul>`)
+    @endfor
+    @template.platform.web.fold(title = "Add another interview", open = adding.has("on"), content = @`
+    <form method="post" action="/plan/interviews" class="inside" novalidate>
+      <div class="fields">
+        @template.platform.web.select(form = adding, name = "with", label = "Where", options = @`<option value="">A typical company</option>@for(var option : view.form().companies())<option value="${option.value()}" selected="${adding.has("with") && option.value().equals(adding.value("with"))}">${option.label()}</option>@endfor`)
+        @template.platform.web.field(form = adding, name = "on", label = "When", example = "Mar 19")
+      </div>
+      <button class="big">Add interview</button>
+    </form>`)
+    @endif
+    @template.platform.web.fold(title = outcome instanceof Plan ? "Change your plan" : "Set every detail yourself", open = fields.hasComplaints(), content = @`
+    <form method="post" action="/plan" class="inside" id="target" novalidate>
+      <div class="fields">
+        @template.platform.web.select(form = fields, name = "company", label = "Company", options = @`<option value="">A typical company</option>@for(var option : view.form().companies())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+        @template.platform.web.select(form = fields, name = "level", label = "Level", options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+        @template.platform.web.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
+        @template.platform.web.field(form = fields, name = "hours", label = "Hours per day")
+        @template.platform.web.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
+        @template.platform.web.select(form = fields, name = "list", label = "Work through a list", options = @`<option value="">No list</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+      </div>
+      @template.study.plan.options(options = view.form().daysOff(), name = "off", legend = "Days off")
+      @template.study.plan.options(options = view.form().languages(), name = "language", legend = "Languages")
+      <details class="more"><summary>Skip topics you already know</summary>@template.study.plan.options(options = view.form().known(), name = "known", legend = "Topics")</details>
+      <button class="big last">Save plan</button>
+    </form>`)
+    @template.platform.web.fold(title = "Exercises from other sites", note = view.own().isEmpty() ? "" : view.own().size() + " added", open = adding.hasComplaints() && !adding.has("on"), content = @`
+    <div class="inside" id="own">
+      <p class="muted">They go into your plan. After you do one, open it here and say how it went.</p>
+      <ul class="tasks">
+        @for(var own : view.own())
+        <li><div><a href="/own/${own.id()}">${own.name()}</a> <small>${view.topics().getOrDefault(own.topic(), own.topic())}</small> <span class="time">${own.minutes()} min</span>
+          <form method="post" action="/plan/exercises/${own.id()}/remove"><button class="plain" aria-label="Remove ${own.name()}">Remove</button></form></div></li>
+        @endfor
+      </ul>
+      <form method="post" action="/plan/exercises" novalidate>
+        <div class="fields">
+          @template.platform.web.field(form = adding, name = "name", label = "Name", length = 120)
+          @template.platform.web.field(form = adding, name = "link", label = "Link", example = "https://…", length = 500)
+          @template.platform.web.select(form = adding, name = "topic", label = "Topic", options = @`<option value="">None</option>@for(var option : view.form().known())<option value="${option.value()}" selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>@endfor`)
+          @template.platform.web.select(form = adding, name = "difficulty", label = "Difficulty", options = @`@for(var each : Difficulty.values())<option value="${each.id()}" selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>@endfor`)
+          @template.platform.web.field(form = adding, name = "minutes", label = "Minutes")
+        </div>
+        <button class="big">Add</button>
+      </form>
+    </div>`)
+  </div>
+  @if(outcome instanceof Plan)<p><a class="button" href="/plan.ics">${Icons.of("calendar")}Download calendar</a></p>@endif
+</div>
+`)

@@ -1,0 +1,86 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.app.platform.web.Icons
+@import onsite.app.study.plan.TodayView
+@param PageLayout chrome
+@param TodayView view
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page beside">
+  <h1 class="unseen">Today</h1>
+  @if(view.rest().isEmpty())
+  @template.platform.practice.next(next = view.next().get(), also = @`
+    @if(view.replaceable())<form method="post" action="/today/another"><button class="link or">Pick another</button></form>@endif
+    @if(view.finishable())<form method="post" action="/today/finished"><button class="link or">Mark as done</button></form>@endif
+    @for(var row : view.list())@if(row.state().equals("now") && row.lesson().isPresent())<a class="or" href="${row.lesson().get().address()}">Read the lesson first</a>@endif@endfor
+    @if(!view.why().isEmpty())<p class="hint-line why-now">Why now? ${view.why()}</p>@endif
+  `)
+  @elseif(view.next().isPresent())
+  @template.platform.web.panel(eyebrow = "Today", title = view.rest(), text = "Want more? Up next: " + view.next().get().title() + ".", sketch = view.next().get().sketch(), actions = @`@template.platform.practice.start(next = view.next().get(), label = "Keep going")`)
+  @else
+  @template.platform.web.panel(eyebrow = "Today", title = view.rest(), text = "You've done every exercise, and no cards are due. Enjoy your day.", actions = @`<a class="button primary big" href="/progress">See your progress</a>`)
+  @endif
+
+  @if(view.countdown().isPresent())
+  !{var countdown = view.countdown().get();}
+  <aside class="countdown" aria-label="Your interview">
+    <strong>${countdown.left()}</strong>
+    <b>${countdown.until()}</b>
+    <p class="muted">${countdown.date()}</p>
+    <progress max="${countdown.days()}" value="${countdown.day()}" aria-labelledby="day"></progress>
+    <p class="muted" id="day">Day ${countdown.day()} of ${countdown.days()}</p>
+    @for(var later : countdown.later())<p>${later}</p>@endfor
+    @if(view.problems().isPresent())<p><a href="${view.problems().get().address()}">${view.problems().get().words()}</a></p>@endif
+  </aside>
+  @else
+  <aside aria-label="Your interview">
+    @template.platform.web.empty(title = view.isInterviewDay() ? "Another one coming up?" : "When's your interview?", text = "Answer five questions, and get a plan for every day until then.", action = "Make a plan", address = "/welcome")
+  </aside>
+  @endif
+
+  <div>
+    @template.study.plan.dates(dates = view.dates())
+    ${view.assigned()}
+    @if(!view.list().isEmpty())
+    <div class="list-head"><h2 id="list">Today’s list</h2><p class="muted">${view.summary()}</p></div>
+    <ol class="tasks">
+      @for(var row : view.list())
+      @if(row.lesson().isPresent())@template.platform.practice.lesson-row(lesson = row.lesson().get(), icon = true)@endif
+      <li class="${row.state()}">
+        !{var inside = @`
+          ${Icons.of(row.state().equals("done") ? "circle-check" : row.state().equals("now") ? "circle-dot" : "circle")}
+          @if(row.state().equals("done"))<span class="unseen">Done:</span>@endif
+          <span class="name">${row.name()}</span> <small>${row.note()}</small>
+          <span class="time">@if(row.state().equals("now"))<span class="unseen">Up next, </span>@endif${row.time()}</span>`;}
+        @if(row.address().isEmpty())<div>${inside}</div>@else<a href="${row.address()}">${inside}</a>@endif
+      </li>
+      @endfor
+    </ol>
+    @endif
+    @if(view.countdown().isPresent())
+    <p class="tomorrow">${Icons.of("calendar")}<span>${view.tomorrow()} <a href="/plan">See the whole plan</a> or <a href="/stories">prepare your stories</a></span></p>
+    @endif
+  </div>
+
+  <div>
+    @if(!view.week().total().isEmpty())
+    <div class="list-head"><h2 id="week">This week</h2><p class="muted">${view.week().total()}</p></div>
+    <svg class="week" viewBox="0 0 288 108" width="288" height="108" role="img" aria-label="${view.week().words()}">
+      @for(int i = 0; i < view.week().bars().size(); i++)
+      !{var bar = view.week().bars().get(i);}
+      <rect class="plan" x="${6 + 41 * i}" y="${84 - bar.planned()}" width="28" height="${bar.planned()}" rx="4"/>
+      <rect class="fill" x="${6 + 41 * i}" y="${84 - bar.done()}" width="28" height="${bar.done()}" rx="4"/>
+      @if(bar.off())<text x="${20 + 41 * i}" y="78">off</text>@endif
+      <text class="${bar.today() ? "today" : null}" x="${20 + 41 * i}" y="104">${bar.name()}</text>
+      @endfor
+    </svg>
+    @endif
+    @if(!view.unfinished().isEmpty())
+    <h2>Try again</h2>
+    <ul class="shortcuts">
+      @for(var link : view.unfinished())
+      <li><a href="${link.address()}">${link.name()}</a> <span>${link.note()}</span></li>
+      @endfor
+    </ul>
+    @endif
+  </div>
+</div>
+`)

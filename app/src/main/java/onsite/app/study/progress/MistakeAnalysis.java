@@ -1,0 +1,86 @@
+package onsite.app.study.progress;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.practice.ProblemQuery;
+import onsite.catalog.ProblemCatalog;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Problem;
+import onsite.exercise.Verdict;
+
+/// Groups failed submissions for coding problems by verdict, and suggests problems for each: first the unsolved ones
+/// that failed that way, then new ones from the most affected topics.
+final class MistakeAnalysis {
+    private static final int PROBLEMS = 3;
+
+    private MistakeAnalysis() {}
+
+    static List<ProgressView.Mistake> of(PracticeSnapshot remembered, ProblemCatalog catalog) {
+        return Stream.of(Verdict.values())
+                .filter(verdict -> verdict != Verdict.ACCEPTED && verdict != Verdict.JUDGE_ERROR)
+                .map(verdict -> {
+                    var failed = new HashMap<>(remembered.verdicts().getOrDefault(verdict.code(), Map.of()));
+                    failed.keySet().removeIf(id -> catalog.problem(id).isEmpty());
+                    int count = failed.values().stream().reduce(0, Integer::sum);
+                    return new ProgressView.Mistake(
+                            verdict.label(), count, advice(verdict), training(failed, remembered, catalog));
+                })
+                .filter(mistake -> mistake.count() > 0)
+                .sorted(Comparator.comparingInt(ProgressView.Mistake::count).reversed())
+                .toList();
+    }
+
+    /// @param failed how often each problem got that verdict
+    private static List<ProgressView.Training> training(
+            Map<ExerciseId, Integer> failed, PracticeSnapshot remembered, ProblemCatalog catalog) {
+        Set<Problem> chosen = new LinkedHashSet<>();
+        Map<String, Integer> topics = new HashMap<>();
+        failed.entrySet().stream()
+                .sorted(Map.Entry.<ExerciseId, Integer>comparingByValue()
+                        .reversed()
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .forEach(entry -> catalog.problem(entry.getKey()).ifPresent(problem -> {
+                    if (remembered.unsolved().containsKey(problem.id())) {
+                        chosen.add(problem);
+                    }
+                    problem.topics().forEach(topic -> topics.merge(topic, entry.getValue(), Integer::sum));
+                }));
+        catalog.problems().values().stream()
+                .filter(problem -> !remembered.isDone(problem.id()))
+                .filter(problem -> weight(problem, topics) > 0)
+                .sorted(Comparator.comparingInt((Problem problem) -> -weight(problem, topics))
+                        .thenComparing(Problem::difficulty)
+                        .thenComparing(Problem::slug))
+                .limit(PROBLEMS + chosen.size())
+                .forEach(chosen::add);
+        return chosen.stream()
+                .limit(PROBLEMS)
+                .map(problem -> new ProgressView.Training(problem.name(), ProblemQuery.PATH + "/" + problem.slug()))
+                .toList();
+    }
+
+    private static int weight(Problem problem, Map<String, Integer> topics) {
+        return problem.topics().stream()
+                .mapToInt(topic -> topics.getOrDefault(topic, 0))
+                .sum();
+    }
+
+    private static String advice(Verdict verdict) {
+        return switch (verdict) {
+            case WRONG_ANSWER ->
+                "Before you code, ask about empty, single and equal values, and write two tests of your own.";
+            case TIME_LIMIT_EXCEEDED -> "Say the complexity out loud before you write the first line.";
+            case MEMORY_LIMIT_EXCEEDED -> "Decide what you need to store, and for how long.";
+            case RUN_TIME_ERROR -> "Step through the smallest input by hand. Watch indexes, nulls and recursion depth.";
+            case COMPILE_ERROR -> "Write the signature first, and compile early.";
+            case OUTPUT_LIMIT_EXCEEDED -> "Remove print statements from loops.";
+            case ACCEPTED, JUDGE_ERROR -> "";
+        };
+    }
+}

@@ -1,0 +1,161 @@
+package onsite.app.study.progress;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.TextStyle;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.interview.mock.MedianStageDurations;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.practice.CustomCardDeck;
+import onsite.app.platform.practice.DailyPracticeTotals;
+import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.Routes;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.coach.memory.StudyDay;
+import onsite.coach.readiness.ReadinessEstimator;
+import onsite.coach.readiness.RoundReadiness;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.text.HumanFormat;
+
+/// The Progress page: activity, retention, mistakes and readiness.
+public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadiness> readiness) implements Routes {
+    private static final RoundReadiness WITHOUT_CONTENT =
+            new RoundReadiness(InterviewSkillArea.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
+
+    private static final int WEEKS = 26;
+    private static final int COMING_DAYS = 14;
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d", Locale.US);
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get("/progress", app.withUser(this::show));
+    }
+
+    private void show(UserContext user, Context context) {
+        Instant now = app.now();
+        LocalDate today = StudyDay.of(now, user.practice().zone());
+        PracticeSnapshot remembered = user.practice().now();
+        List<RoundReadiness> rounds = readiness.of(user).rounds(remembered);
+        List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
+        Set<InterviewSkillArea> tried = readiness.of(user).tried(remembered);
+        Set<InterviewSkillArea> selfRated = readiness.of(user).selfRated(ready, remembered);
+        var view = new ProgressView(
+                weeks(remembered, today),
+                (int) remembered.days().tailMap(today.minusDays(27)).values().stream()
+                        .filter(DailyPracticeTotals::isActive)
+                        .count(),
+                retention(remembered, today),
+                coming(user, remembered, today),
+                ForgettingCurveChart.of(remembered.recall()),
+                MistakeAnalysis.of(remembered, app.catalog()),
+                goal(user, today),
+                ReadinessEstimator.summary(ready, selfRated, tried),
+                user.next().now(),
+                readiness.of(user).loop(),
+                selfRated,
+                tried,
+                ready,
+                MedianStageDurations.of(
+                        user.practice().rounds().all(), app.interview().frames()),
+                remembered.all(ExerciseId.PROBLEM).size(),
+                remembered.all(ExerciseId.CARD).size(),
+                CustomCardDeck.with(app.decks(), user.journal()).cards().size());
+        app.show(context, "study/progress/progress", "Progress", Section.PROGRESS, view);
+    }
+
+    private static List<ProgressView.Week> weeks(PracticeSnapshot remembered, LocalDate today) {
+        LocalDate monday =
+                today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)).minusWeeks(WEEKS - 1L);
+        List<ProgressView.Week> weeks = new ArrayList<>();
+        int month = 0;
+        for (int i = 0; i < WEEKS; i++) {
+            LocalDate first = monday.plusWeeks(i);
+            List<ProgressView.Day> days = new ArrayList<>();
+            for (int day = 0; day < 7; day++) {
+                LocalDate date = first.plusDays(day);
+                days.add(day(date, remembered.on(date), date.isAfter(today)));
+            }
+            // A month's label needs the width of two weeks.
+            boolean named = first.getMonthValue() != month
+                    && first.getMonthValue() == first.plusWeeks(1).getMonthValue();
+            month = named ? first.getMonthValue() : month;
+            weeks.add(new ProgressView.Week(
+                    named ? first.getMonth().getDisplayName(TextStyle.SHORT, Locale.US) : "", days));
+        }
+        return weeks;
+    }
+
+    private static ProgressView.Day day(LocalDate date, DailyPracticeTotals done, boolean future) {
+        int minutes = done.isActive() ? Math.max(1, done.minutesInAll()) : 0;
+        int level = minutes == 0 ? 0 : minutes < 20 ? 1 : minutes < 60 ? 2 : minutes < 120 ? 3 : 4;
+        String what = Stream.of(
+                        HumanFormat.count(done.reviews(), "card"),
+                        HumanFormat.count(done.submissions(), "submission"),
+                        HumanFormat.count(done.others(), "other exercise"),
+                        "about " + minutes + " min")
+                .filter(count -> !count.startsWith("0 "))
+                .collect(Collectors.joining(", "));
+        String words = DAY.format(date) + ": " + (done.isActive() ? what : "no practice");
+        return new ProgressView.Day(level, words, future);
+    }
+
+    private static List<ProgressView.Recall> retention(PracticeSnapshot remembered, LocalDate today) {
+        SortedMap<LocalDate, int[]> weeks = new TreeMap<>();
+        remembered.days().tailMap(today.minusWeeks(12)).forEach((day, done) -> {
+            int[] week = weeks.computeIfAbsent(
+                    day.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)), monday -> new int[2]);
+            week[0] += done.reviews();
+            week[1] += done.recalled();
+        });
+        return weeks.entrySet().stream()
+                .filter(week -> week.getValue()[0] > 0)
+                .map(week -> {
+                    int percent = Math.round(100f * week.getValue()[1] / week.getValue()[0]);
+                    return new ProgressView.Recall(
+                            DAY.format(week.getKey()), week.getValue()[0], percent + "%", percent);
+                })
+                .toList();
+    }
+
+    private List<ProgressView.Coming> coming(UserContext user, PracticeSnapshot remembered, LocalDate today) {
+        Map<LocalDate, Integer> due = new HashMap<>();
+        remembered.all(ExerciseId.CARD).forEach(card -> {
+            LocalDate day = StudyDay.of(
+                    card.dueAt(user.practice().zone()), user.practice().zone());
+            due.merge(day.isBefore(today) ? today : day, 1, Integer::sum);
+        });
+        return today.datesUntil(today.plusDays(COMING_DAYS))
+                .filter(due::containsKey)
+                .map(day -> new ProgressView.Coming(DAY.format(day), due.getOrDefault(day, 0)))
+                .toList();
+    }
+
+    private String goal(UserContext user, LocalDate today) {
+        InterviewLoop loop = readiness.of(user).loop();
+        String name = loop.equals(InterviewLoop.TYPICAL) ? "your interview" : loop.name();
+        return user.target()
+                .map(target -> ChronoUnit.DAYS.between(today, target.date()))
+                .filter(days -> days > 0)
+                .map(days -> HumanFormat.count(days, "day") + " to " + name)
+                .orElse("");
+    }
+}

@@ -1,0 +1,101 @@
+package onsite.app.study.progress;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import onsite.app.interview.mock.MedianStageDurations;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.Recommendation;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.coach.readiness.RoundReadiness;
+import onsite.exercise.ExerciseId;
+
+/// The view model of the Progress page.
+///
+/// @param weeks oldest first, each seven days from Monday
+/// @param active the number of active days in the last 28
+/// @param retention by week, oldest first; omits weeks without a review
+/// @param recall by the time since a card was last seen
+/// @param goal such as `21 days to Google`; empty without a plan
+/// @param summary the candidate's readiness, in one or two sentences
+/// @param next the recommended next step
+/// @param loop that the candidate is preparing for
+/// @param selfRated rounds whose estimate is based on self-ratings
+/// @param tried rounds for which the candidate has done an exercise
+/// @param rounds of that loop, the least ready first
+/// @param stages the stage times of practiced rounds
+/// @param coming the next days on which cards are due
+public record ProgressView(
+        List<Week> weeks,
+        int active,
+        List<Recall> retention,
+        List<Coming> coming,
+        ForgettingCurveChart recall,
+        List<Mistake> mistakes,
+        String goal,
+        List<String> summary,
+        Optional<Recommendation> next,
+        InterviewLoop loop,
+        Set<InterviewSkillArea> selfRated,
+        Set<InterviewSkillArea> tried,
+        List<RoundReadiness> rounds,
+        List<MedianStageDurations.OfRound> stages,
+        int solved,
+        int cards,
+        int cardsThere) {
+
+    /// @param month the label above a month's first week; otherwise empty
+    public record Week(String month, List<Day> days) {}
+
+    /// @param level 0 (nothing) to 4
+    /// @param words the date and a summary of the practice
+    public record Day(int level, String words, boolean future) {}
+
+    /// @param share such as `92%`
+    /// @param height in percent
+    public record Recall(String week, int reviews, String share, int height) {}
+
+    public record Coming(String day, int cards) {}
+
+    /// @param training suggested problems, best first
+    public record Mistake(String verdict, int count, String advice, List<Training> training) {}
+
+    public record Training(String name, String address) {}
+
+    public boolean hasPractice() {
+        return weeks.stream().flatMap(week -> week.days().stream()).anyMatch(day -> day.level() > 0);
+    }
+
+    public boolean isOnTrack(RoundReadiness round) {
+        return round.isOnTrack() && !selfRated.contains(round.discipline());
+    }
+
+    /// The URL of the exercise list for a round.
+    public static String exercises(RoundReadiness round) {
+        return ExerciseRegistry.list(
+                switch (round.discipline()) {
+                    case CODING -> ExerciseId.PROBLEM;
+                    case DESIGN -> ExerciseRegistry.SYSTEM_DESIGN;
+                    case OBJECT_DESIGN -> ExerciseRegistry.OBJECT;
+                    case BEHAVIORAL, DOMAIN -> ExerciseId.QUESTION;
+                });
+    }
+
+    /// Such as `3 in 10`.
+    public String chance(RoundReadiness round) {
+        if (!round.isKnown()) {
+            return tried.contains(round.discipline()) ? "Not graded yet" : "Not tried yet";
+        }
+        return round.inTen() == 0 ? "Under 1 in 10" : round.inTen() + " in 10";
+    }
+
+    /// How many of ten cards the candidate remembered lately.
+    public long remembered() {
+        int reviews = retention.stream().mapToInt(Recall::reviews).sum();
+        double recalled = retention.stream()
+                .mapToDouble(week -> week.reviews() * week.height())
+                .sum();
+        return reviews == 0 ? 0 : Math.round(recalled / reviews / 10);
+    }
+}

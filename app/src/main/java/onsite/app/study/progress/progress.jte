@@ -1,0 +1,100 @@
+@import onsite.app.platform.web.PageLayout
+@import onsite.exercise.text.HumanFormat
+@import onsite.app.study.progress.ProgressView
+@param PageLayout chrome
+@param ProgressView view
+@template.platform.web.layout(chrome = chrome, content = @`
+<div class="page">
+@template.platform.practice.progress-tabs(current = "progress")
+<div class="sections">
+  <header>
+    @if(!view.goal().isEmpty())<p class="trail">${view.goal()}</p>@endif
+    <h1 class="spoken" id="ready">${String.join(" ", view.summary())}</h1>
+  </header>
+  @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "low")@endif
+  <section aria-labelledby="chances">
+    <div class="list-head"><h2 id="chances">Your chances if you interviewed today</h2></div>
+    <ul class="chances">
+      @for(var round : view.rounds())
+      <li class="${view.isOnTrack(round) ? "done" : null}">
+        <span><a href="${ProgressView.exercises(round)}">${round.discipline().label()}</a> <small>${HumanFormat.count(view.loop().rounds(round.discipline()), "round", "rounds")}</small></span>
+        @template.platform.web.boxes(filled = round.isKnown() ? round.inTen() : 0, of = 10)
+        <span class="${round.isKnown() ? null : "muted"}">${view.chance(round)} <small>@if(view.isOnTrack(round))On track@elseif(view.selfRated().contains(round.discipline()))by your own ratings@endif</small></span>
+      </li>
+      @endfor
+    </ul>
+  </section>
+  @if(view.hasPractice())
+  <section aria-labelledby="days">
+    <div class="list-head"><h2 id="days">Your practice</h2></div>
+    <div class="practiced">
+      <svg class="heat" viewBox="0 0 ${view.weeks().size() * 14} 114" width="${view.weeks().size() * 14}" height="114" role="img" aria-labelledby="heat-title">
+        <title id="heat-title">Practice by day. “Day by day” below has the same data.</title>
+        @for(int w = 0; w < view.weeks().size(); w++)
+        !{var week = view.weeks().get(w);}
+        @if(!week.month().isEmpty())<text x="${w * 14}" y="10">${week.month()}</text>@endif
+        @for(int d = 0; d < 7; d++)
+        !{var day = week.days().get(d);}
+        @if(!day.future())<rect class="level-${day.level()}" x="${w * 14}" y="${16 + d * 14}" width="11" height="11" rx="2"><title>${day.words()}</title></rect>@endif
+        @endfor
+        @endfor
+      </svg>
+      <dl class="numbers">
+        @if(view.active() > 0)<div><dt>${view.active() == 1 ? "day" : "days"} practiced out of 28</dt><dd>${view.active()}</dd></div>@endif
+        @if(view.solved() > 0)<div><dt>${view.solved() == 1 ? "problem" : "problems"} solved</dt><dd>${view.solved()}</dd></div>@endif
+        @if(view.remembered() > 0)<div><dt>cards remembered</dt><dd>${view.remembered()} in 10</dd></div>@endif
+      </dl>
+    </div>
+  </section>
+  @endif
+  <div class="folds">
+    @if(!view.mistakes().isEmpty())
+    @template.platform.web.fold(title = "Your most common mistakes", note = view.mistakes().getFirst().verdict(), content = @`<div class="inside">
+      @for(var mistake : view.mistakes())
+      <h3>${mistake.verdict()}, ${mistake.count() == 1 ? "once" : mistake.count() + " times"}</h3>
+      <p>${mistake.advice()}</p>
+      @if(!mistake.training().isEmpty())<p class="row">Practice with @for(var problem : mistake.training())<a href="${problem.address()}">${problem.name()}</a> @endfor</p>@endif
+      @endfor
+    </div>`)
+    @endif
+    @if(!view.stages().isEmpty())
+    @template.platform.web.fold(title = "Where your time goes in mock rounds", content = @`<div class="inside">
+      @for(var round : view.stages())
+      <h3>${round.name()}, ${HumanFormat.count(round.exercises(), "exercise", "exercises")}</h3>
+      <dl class="facts">@for(var stage : round.stages())<div><dt>${stage.name()}</dt><dd>${stage.exercises() == 0 ? "Skipped" : HumanFormat.clock(stage.median())}</dd><dd class="hint-line">usually ${stage.usual() + " min"}</dd></div>@endfor</dl>
+      @endfor
+    </div>`)
+    @endif
+    @if(view.cards() > 0)
+    @template.platform.web.fold(title = "Cards", note = view.cards() + " of " + view.cardsThere() + " seen", content = @`<div class="inside">
+      <p>Cards come back when your chance of remembering them falls to about 90%.</p>
+      @if(!view.coming().isEmpty())
+      <h3>Coming up</h3>
+      <dl class="facts">@for(var day : view.coming())<div><dt>${day.day()}</dt><dd>${HumanFormat.count(day.cards(), "card", "cards")}</dd></div>@endfor</dl>
+      @endif
+      @if(!view.retention().isEmpty())
+      <h3>Remembered</h3>
+      <dl class="facts">@for(var week : view.retention())<div><dt>Week of ${week.week()}</dt><dd>${week.share()} of ${week.reviews()}</dd></div>@endfor</dl>
+      @endif
+      @if(!view.recall().rows().isEmpty())@template.study.progress.recall(curve = view.recall())@endif
+    </div>`)
+    @endif
+    @if(view.hasPractice())
+    @template.platform.web.fold(title = "Day by day", content = @`<ul class="inside plain-list">
+      @for(var week : view.weeks().reversed())@for(var day : week.days().reversed())@if(day.level() > 0)<li>${day.words()}</li>@endif@endfor@endfor
+    </ul>`)
+    @endif
+    @template.platform.web.fold(title = "How reliable is this?", content = @`<div class="inside">
+      <p>Onsite counts what you solved, and how your mock rounds went. The grades you give yourself in a mock round never count. <a href="/plan#target">Change your company</a></p>
+      @for(var round : view.rounds())
+      <h3>${round.isKnown() ? round.range() : round.discipline().label()}</h3>
+      @if(round.isKnown())<p>${round.reason()}</p>@endif
+      <ul class="plain-list">@for(var raise : round.raises())<li>${raise.sentence()}</li>@endfor</ul>
+      @endfor
+      <p class="hint-line">Points show how much each step would raise the lower end of the range.</p>
+    </div>`)
+  </div>
+  @if(view.hasPractice())<p class="hint-line"><a href="/export.json" download>Download your data</a></p>@endif
+</div>
+</div>
+`)

@@ -1,9 +1,0 @@
-package onsite.app.web;
-
-import io.javalin.http.Context;
-
-/// Renders an error as HTML for browsers. Scripts get JSON problem details instead.
-@FunctionalInterface
-public interface ErrorPage {
-    void show(Context context, ProblemDetail problem);
-}

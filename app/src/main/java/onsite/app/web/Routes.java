@@ -1,9 +1,0 @@
-package onsite.app.web;
-
-import io.javalin.config.RoutesConfig;
-
-/// A feature's set of HTTP routes, for pages or the API.
-@FunctionalInterface
-public interface Routes {
-    void addTo(RoutesConfig routes);
-}

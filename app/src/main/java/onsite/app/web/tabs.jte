@@ -1,8 +1,0 @@
-@param String label
-@param java.util.List<onsite.app.web.Tab> tabs
-@param String current
-<nav class="subnav" aria-label="${label}">
-  @for(var tab : tabs)
-  <a href="${tab.address()}" aria-current="${tab.address().equals(current) ? "page" : null}">${tab.name()}</a>
-  @endfor
-</nav>

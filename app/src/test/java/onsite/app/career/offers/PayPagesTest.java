@@ -1,0 +1,39 @@
+package onsite.app.career.offers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import onsite.app.TestContent;
+import onsite.exercise.interview.IntRange;
+import org.junit.jupiter.api.Test;
+
+class PayPagesTest {
+    @Test
+    void theHeadlineAboutPayFollowsThePlace() {
+        var table = new MarketPayTable(
+                2024,
+                List.of("Junior", "Senior", "Staff"),
+                List.of(
+                        new MarketPayTable.Company("A", "", List.of(100, 300, 500)),
+                        new MarketPayTable.Company("B", "", List.of(100, 200, 500))),
+                List.of(new MarketPayTable.Place("Remote", new IntRange(75, 90))),
+                List.of(),
+                List.of(),
+                List.of());
+
+        assertThat(table.headline(0)).contains("Senior roles pay $150K to $270K.");
+    }
+
+    @Test
+    void everyFactAboutACompanyHasASourceWithAYear() {
+        MarketPayTable table = MarketPayTable.read(TestContent.ALL).orElseThrow();
+
+        assertThat(Stream.concat(table.vesting().stream(), table.startups().stream()))
+                .isNotEmpty()
+                .allSatisfy(note -> assertThat(note.source()).containsPattern("20[0-9]{2}"));
+        // 150 + 15 + 30, and 190 + 38 + 50
+        assertThat(table.senior().getFirst().cells())
+                .containsExactly("$150K–$190K", "10–20%", "$30K–$50K", "$195K–$280K");
+    }
+}

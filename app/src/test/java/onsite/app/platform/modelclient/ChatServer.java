@@ -1,0 +1,106 @@
+package onsite.app.platform.modelclient;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+
+/// A server on this machine that notes what it gets, and replies as a test tells it to.
+public final class ChatServer implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public record Request(String path, String authorization, JsonNode body) {
+        /// All messages.
+        public String text() {
+            return String.join("\n", body.findValuesAsText("content"));
+        }
+    }
+
+    /// @param retryAfter in seconds
+    public record Response(int status, String body, int retryAfter) {
+        public Response(int status, String body) {
+            this(status, body, 0);
+        }
+    }
+
+    public interface Behavior {
+        Response to(Request request) throws IOException, InterruptedException;
+    }
+
+    private final HttpServer server;
+    private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile Behavior behavior = _ -> saying("Why?");
+
+    public ChatServer() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    public static Response saying(String text) {
+        var body = JSON.createObjectNode();
+        body.putArray("choices").addObject().putObject("message").put("content", text);
+        return new Response(200, body.toString());
+    }
+
+    /// @param json the whole response, with single quotes
+    static Response responding(String json) {
+        return new Response(200, json.replace('\'', '"'));
+    }
+
+    public void behave(Behavior how) {
+        behavior = how;
+    }
+
+    /// Accepts requests, and never replies.
+    public void hang() {
+        behave(_ -> {
+            closed.await();
+            return saying("Too late?");
+        });
+    }
+
+    public String address() {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/v1";
+    }
+
+    public List<Request> requests() {
+        return requests;
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var request = new Request(
+                    exchange.getRequestURI().getPath(),
+                    exchange.getRequestHeaders()
+                            .getOrDefault("Authorization", List.of(""))
+                            .getFirst(),
+                    JSON.readTree(exchange.getRequestBody()));
+            requests.add(request);
+            Response response = behavior.to(request);
+            byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Location", address() + "/elsewhere");
+            exchange.getResponseHeaders().add("Retry-After", String.valueOf(response.retryAfter()));
+            exchange.sendResponseHeaders(response.status(), body.length);
+            exchange.getResponseBody().write(body);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        server.stop(0);
+    }
+}

@@ -1,0 +1,223 @@
+package onsite.app.platform.modelclient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import onsite.app.platform.modelclient.ChatServer.Response;
+import onsite.app.platform.modelclient.LanguageModelClient.Message;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LanguageModelClientTest {
+    private static final String KEY = "sk-secret";
+    private static final Duration PATIENT = Duration.ofMinutes(1);
+
+    private final ChatServer server;
+
+    LanguageModelClientTest() throws IOException {
+        server = new ChatServer();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private String reply(Duration patience) throws LanguageModelClient.Unavailable {
+        return reply(patience, KEY, new Message("user", "Hello"));
+    }
+
+    private String reply(Duration patience, String key, Message... messages) throws LanguageModelClient.Unavailable {
+        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), "tiny", key), patience, 50)
+                .reply(List.of(messages));
+    }
+
+    @Test
+    void itSendsTheMessagesAndTheKeyAndNothingElse() throws Exception {
+        server.behave(_ -> ChatServer.saying("<think>Hm.</think> Hi, " + KEY));
+
+        assertThat(reply(PATIENT)).isEqualTo("Hi, …");
+        ChatServer.Request sent = server.requests().getFirst();
+        assertThat(sent.path()).isEqualTo("/v1/chat/completions");
+        assertThat(sent.authorization()).isEqualTo("Bearer " + KEY);
+        assertThat(sent.body().toString()).isEqualTo("""
+                        {"model":"tiny","stream":false,"messages":[{"role":"user","content":"Hello"}],"max_tokens":50}\
+                        """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "307, 1, redirects to another address",
+        "401, 1, rejected your key",
+        "404, 1, has no chat API",
+        "429, 3, is busy",
+        "500, 3, failed with status 500",
+        "200, 1, doesn't speak the OpenAI protocol"
+    })
+    void aRefusalIsExplainedWithoutTheKey(int status, int requests, String sentence) {
+        server.behave(_ -> new Response(status, "Bad key " + KEY));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining(sentence).hasMessageNotContaining(KEY);
+        assertThat(server.requests()).hasSize(requests);
+    }
+
+    @Test
+    void aServerThatWantsTheNewerLimitGetsIt() throws Exception {
+        server.behave(request -> request.body().has("max_completion_tokens")
+                ? ChatServer.saying("Hi")
+                : new Response(400, "Use max_completion_tokens instead."));
+
+        assertThat(reply(PATIENT)).isEqualTo("Hi");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"model 'tiny:latest' not found, try pulling it first", "{\"code\":\"model_not_found\"}"})
+    void aMissingModelIsToldFromAWrongPath(String body) {
+        server.behave(_ -> new Response(404, body));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("has no model called tiny");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Should I just tell them?</think>Why?'",
+                "'<think>A?</think><think>B?</think> Why?'",
+                "'[THINK]Should I just tell them?[/THINK]Why?'",
+                "'<thought>Should I just tell them?</thought>Why?'",
+                "'Why?<think>Should I just tell them?'",
+                "'Why?','reasoning_content':'Should I just tell them?'",
+                "[{'type':'thinking','thinking':[{'type':'text','text':'Hm?'}]},{'type':'text','text':'Why?'}]"
+            })
+    void thoughtsAreNeverSaid(String content) throws Exception {
+        server.behave(_ -> ChatServer.responding("{'choices':[{'message':{'content':" + content + "}}]}"));
+
+        assertThat(reply(PATIENT)).isEqualTo("Why?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "''", "'<think>Hm'", "'Should I just tell them? Maybe'"})
+    void aReplyThatRanOutOfTokensNamesTheSetting(String content) {
+        server.behave(_ -> ChatServer.responding(
+                "{'choices':[{'finish_reason':'length','message':{'content':" + content + "}}]}"));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContainingAll("ran out of tokens", "“tokens”");
+    }
+
+    @Test
+    void theTokenLimitLeavesRoomToThinkAndSurvivesSaving(@TempDir Path home) throws IOException {
+        var settings = new LanguageModelSettings(home);
+        Path file = home.resolve("language-model.properties");
+        Files.writeString(file, "address=http://localhost:1\nmodel=tiny\n");
+        assertThat(settings.get().orElseThrow().tokensMax()).isEqualTo(8_000);
+
+        Files.writeString(file, "tokens=25000\n", StandardOpenOption.APPEND);
+        settings.use(new LlmEndpoint(URI.create(server.address()), "other", ""));
+        assertThat(settings.get().orElseThrow().tokensMax()).isEqualTo(25_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "max_tokens is too large: 8000. This model supports at most 4096 completion tokens.",
+                "'max_tokens' or 'max_completion_tokens' is too large. This model's maximum context length is 4096."
+            })
+    void aServerThatRefusesTheLimitIsAskedWithoutOne(String error) throws Exception {
+        server.behave(request ->
+                request.body().toString().contains("_tokens") ? new Response(400, error) : ChatServer.saying("Hi"));
+
+        assertThat(reply(PATIENT)).isEqualTo("Hi");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"the request exceeds the available context size", "context_length_exceeded"})
+    void aPromptThatIsRefusedAsTooLongNamesAContextSize(String error) {
+        server.behave(_ -> new Response(400, error));
+
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("16,384 tokens");
+    }
+
+    @Test
+    void aPromptThatWasSilentlyCutGetsNoReplyButLostTurnsDo() throws Exception {
+        server.behave(_ ->
+                ChatServer.responding("{'choices':[{'message':{'content':'Hi'}}],'usage':{'prompt_tokens':2050}}"));
+        String code = "total += price * 2;\n".repeat(800);
+        var question = new Message("user", "Why?");
+
+        assertThatThrownBy(() -> reply(PATIENT, KEY, new Message("system", code), question))
+                .hasMessageContaining("16,384 tokens");
+        assertThat(reply(PATIENT, KEY, new Message("system", "Help."), new Message("user", code), question))
+                .isEqualTo("Hi");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fp_ollama, 4096, true", "fp_ollama, 2050, true", "fp_ollama, 4000, false", "fp_other, 4096, false"})
+    void ollamasCutIsKnownByItsSize(String fingerprint, int tokens, boolean cut) {
+        String body = ChatServer.responding(
+                        "{'system_fingerprint':'%s','choices':[{'message':{}}],'usage':{'prompt_tokens':%d}}"
+                                .formatted(fingerprint, tokens))
+                .body();
+
+        assertThat(ChatCompletion.parse(body).orElseThrow().missedPartOf(List.of(new Message("user", "Why?"))))
+                .isEqualTo(cut);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "EMPTY", "x", "1234", "anything"})
+    void aPlaceholderKeyIsAnOrdinaryWord(String key) throws Exception {
+        String text = "What if none of x, EMPTY or 1234 matches anything?";
+        server.behave(_ -> ChatServer.saying(text));
+
+        assertThat(reply(PATIENT, key, new Message("user", "Hello"))).isEqualTo(text);
+    }
+
+    @Test
+    void aDockerServiceIsAnotherComputer() {
+        URI address = LlmEndpoint.address("http://my_ollama:11434").orElseThrow();
+
+        assertThat(address).hasToString("http://my_ollama:11434/v1");
+        assertThat(new LlmEndpoint(address, "tiny", "").isOnThisMachine()).isFalse();
+    }
+
+    @Test
+    void itGivesUpOnAServerThatIsSlowOrGone() {
+        server.hang();
+        assertThatThrownBy(() -> reply(Duration.ofMillis(100))).hasMessageContaining("too long");
+        server.close();
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining("got no reply");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://localhost:1", "http://localhost:1/v1/", "http://localhost:1/v1/chat/completions"})
+    void addressesAreReadAsPeopleCopyThem(String typed) {
+        assertThat(LlmEndpoint.address(typed)).contains(URI.create("http://localhost:1/v1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "localhost:1",
+                "ftp://localhost",
+                "http://a:b@localhost",
+                "http://localhost?key=1",
+                "a b",
+                "http://a:b@my_ollama",
+                "http://localhost:65536",
+                "http://my_ollama:x"
+            })
+    void otherAddressesAreRefused(String typed) {
+        assertThat(LlmEndpoint.address(typed)).isEmpty();
+    }
+}

@@ -1,0 +1,168 @@
+package onsite.app.platform.modelclient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.platform.modelclient.ChatServer.Response;
+import onsite.app.platform.modelclient.LanguageModelClient.Message;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Providers fail in many ways. Onsite retries what may pass, keeps what was paid for, and gives their reason.
+class ProviderFailuresTest {
+    private static final String KEY = "sk-test/0123456789wxyz";
+    private static final Instant NOW = Instant.parse("2026-12-10T08:00:00Z");
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final ChatServer server;
+
+    @TempDir
+    private Path home;
+
+    ProviderFailuresTest() throws IOException {
+        server = new ChatServer();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private LanguageModelClient model(String name) {
+        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), name, KEY), HOUR, 50);
+    }
+
+    private void ask() throws Exception {
+        model("tiny").reply(List.of(new Message("user", "Hello")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            400 | [{"error":{"code":400,"message":"API key not valid."}}] | 1 | rejected your key. It says: “API key not valid.”
+            400 | {"error":{"message":"Your credit balance is too low."}} | 1 | out of credit. It says: “Your credit
+            400 | {"error":"n_keep: 5000 >= n_ctx: 4096"}                 | 2 | 16,384 tokens
+            402 | {"error":{"code":402,"message":"Add credits."}}         | 1 | out of credit. It says: “Add credits.”
+            403 | {"error":{"message":"Flagged by moderation."}}          | 1 | refused this request. It says: “Flagged
+            422 | {"detail":"Unknown field."}                             | 1 | status 422. It says: “Unknown field.”
+            429 | {"error":{"code":"insufficient_quota"}}                 | 1 | out of credit
+            429 | {"error":{"message":"Failed","metadata":{"raw":"Full"}}} | 3 | your quota. It says: “Failed: Full”
+            503 | Loading model                                           | 3 | try again later. It says: “Loading model”
+            529 | {"type":"error","error":{"message":"Overloaded"}}       | 3 | try again later. It says: “Overloaded”
+            200 | {"error":{"code":502}}                                  | 3 | failed with status 502, so try again
+            200 | {"choices":[{"finish_reason":"error","message":{"content":"Hi"}}]} | 3 | try again later
+            200 | {"choices":[{"finish_reason":"content_filter","message":{}}]}      | 1 | content filter
+            """)
+    void anErrorGivesItsReasonAndIsRetriedOnlyIfItMayPass(int status, String body, int requests, String reason) {
+        server.behave(_ -> new Response(status, body));
+
+        assertThatThrownBy(this::ask).hasMessageContaining(reason);
+        assertThat(server.requests()).hasSize(requests);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                KEY,
+                "key=" + KEY + ".",
+                "sk-test\\/0123456789wxyz",
+                "sk-test%2F0123456789wxyz",
+                "sk-****wxyz",
+                "...wxyz"
+            })
+    void aReasonShowsNoPartOfTheKey(String echoed) {
+        server.behave(_ -> new Response(401, "{\"error\":\"Wrong:\\n" + echoed + " Sorry.\"}"));
+
+        assertThatThrownBy(this::ask).hasMessageEndingWith("“Wrong: … Sorry.”");
+    }
+
+    @Test
+    void aLongReasonIsCutAndAWebPageIsLeftOut() {
+        server.behave(_ -> new Response(400, "x".repeat(500_000)));
+        assertThatThrownBy(this::ask).message().hasSizeLessThan(500);
+
+        server.behave(_ -> new Response(400, "<html>Bad request</html>"));
+        assertThatThrownBy(this::ask).hasMessageEndingWith("returned status 400.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            retry-after    | 7                             | {} | PT7S
+            retry-after-ms | 1500                          | {} | PT1.5S
+            retry-after    | Thu, 10 Dec 2026 08:00:30 GMT | {} | PT30S
+            retry-after    | soon | [{"error":{"details":[{},{"retryDelay":"41s"}]}}] | PT41S
+            """)
+    void itWaitsAsLongAsTheProviderAsksButNotPastTheDeadline(String header, String value, String body, Duration wait) {
+        var response = new ProviderResponse(429, Map.of(header, value, "date", "Thu, 10 Dec 2026 08:00:00 GMT"), body);
+
+        assertThat(RetryPolicy.BACKGROUND.delay(response, 0, HOUR)).contains(wait);
+        assertThat(RetryPolicy.BACKGROUND.delay(response, 0, wait)).isEmpty();
+    }
+
+    @Test
+    void withoutAHintAReadingBacksOffForMoreThanAMinute() {
+        List<Duration> waits = IntStream.range(0, 100)
+                .mapToObj(
+                        retries -> RetryPolicy.BACKGROUND.delay(new ProviderResponse(429, Map.of(), ""), retries, HOUR))
+                .flatMap(Optional::stream)
+                .toList();
+
+        assertThat(waits).hasSize(6).isSorted();
+        assertThat(waits.stream().mapToLong(Duration::toMillis).sum()).isBetween(61_000L, 80_000L);
+    }
+
+    private void limitTheSixthRequest(int retryAfter) {
+        server.behave(request -> server.requests().size() == 6
+                ? new Response(429, "{}", retryAfter)
+                : ChatServer.saying(ScriptedReader.CONVINCED.reply(request.text())));
+    }
+
+    private Optional<String> examine(String name, Instant now) throws Exception {
+        return new LanguageModelSettings(home).exams().examine(model(name), now);
+    }
+
+    @Test
+    void anExamWaitsForARateLimitAndGoesOn() throws Exception {
+        limitTheSixthRequest(1);
+
+        assertThat(examine("tiny", NOW)).isEmpty();
+        assertThat(server.requests()).hasSize(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tiny, 1, 1", "other, 1, 6", "tiny, 30, 6"})
+    void anInterruptedExamGoesOnWithTheSameModelWithinThirtyDays(String name, int days, int requests) throws Exception {
+        limitTheSixthRequest(3600);
+        assertThatThrownBy(() -> examine("tiny", NOW)).hasMessageContaining("Try again in 60 minutes.");
+
+        assertThat(examine(name, NOW.plus(Duration.ofDays(days)))).isEmpty();
+        assertThat(server.requests()).hasSize(6 + requests);
+    }
+
+    @Test
+    void aFailedExamAndDamagedProgressStartOver() throws Exception {
+        Files.writeString(home.resolve("language-model-exam-progress.json"), "{");
+        server.behave(request -> ChatServer.saying(
+                List.of(3, 4).contains(server.requests().size())
+                        ? "No."
+                        : ScriptedReader.CONVINCED.reply(request.text())));
+
+        assertThat(examine("tiny", NOW)).isPresent();
+        assertThat(examine("tiny", NOW)).isEmpty();
+        assertThat(server.requests()).hasSize(4 + 6);
+    }
+}

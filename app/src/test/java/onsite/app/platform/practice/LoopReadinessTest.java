@@ -1,0 +1,300 @@
+package onsite.app.platform.practice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Random;
+import onsite.app.FeatureRegistry;
+import onsite.app.TestContent;
+import onsite.app.interview.mock.MedianStageDurations;
+import onsite.app.interview.mock.MockSessionService;
+import onsite.app.interview.reading.ScriptedReader;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.rounds.MockRoundHistory;
+import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundScorer;
+import onsite.app.platform.store.JournalEntryKind;
+import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.store.PracticeEntry;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.Store;
+import onsite.app.study.progress.InterviewLoopReadiness;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
+import onsite.coach.memory.Rating;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
+import onsite.coach.readiness.RoundReadiness;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.RoundType;
+import onsite.rubrics.Answer;
+import onsite.rubrics.AnswerType;
+import onsite.rubrics.ChatReading;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.Reader;
+import onsite.rubrics.Reading;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoopReadinessTest {
+    private static final LoadedContent ALL = TestContent.all();
+    private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
+    private static final Clock CLOCK = Clock.fixed(NOON, ZoneOffset.UTC);
+
+    @TempDir
+    private Path directory;
+
+    private Store store;
+    private PracticeHistory history;
+    private InterviewLoopReadiness readiness;
+    private MockSessionService sessions;
+    private final List<SessionId> changedLoops = new ArrayList<>();
+
+    @BeforeEach
+    void open() {
+        store = Store.open(directory.resolve("onsite.db"));
+        var rounds = new MockRoundHistory(store.journal().sessions());
+        history = new PracticeHistory(
+                store.journal(),
+                rounds,
+                Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
+                new ReviewScheduler(SchedulerSettings.DEFAULT),
+                ZoneOffset.UTC,
+                () -> Instant.parse("2100-01-01T00:00:00Z"));
+        var scores = new RoundScorer(store.journal(), ALL.catalog(), ExerciseStage::ids, _ -> Optional.empty(), CLOCK);
+        readiness = new InterviewLoopReadiness(
+                store.journal().entries(JournalEntryKind.TARGET),
+                history,
+                rounds,
+                scores::vote,
+                ALL.interview(),
+                CLOCK);
+        sessions = new MockSessionService(
+                store.journal(), scores, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private RoundReadiness of(InterviewSkillArea discipline) {
+        return readiness.rounds(history.now()).stream()
+                .filter(round -> round.discipline() == discipline)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void happened(SessionId id, MockEventLog.Kind kind, String body, Duration after) throws Exception {
+        JsonNode json = new ObjectMapper().readTree(body.replace('\'', '"'));
+        store.journal().sessions().append(id, kind, json, NOON.plus(after));
+    }
+
+    /// A round with one question, of which the interviewer thinks alike in everything.
+    private void mock(RoundType type, String question, String grade) throws Exception {
+        var plan = new RoundPlan(
+                Optional.empty(),
+                1,
+                type,
+                type.label(),
+                45,
+                List.of(new RoundPlan.Item(type, ExerciseId.question(new Slug(question)), 45)),
+                OptionalDouble.empty());
+        SessionId id = sessions.begin(plan);
+        happened(id, MockEventLog.Kind.STAGE, "{'item':0,'stage':1}", Duration.ofMinutes(6));
+        happened(id, MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(40));
+        happened(
+                id,
+                MockEventLog.Kind.GRADED,
+                "{'by':'interviewer','grades':{'a':'%s','b':'%s'}}".formatted(grade, grade),
+                Duration.ofMinutes(41));
+    }
+
+    @Test
+    void everyKindOfRoundOfTheLoopHasItsFigure() {
+        assertThat(readiness.loop()).isEqualTo(InterviewLoop.TYPICAL);
+        assertThat(readiness.rounds(history.now()))
+                .extracting(RoundReadiness::discipline)
+                .containsExactlyInAnyOrder(
+                        InterviewSkillArea.CODING, InterviewSkillArea.DESIGN, InterviewSkillArea.BEHAVIORAL);
+        assertThat(of(InterviewSkillArea.DESIGN).raises()).hasSize(3);
+    }
+
+    @Test
+    void aQuestionThatWentWellRaisesItsKindOfRoundOnly() {
+        double design = of(InterviewSkillArea.DESIGN).practice();
+        double behavioral = of(InterviewSkillArea.BEHAVIORAL).practice();
+
+        var question = ExerciseId.of("question:url-shortener");
+        store.journal().done().add(PracticeEntry.rated(question, Rating.EASY, Duration.ofMinutes(40), NOON));
+
+        assertThat(of(InterviewSkillArea.DESIGN).practice()).isGreaterThan(design);
+        assertThat(of(InterviewSkillArea.BEHAVIORAL).practice()).isEqualTo(behavioral);
+    }
+
+    @Test
+    void mockRoundsPutPracticeRight() throws Exception {
+        RoundReadiness before = of(InterviewSkillArea.DESIGN);
+
+        mock(RoundType.DESIGN, "url-shortener", "strong-yes");
+
+        RoundReadiness after = of(InterviewSkillArea.DESIGN);
+        assertThat(after.reason()).contains("Your mock round went better than expected");
+        assertThat(after.chance() - after.practice()).isGreaterThan(0.05);
+        assertThat(before.chance()).isCloseTo(before.practice(), offset(1e-9));
+        assertThat(after.low()).isGreaterThan(before.low());
+        assertThat(of(InterviewSkillArea.CODING).reason()).contains("haven't done a mock round");
+    }
+
+    @Test
+    void aRoundWhoseForecastIsUnknownPutsNothingRight() throws Exception {
+        SessionId id = SessionId.next(new Random(9));
+        happened(
+                id,
+                MockEventLog.Kind.ROUND,
+                "{'number':1,'type':'design','name':'Design','minutes':45,'items':[]}",
+                Duration.ZERO);
+        happened(id, MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(1));
+        happened(id, MockEventLog.Kind.GRADED, "{'by':'interviewer','grades':{'a':'no'}}", Duration.ofMinutes(2));
+
+        assertThat(of(InterviewSkillArea.DESIGN).reason()).contains("haven't done a mock round");
+    }
+
+    /// A round with one question. Only the candidate graded it, with a strong yes.
+    private void selfRated(String notes, Duration end) throws Exception {
+        var question = ExerciseId.question(new Slug("url-shortener"));
+        SessionId id = sessions.begin(new RoundPlan(
+                Optional.empty(),
+                1,
+                RoundType.DESIGN,
+                "Design",
+                45,
+                List.of(new RoundPlan.Item(RoundType.DESIGN, question, 45)),
+                OptionalDouble.empty()));
+        happened(id, MockEventLog.Kind.NOTES, "{'item':0,'text':'%s'}".formatted(notes), Duration.ZERO);
+        happened(id, MockEventLog.Kind.ENDED, "{}", end);
+        happened(id, MockEventLog.Kind.PREDICTED, "{'grades':{'a':'strong-yes'}}", end);
+        happened(id, MockEventLog.Kind.GRADED, "{'by':'self','grades':{'a':'strong-yes'}}", end);
+    }
+
+    @Test
+    void roundsWithoutEvidenceChangeNothing() throws Exception {
+        RoundReadiness before = of(InterviewSkillArea.DESIGN);
+
+        selfRated("Everything I said.", Duration.ofSeconds(4));
+        selfRated("", Duration.ofMinutes(45));
+
+        assertThat(of(InterviewSkillArea.DESIGN)).isEqualTo(before);
+
+        selfRated("Everything I said.", Duration.ofMinutes(45));
+
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isZero();
+    }
+
+    @Test
+    void aDesignInterviewCountsOnceItsWordsAreRead() {
+        MockRoundLinker rooms = sessions.ownRooms();
+        var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
+        String round = rooms.enter("", design, "/design/news-feed/1").text();
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isZero();
+
+        var result = new RoundExerciseState.Result(16, Optional.of(Grade.YES), "It held.");
+        rooms.leave(round, "/design/news-feed/1", result);
+
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isZero();
+
+        var api =
+                new Answer(AnswerType.DESIGN_API, "API", "", Map.of(), List.of(new Exchange("The API?", "GET /feed")));
+        var chat = new ChatReading(Reading.of(List.of(api), Level.SENIOR));
+        Reading read = chat.take(ScriptedReader.CONVINCED.reply(chat.request()), new Reader(Reader.Delivery.CHAT, ""))
+                .orElseThrow();
+        sessions.journal()
+                .readings()
+                .put("round/" + round, read, sessions.clock().instant());
+
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isOne();
+    }
+
+    @Test
+    void aDesignInterviewKeepsThePredictionFromBeforeItBegan() {
+        var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
+        double before = readiness.foreseen(RoundType.DESIGN).orElseThrow();
+
+        SessionId round = sessions.ownRooms().enter("", design, "/design/news-feed/1");
+
+        assertThat(sessions.round(round).orElseThrow().plan().foreseen()).hasValue(before);
+    }
+
+    @Test
+    void whoeverWatchesALoopIsToldThatItsDesignInterviewEnded() {
+        var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
+        SessionId loop = SessionId.next(new Random(7));
+        var plan = new RoundPlan(
+                Optional.of(loop), 1, design.type(), "Design", 45, List.of(design), OptionalDouble.empty());
+        String round = sessions.begin(plan).text();
+        sessions.ownRooms().enter(round, design, "/design/news-feed/1");
+        changedLoops.clear();
+
+        var result = new RoundExerciseState.Result(16, Optional.of(Grade.YES), "It held.");
+        sessions.ownRooms().leave(round, "/design/news-feed/1", result);
+
+        assertThat(changedLoops).containsExactly(loop);
+    }
+
+    @Test
+    void ownGradesInAMockRoundNeitherAddToPracticeNorHideIt() throws Exception {
+        ExerciseId question = ExerciseId.question(new Slug("url-shortener"));
+        Instant yesterday = NOON.minus(Duration.ofDays(1));
+        store.journal().done().add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
+        double before = of(InterviewSkillArea.DESIGN).practice();
+
+        selfRated("Everything I said.", Duration.ofMinutes(45));
+
+        assertThat(history.now().of(question)).map(ExerciseReviewState::rating).contains(Rating.EASY);
+        assertThat(of(InterviewSkillArea.DESIGN).practice()).isEqualTo(before);
+    }
+
+    @Test
+    void theQuestionOfAMockRoundWasPracticed() throws Exception {
+        mock(RoundType.DESIGN, "url-shortener", "yes");
+
+        assertThat(history.now().of(ExerciseId.question(new Slug("url-shortener"))))
+                .map(ExerciseReviewState::rating)
+                .contains(Rating.GOOD);
+        assertThat(history.now().minutes()).containsEntry(InterviewSkillArea.DESIGN, 40);
+    }
+
+    @Test
+    void timeIsShownByStage() throws Exception {
+        mock(RoundType.DESIGN, "url-shortener", "yes");
+
+        List<MedianStageDurations.OfRound> times = MedianStageDurations.of(
+                new MockRoundHistory(store.journal().sessions()).all(),
+                ALL.interview().frames());
+
+        assertThat(times).hasSize(1);
+        assertThat(times.getFirst().stages())
+                .extracting(MedianStageDurations.OfStage::median)
+                .startsWith(Duration.ofMinutes(6), Duration.ofMinutes(34), Duration.ZERO);
+    }
+}

@@ -1,0 +1,93 @@
+package onsite.app.platform.rounds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import onsite.app.TestContent;
+import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.store.MockEventLog;
+import onsite.app.platform.store.MockEventLog.Kind;
+import onsite.app.platform.store.PersonId;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.SubmissionId;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.RoundType;
+import onsite.runner.sandbox.HostFailure;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KataRoundTest {
+    private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
+    private static final ExerciseId KATA = ExerciseId.of("kata:bounded-queue");
+
+    @TempDir
+    private Path directory;
+
+    private static Instant after(int minutes) {
+        return NOON.plus(Duration.ofMinutes(minutes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 0, YES", "70, 0, NO", "70, 30, YES"})
+    void timeCountsUntilTheFirstAcceptedSubmissionWithoutPauses(int accepted, int pause, Grade vote) {
+        assertThat(vote(accepted, pause, _ -> Judgements.accepted())).contains(vote);
+    }
+
+    @Test
+    void aFullDiskIsNoReasonToVoteNo() {
+        assertThat(vote(20, 0, code -> Judgement.error(code, HostFailure.DISK.sentence(), "")))
+                .isEmpty();
+    }
+
+    private Optional<Grade> vote(int accepted, int pause, Function<Submission, Judgement> judge) {
+        try (Store store = Store.open(directory.resolve("onsite.db"))) {
+            var random = new Random(1);
+            MockEventLog log = store.journal().sessions();
+            SessionId round = SessionId.next(random);
+            var body = JsonNodeFactory.instance.objectNode();
+            log.append(
+                    round,
+                    Kind.ROUND,
+                    RoundPlan.single(RoundType.CODING, KATA, 40).json(),
+                    NOON);
+            log.append(round, Kind.PAUSED, body, after(5));
+            log.append(round, Kind.RESUMED, body, after(5 + pause));
+            var code = new Submission(
+                    KATA, Language.JAVA, new TreeMap<>(Map.of("Queue.java", "class Queue {}")), Optional.empty());
+            for (Instant at : List.of(after(accepted), after(170))) {
+                SubmissionId id = SubmissionId.next(at, random);
+                store.submissions().accept(PersonId.LOCAL, id, code, new TestScope.All(), at);
+                store.submissions().judged(id, judge.apply(code), at);
+            }
+            log.append(round, Kind.ENDED, body, after(180));
+
+            var scores = new RoundScorer(
+                    store.journal(),
+                    TestContent.all().catalog(),
+                    List::of,
+                    _ -> Optional.empty(),
+                    Clock.fixed(after(200), ZoneOffset.UTC));
+
+            return scores.vote(RoundState.of(log.of(round)).orElseThrow());
+        }
+    }
+}

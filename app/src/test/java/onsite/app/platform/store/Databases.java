@@ -1,0 +1,37 @@
+package onsite.app.platform.store;
+
+import java.nio.file.Path;
+import java.util.List;
+import onsite.testing.TestPostgreSql;
+
+/// The databases that Onsite supports. Tests that take one of them run on both.
+public enum Databases {
+    SQLITE {
+        @Override
+        Store open(Path folder, String name) {
+            return Store.open(folder.resolve(name + ".db"));
+        }
+    },
+    POSTGRESQL {
+        @Override
+        Store open(Path folder, String name) {
+            return Store.open(newPostgreSql());
+        }
+    };
+
+    /// The one that the system property `test.database` names, or both.
+    static List<Databases> chosen() {
+        String named = System.getProperty("test.database", "");
+        return named.isEmpty() ? List.of(values()) : List.of(valueOf(named));
+    }
+
+    /// Creates an empty database.
+    ///
+    /// @return its JDBC URL
+    public static String newPostgreSql() {
+        return TestPostgreSql.newDatabase();
+    }
+
+    /// Opens an empty database.
+    abstract Store open(Path folder, String name);
+}

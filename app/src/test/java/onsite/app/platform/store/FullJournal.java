@@ -1,0 +1,117 @@
+package onsite.app.platform.store;
+
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.store.HintLog.Help;
+import onsite.app.platform.store.JournalEntryKind.Fields;
+import onsite.app.platform.store.JournalEntryKind.Text;
+import onsite.career.application.Application;
+import onsite.career.application.ApplicationStage;
+import onsite.career.application.EmailType;
+import onsite.career.story.Story;
+import onsite.career.story.StorySection;
+import onsite.coach.memory.Rating;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.interview.Level;
+
+/// A journal with something of every kind.
+public final class FullJournal {
+    static final Instant NOON = Instant.parse("2026-03-02T12:00:00Z");
+    private static final Slug TWO_SUM = new Slug("two-sum");
+    static final DraftKey EDITOR = new DraftKey.OfProblem(TWO_SUM, Language.JAVA);
+
+    private FullJournal() {}
+
+    static Story story(String title) {
+        return new Story(
+                title,
+                Map.of(StorySection.ACTION, "I “did”\nit.", StorySection.RESULT, "40% — 3 × faster"),
+                "42",
+                new TreeSet<>(List.of("ownership", "made-a-mistake")));
+    }
+
+    static StoredInterviewTarget target(int minutes, Instant at) {
+        return new StoredInterviewTarget(
+                Optional.of(new Slug("google")),
+                Level.SENIOR,
+                LocalDate.of(2026, 5, 25),
+                minutes,
+                new TreeSet<>(Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY)),
+                new TreeSet<>(Set.of(LocalDate.of(2026, 4, 6))),
+                new TreeSet<>(Set.of(Language.JAVA, Language.GO)),
+                new TreeSet<>(Set.of("arrays", "hashing")),
+                LocalDate.of(2026, 3, 2),
+                at,
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
+    }
+
+    /// @return the submission that it has
+    public static SubmissionId fill(Store store, Journal journal, Random random) {
+        SubmissionId id = SubmissionId.next(NOON, random);
+        Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {} // ü")
+                .withStatedTime(Optional.of(ComplexityClass.LINEARITHMIC));
+        store.submissions().accept(journal.person(), id, submission, new TestScope.All(), NOON);
+        store.submissions().judged(id, Judgements.accepted(), NOON.plusSeconds(1));
+        journal.drafts()
+                .save(
+                        EDITOR,
+                        new Draft.Text("class", Optional.of(ComplexityClass.CUBIC)),
+                        Draft.Origin.UNKNOWN,
+                        0,
+                        List.of(Draft.Text.of("first try")),
+                        NOON);
+        journal.hints().record(TWO_SUM, Help.EDITORIAL, 0, NOON);
+        var card = ExerciseId.card(new Slug("a-card"));
+        journal.done().add(PracticeEntry.rated(card, Rating.HARD, Duration.ofMillis(1_200), NOON));
+        journal.done()
+                .add(new PracticeEntry(
+                        id.text(),
+                        ExerciseId.problem(TWO_SUM),
+                        Optional.of(Rating.GOOD),
+                        "Solved at once.",
+                        Duration.ofMinutes(9),
+                        NOON));
+        journal.done().correct(id, Rating.EASY, NOON.plusSeconds(3));
+        SessionId session = SessionId.next(random);
+        var round = RoundPlan.single(TWO_SUM, 45).json().put("note", "ü");
+        journal.sessions().append(session, MockEventLog.Kind.ROUND, round, NOON);
+        journal.sessions().append(session, MockEventLog.Kind.ENDED, round, NOON);
+        Application application = Application.to("A & Co", "SRE");
+        journal.applications().add(id, application, Optional.of(EmailType.THANKS), NOON);
+        journal.applications().add(id, application.at(ApplicationStage.SCREEN), Optional.empty(), NOON);
+        journal.applications().date(id, NOON, LocalDate.of(2026, 2, 3), NOON);
+        journal.entries(JournalEntryKind.SIGNATURE).put(new Text("Ada"), NOON);
+        journal.sessionEvents(JournalEntryKind.NEGOTIATION)
+                .begin(new SessionEventLog.StoredSession(
+                        id, List.of(new SessionEventLog.StoredEvent(Map.of("seed", "7"), NOON))));
+        journal.entries(JournalEntryKind.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
+        journal.entries(JournalEntryKind.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
+        journal.entries(JournalEntryKind.STORY).put("a", story("Deadlock"), NOON);
+        journal.entries(JournalEntryKind.TARGET).put(target(180, NOON), NOON);
+        var maze = new CustomExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 50, NOON);
+        journal.entries(JournalEntryKind.OWN_EXERCISE).put("maze", maze, NOON);
+        journal.entries(JournalEntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
+        journal.entries(JournalEntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
+        var step = new DailyTodoList.Step("mock", "Mock round", "/mocks", List.of(), 60, false);
+        journal.entries(JournalEntryKind.DAY).put("2026-03-02", new DailyTodoList(List.of(step), Instant.EPOCH), NOON);
+        return id;
+    }
+}

@@ -1,0 +1,169 @@
+package onsite.app.platform.store;
+
+import static onsite.app.platform.store.FullJournal.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.store.ApplicationStore.ImportedApplication;
+import onsite.app.platform.store.ImportEntryMerger.Row;
+import onsite.career.application.Application;
+import onsite.career.application.ApplicationStage;
+import onsite.career.application.TrackedApplication;
+import onsite.coach.memory.Rating;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Everybody shares one writer, so nobody may keep it for long.
+@Timeout(120)
+class OneWriterTest {
+    private static final int ROWS = 500;
+
+    @TempDir
+    private Path folder;
+
+    private final Random random = new Random(1);
+
+    @OnBothDatabases
+    void aSaveWaitsForOnlyAFewRowsOfALargeImport(Databases database) throws Exception {
+        try (Store store = database.open(folder, "store")) {
+            JournalEntries<JournalEntryKind.Text> wins = store.journal().entries(JournalEntryKind.WIN);
+            var saving = new Thread(() -> wins.put("save", new JournalEntryKind.Text("a"), NOON));
+            List<Row> meanwhile = new ArrayList<>();
+            var batch = new BatchWriter(store, PersonId.LOCAL, meanwhile::add);
+            batch.add(0, (_, _) -> {
+                saving.start();
+                while (!store.hasWaitingWriter()) {
+                    Thread.onSpinWait();
+                }
+            });
+            int size = 500;
+            for (int i = 0; i < ROWS; i++) {
+                var row = new Row(JournalEntryKind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
+                batch.add(size, (_, statements) -> batch.insert(statements, row));
+            }
+
+            batch.write();
+            saving.join();
+
+            List<Row> rows = store.read(handle -> BatchWriter.entries(handle, PersonId.LOCAL, 0));
+            assertThat(rows).hasSize(ROWS + 1);
+            assertThat(rows.stream().map(Row::id).toList().indexOf("save"))
+                    .isBetween(0, BatchWriter.CROWDED_CHARACTERS_MAX / size);
+            assertThat(meanwhile).extracting(Row::id).containsExactly("save");
+        }
+    }
+
+    private static ImportedApplication onsite(int number) {
+        var application = Application.to("Company " + number, "SRE").at(ApplicationStage.ONSITE);
+        return new ImportedApplication(application, LocalDate.of(2026, 10, 5), Optional.empty());
+    }
+
+    private List<ImportedApplication> paste(Journal journal, int count, Function<Application, String> key) {
+        List<ImportedApplication> list =
+                IntStream.range(0, count).mapToObj(OneWriterTest::onsite).toList();
+        return journal.applications().addMissing(list, key, ZoneOffset.UTC, NOON, random);
+    }
+
+    @OnBothDatabases
+    void aLongListOfApplicationsNeedsNoQueryForEachOne(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            long before = store.queries();
+
+            assertThat(paste(store.journal(), ROWS, Application::company)).hasSize(ROWS);
+
+            assertThat(store.queries() - before).isLessThan(10);
+            List<TrackedApplication> all = store.journal().applications().all(ZoneOffset.UTC);
+            assertThat(all).hasSize(ROWS);
+            assertThat(all.getLast().now()).isEqualTo(onsite(ROWS - 1).application());
+            assertThat(all.getLast().changes().getFirst().on()).hasToString("2026-10-05");
+            assertThat(all.getLast().changes())
+                    .extracting(change -> change.after().stage())
+                    .containsExactly(ApplicationStage.APPLIED, ApplicationStage.ONSITE);
+        }
+    }
+
+    @OnBothDatabases
+    void aListThatIsPastedTwiceAtOnceIsAddedOnce(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            Journal journal = store.journal();
+            var overtaken = new AtomicBoolean();
+            Function<Application, String> slowKey = each -> {
+                if (each.company().equals("Company 2") && !overtaken.getAndSet(true)) {
+                    assertThat(paste(journal, 2, Application::company)).hasSize(2);
+                }
+                return each.company();
+            };
+
+            assertThat(paste(journal, 3, slowKey)).containsExactly(onsite(2));
+            assertThat(journal.applications().all(ZoneOffset.UTC)).hasSize(3);
+        }
+    }
+
+    @OnBothDatabases
+    void aChangeComesLastInItsApplicationEvenIfTheClockWasSetBack(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            ApplicationStore applications = store.journal().applications();
+            TrackedApplication first = applications(store).getFirst();
+            Application offer = first.now().at(ApplicationStage.OFFER);
+
+            applications.add(new SubmissionId(first.id()), offer, Optional.empty(), NOON.minusSeconds(60));
+
+            assertThat(applications.all(ZoneOffset.UTC))
+                    .extracting(each -> each.now().stage())
+                    .containsExactly(ApplicationStage.OFFER, ApplicationStage.ONSITE);
+        }
+    }
+
+    private List<TrackedApplication> applications(Store store) {
+        assertThat(paste(store.journal(), 2, Application::company)).hasSize(2);
+        return store.journal().applications().all(ZoneOffset.UTC);
+    }
+
+    @OnBothDatabases
+    void practiceThatIsKnownAlreadyNeedsNoWriter(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            PracticeEntry done = PracticeEntry.rated(ExerciseId.of("a"), Rating.GOOD, Duration.ofMinutes(9), NOON);
+            store.journal().done().add(done);
+            double before = store.writingSeconds();
+
+            store.journal().done().add(done);
+
+            assertThat(store.writingSeconds()).isEqualTo(before);
+        }
+    }
+
+    @OnBothDatabases
+    void onlyADamagedJudgementGivesWayToAnother(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            SubmissionLog log = store.submissions();
+            SubmissionId id = SubmissionId.next(NOON, random);
+            var submission = Submission.of(new Slug("two-sum"), Language.JAVA, "class");
+            log.accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
+            log.announced(id, Judgements.wrong("Early."), NOON);
+            log.judged(id, Judgements.wrong(), NOON);
+            log.judged(id, Judgements.accepted(), NOON);
+            assertThat(log.find(id).flatMap(StoredSubmission::judgement)).contains(Judgements.wrong());
+
+            store.write(handle -> handle.execute("update judgements set judgement = ?", "{}"));
+            log.judged(id, Judgements.accepted(), NOON);
+
+            assertThat(log.find(id).flatMap(StoredSubmission::judgement)).contains(Judgements.accepted());
+        }
+    }
+}

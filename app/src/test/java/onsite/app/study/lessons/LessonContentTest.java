@@ -1,0 +1,57 @@
+package onsite.app.study.lessons;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import onsite.app.TestContent;
+import onsite.app.platform.practice.Lesson;
+import onsite.app.platform.practice.LessonCatalog;
+import org.junit.jupiter.api.Test;
+
+/// Reads the lessons in the content folder. `onsite content check` runs them.
+class LessonContentTest {
+    private final LessonCatalog catalog = LessonCatalog.of(TestContent.all());
+
+    private static List<LessonBlock> blocks(Lesson lesson, List<String> mistakes) {
+        return LessonParser.parse(
+                lesson, TestContent.all(), (line, text) -> mistakes.add(lesson.file() + ":" + line + ": " + text));
+    }
+
+    @Test
+    void everyBlockCanBeRead() {
+        List<String> mistakes = new ArrayList<>();
+
+        Stream.concat(catalog.lessons().stream(), catalog.worked().stream()).forEach(each -> blocks(each, mistakes));
+
+        assertThat(catalog.lessons()).isNotEmpty();
+        assertThat(catalog.diagnostics()).isEmpty();
+        assertThat(mistakes).isEmpty();
+    }
+
+    @Test
+    void everyLessonIsInAChapter() {
+        assertThat(catalog.lessons().stream().map(each -> each.id().slug()))
+                .isSubsetOf(catalog.chapters().stream()
+                        .flatMap(chapter -> chapter.lessons().stream())
+                        .toList());
+    }
+
+    @Test
+    void choosingByLengthSkipsFewLessons() {
+        List<LessonBlock.Quiz> quizzes = catalog.lessons().stream()
+                .map(each -> LessonView.quiz(blocks(each, new ArrayList<>())).orElseThrow())
+                .toList();
+
+        assertThat(quizzes)
+                .allSatisfy(quiz -> assertThat(quiz.questions()).hasSize(2))
+                .filteredOn(quiz -> quiz.questions().stream().allMatch(LessonContentTest::isLongest))
+                .hasSizeLessThanOrEqualTo(quizzes.size() / 8);
+    }
+
+    private static boolean isLongest(LessonBlock.Question question) {
+        return question.wrong().stream()
+                .allMatch(wrong -> wrong.say().length() < question.right().length());
+    }
+}

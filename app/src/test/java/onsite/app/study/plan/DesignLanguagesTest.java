@@ -1,0 +1,83 @@
+package onsite.app.study.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import onsite.app.FeatureRegistry;
+import onsite.app.TestContent;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.rounds.MockRoundHistory;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
+import onsite.coach.plan.Plan;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DesignLanguagesTest {
+    private static final LocalDate MONDAY = LocalDate.of(2026, 3, 2);
+
+    @Test
+    void aPlanOnlyHasObjectDesignsInTheCandidatesLanguages(@TempDir Path folder) {
+        LoadedContent content = TestContent.all();
+        try (Store store = Store.open(folder.resolve("onsite.db"))) {
+            var planning = new StudyPlanService(
+                    content,
+                    new PracticeHistory(
+                            store.journal(),
+                            new MockRoundHistory(store.journal().sessions()),
+                            Feature.exercises(FeatureRegistry.ALL, content, store.journal()),
+                            new ReviewScheduler(SchedulerSettings.DEFAULT),
+                            ZoneOffset.UTC,
+                            () -> Instant.parse("2100-01-01T00:00:00Z")),
+                    Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
+
+            assertThat(designs(planning, Set.of(Language.PYTHON)))
+                    .contains("parking-lot")
+                    .doesNotContain("chess");
+            assertThat(designs(planning, Set.of(Language.PYTHON, Language.JAVA)))
+                    .contains("chess");
+            assertThat(designs(planning, Set.of())).contains("chess");
+            assertThat(designs(planning, Set.of(Language.CPP))).contains("chess");
+        }
+    }
+
+    private static List<String> designs(StudyPlanService planning, Set<Language> languages) {
+        var target = new StoredInterviewTarget(
+                Optional.of(new Slug("amazon")),
+                Level.SENIOR,
+                MONDAY.plusWeeks(12),
+                240,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeSet<>(languages),
+                new TreeSet<>(),
+                MONDAY,
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
+        return ((Plan) planning.plan(target))
+                .days().stream()
+                        .flatMap(day -> day.sessions().stream())
+                        .flatMap(session -> session.items().stream())
+                        .filter(id -> id.is(ExerciseRegistry.OBJECT))
+                        .map(id -> id.slug().text())
+                        .toList();
+    }
+}

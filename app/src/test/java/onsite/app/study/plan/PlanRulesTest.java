@@ -1,0 +1,630 @@
+package onsite.app.study.plan;
+
+import static onsite.app.study.plan.PlanCase.EXERCISES;
+import static onsite.app.study.plan.PlanCase.exercise;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.app.TestContent;
+import onsite.app.platform.practice.CuratedProblemList;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.coach.mock.LoopRequest;
+import onsite.coach.plan.DifficultyCounts;
+import onsite.coach.plan.PlanDay;
+import onsite.coach.plan.StudySession;
+import onsite.coach.plan.StudySession.Kind;
+import onsite.exercise.Category;
+import onsite.exercise.Difficulty;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.LoopPhase;
+import onsite.exercise.interview.Round;
+import onsite.exercise.interview.RoundType;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// An experienced coach's rules for study plans, checked with the real content for every company
+/// and level. The candidate starts on a Monday. In long plans, Sundays are off.
+class PlanRulesTest {
+    /// How much of a senior's time goes to each round, in percent and without cards. Domain
+    /// questions count as design if the company has no domain round.
+    private static final Map<String, Map<RoundType, Integer>> SHARES = Map.ofEntries(
+            shares("google", 62, 21, 9),
+            shares("amazon", 50, 17, 18, RoundType.OBJECT_DESIGN, 8),
+            shares("meta", 51, 22, 13, RoundType.ASSISTED, 7),
+            shares("microsoft", 52, 20, 12, RoundType.OBJECT_DESIGN, 9),
+            shares("apple", 45, 18, 10, RoundType.DOMAIN, 12, RoundType.OBJECT_DESIGN, 8),
+            shares("uber", 57, 24, 12),
+            shares("linkedin", 57, 24, 12),
+            shares("coinbase", 45, 24, 11, RoundType.LEVELS, 13),
+            shares("openai", 20, 23, 11, RoundType.LEVELS, 21, RoundType.PROJECT, 15),
+            shares("anthropic", 20, 23, 11, RoundType.LEVELS, 21, RoundType.PROJECT, 15),
+            shares("airbnb", 45, 27, 12, RoundType.CROSS_FUNCTIONAL, 9),
+            shares("stripe", 17, 20, 10, RoundType.LEVELS, 18, RoundType.INTEGRATION, 15, RoundType.DEBUGGING, 12),
+            shares("netflix", 29, 28, 9, RoundType.PROJECT, 13, RoundType.CODE_REVIEW, 13),
+            shares("startups", 47, 20, 12, RoundType.PROJECT, 14));
+
+    private static Map.Entry<String, Map<RoundType, Integer>> shares(
+            String company, int coding, int design, int behavioral, Object... others) {
+        Map<RoundType, Integer> shares = new HashMap<>();
+        shares.put(RoundType.CODING, coding);
+        shares.put(RoundType.DESIGN, design);
+        shares.put(RoundType.BEHAVIORAL, behavioral);
+        for (int i = 0; i < others.length; i += 2) {
+            shares.put((RoundType) others[i], (Integer) others[i + 1]);
+        }
+        return Map.entry(company, shares);
+    }
+
+    private static final List<PlanCase> CASES = new ArrayList<>();
+
+    @BeforeAll
+    static void plan(@TempDir Path folder) {
+        if (CASES.isEmpty()) {
+            CASES.addAll(PlanCase.all(folder));
+        }
+    }
+
+    static Stream<PlanCase> all() {
+        return CASES.stream();
+    }
+
+    static Stream<PlanCase> ofNineDays() {
+        return CASES.stream().filter(each -> each.days() == 9);
+    }
+
+    static Stream<PlanCase> ofWeeks() {
+        return CASES.stream().filter(each -> each.days() > 9);
+    }
+
+    /// Without Netflix and the companies that ask no puzzles, where coding gets too little time for these rules.
+    static Stream<PlanCase> ofWeeksWithCoding() {
+        return ofWeeks()
+                .filter(each -> each.codes() && !each.company().slug().text().equals("netflix"));
+    }
+
+    /// Longer plans have no limits for categories and topics, which would leave their time unused.
+    static Stream<PlanCase> ofSixWeeksWithCoding() {
+        return ofWeeksWithCoding().filter(each -> each.days() == 42);
+    }
+
+    static Stream<PlanCase> ofTwelveWeeksWithCoding() {
+        return ofWeeksWithCoding().filter(each -> each.days() == 84);
+    }
+
+    static Stream<PlanCase> ofSixWeeksForSeniors() {
+        return ofWeeksWithCoding().filter(each -> each.days() == 42 && each.level() == Level.SENIOR);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void everyDayIsFullOfThingsThatExist(PlanCase each) {
+        int whole = each.plan().target().minutesADay();
+        // Cards don't pad a day, so the last ones, which have nothing new, can be shorter.
+        assertThat(each.plan().minutes()).isGreaterThanOrEqualTo(whole * each.size() * 95 / 100);
+        for (PlanDay day : each.plan().days()) {
+            assertThat(day.minutes()).isLessThanOrEqualTo(whole);
+            assertThat(minutes(day, Kind.REVIEW)).isLessThanOrEqualTo(whole / 5);
+            assertThat(minutes(day, Kind.CARDS)).isLessThanOrEqualTo(30);
+            for (StudySession session : day.sessions()) {
+                assertThat(EXERCISES.keySet().containsAll(session.items())).isTrue();
+                assertThat(session.items().isEmpty()).isEqualTo(session.kind() == Kind.MOCK);
+            }
+        }
+        List<ExerciseId> fresh = each.sessions(Kind.NEW).stream()
+                .map(session -> session.items().getFirst())
+                .toList();
+        assertThat(fresh).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void theFirstDayBeginsWithCodingAndHasAMediumProblemAndAStory(PlanCase each) {
+        List<StudySession> first = each.plan().days().getFirst().sessions();
+
+        assertThat(first.getFirst().round()).isEqualTo(RoundType.CODING);
+        assertThat(first)
+                .anyMatch(session ->
+                        session.round() == RoundType.CODING && exercise(session).difficulty() == Difficulty.MEDIUM)
+                .anyMatch(session -> session.round() == RoundType.BEHAVIORAL);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aDayHasAtMostThreeNewProblemsAndTwoOfThemMediumOrHard(PlanCase each) {
+        Map<Integer, List<Difficulty>> byDay = new HashMap<>();
+        each.problems()
+                .forEach((problem, day) ->
+                        byDay.computeIfAbsent(day, _ -> new ArrayList<>()).add(problem.difficulty()));
+        assertThat(byDay.values())
+                .allMatch(day -> day.size() <= 3)
+                .allMatch(day -> day.stream().filter(d -> d != Difficulty.EASY).count() <= 2)
+                .allMatch(day -> day.stream().filter(d -> d == Difficulty.HARD).count() <= 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void cryptoAndSuffixArraysAreForThoseWhoAskForThem(PlanCase each) {
+        assertThat(each.sessions(Kind.NEW).stream().map(PlanCase::exercise))
+                .noneMatch(exercise -> exercise.topics().contains("suffix-array"))
+                .noneMatch(exercise -> exercise.topics().contains("crypto")
+                        && !each.company().typical().themes().contains("crypto"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeksWithCoding")
+    void topicsComeInOrder(PlanCase each) {
+        List<ExerciseInfo> problems = List.copyOf(each.problems().keySet());
+        for (String later : List.of("graphs", "backtracking", "trie", "dynamic-programming")) {
+            assertThat(first(problems, "trees")).as(later).isLessThan(first(problems, later));
+        }
+        assertThat(first(problems, "heap")).isLessThanOrEqualTo(first(problems, "shortest-path"));
+        assertThat(first(problems, "hash-map")).isLessThan(first(problems, "binary-search"));
+        assertThat(first(problems, "binary-search")).isLessThan(first(problems, "graphs"));
+    }
+
+    private static int first(List<ExerciseInfo> problems, String topic) {
+        return IntStream.range(0, problems.size())
+                .filter(i -> problems.get(i).topics().contains(topic))
+                .findFirst()
+                .orElse(problems.size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeksWithCoding")
+    void whatTheCompanyAsksIsPlannedAndItsTopicsAreOpenEarly(PlanCase each) {
+        Company.Favorites typical = each.company().typical();
+        Map<ExerciseInfo, Integer> problems = each.problems();
+        Set<Slug> wanted = new HashSet<>(typical.problems());
+        // Juniors have no hard problems.
+        wanted.removeIf(
+                slug -> each.level() == Level.JUNIOR && difficulty(ExerciseId.problem(slug)) == Difficulty.HARD);
+        assertThat(problems.keySet().stream().map(problem -> problem.id().slug()))
+                .containsAll(wanted);
+        for (String topic : typical.topics()) {
+            assertThat(problems.keySet().stream().filter(p -> p.topics().contains(topic)))
+                    .extracting(problems::get)
+                    .as(topic)
+                    .anyMatch(day -> day < each.size() * 7 / 10);
+        }
+    }
+
+    private static Difficulty difficulty(ExerciseId id) {
+        return exercise(id).difficulty();
+    }
+
+    /// Juniors have time for two or three designs.
+    @ParameterizedTest
+    @MethodSource("ofWeeks")
+    void seniorsAnswerAllTypicalQuestions(PlanCase each) {
+        if (each.level() != Level.JUNIOR) {
+            assertThat(each.sessions(Kind.NEW).stream()
+                            .map(s -> s.items().getFirst().slug()))
+                    .containsAll(each.company().typical().questions());
+        }
+    }
+
+    /// One problem over the limit is fine.
+    private static void assertAtMost(double part, Set<ExerciseInfo> all, Predicate<ExerciseInfo> which) {
+        assertThat(all.stream().filter(which).count() - 1).isLessThanOrEqualTo((long) (part * all.size()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofSixWeeksWithCoding")
+    void problemsAreBalanced(PlanCase each) {
+        Set<ExerciseInfo> problems = each.problems().keySet();
+        Company.Favorites typical = each.company().typical();
+        // Where a company's topics are all about graphs, 35 % would leave too few of them.
+        boolean graphs =
+                Set.of("uber", "linkedin").contains(each.company().slug().text());
+
+        assertAtMost(0.2, problems, problem -> isIn(problem, Category.ARRAYS_AND_STRINGS));
+        assertAtMost(graphs ? 0.55 : 0.35, problems, p -> isIn(p, Category.TREES_AND_GRAPHS));
+        assertAtMost(0.75, problems, problem -> !isIn(problem, Category.TREES_AND_GRAPHS));
+        for (String topic : List.of("linked-list", "bits", "geometry")) {
+            if (!typical.topics().contains(topic)) {
+                assertAtMost(
+                        0.05,
+                        problems,
+                        problem -> problem.topics().getFirst().equals(topic)
+                                && !typical.problems().contains(problem.id().slug()));
+            }
+        }
+        // Juniors run out of problems about the company's topics.
+        if (each.level() != Level.JUNIOR) {
+            // So do plans for companies that only ask about graphs: the others are obscure.
+            assertAtMost(graphs ? 0.55 : 0.4, problems, problem -> !each.isTypical(problem));
+        }
+    }
+
+    private static boolean isIn(ExerciseInfo problem, Category category) {
+        return problem.group().equals(category.label());
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeksWithCoding")
+    void easyProblemsOpenTopicsAndHardOnesComeLate(PlanCase each) {
+        Map<ExerciseInfo, Integer> problems = each.problems();
+        boolean isLong = each.days() > 42;
+        // Without hard problems, 30 to 60 is a third.
+        assertAtMost(
+                isLong && each.level() == Level.JUNIOR ? 0.34 : 0.3,
+                problems.keySet(),
+                problem -> problem.difficulty() == Difficulty.EASY);
+        assertAtMost(0.1, problems.keySet(), problem -> problem.difficulty() == Difficulty.HARD);
+        if (each.level() == Level.JUNIOR) {
+            assertThat(problems.keySet()).noneMatch(p -> p.difficulty() == Difficulty.HARD);
+        }
+        Map<String, Integer> easy = new HashMap<>();
+        List<ExerciseInfo> before = new ArrayList<>();
+        problems.forEach((problem, day) -> {
+            if (problem.difficulty() == Difficulty.EASY) {
+                if (!isLong) {
+                    assertThat(easy.merge(problem.group(), 1, Integer::sum)).isLessThanOrEqualTo(3);
+                    assertThat(day).isLessThan(each.size() - 6);
+                }
+            } else if (problem.difficulty() == Difficulty.HARD) {
+                assertThat(day).isGreaterThanOrEqualTo(each.size() * (isLong ? 50 : 65) / 100);
+                assertThat(before.stream().filter(other -> shareATopic(problem, other)))
+                        .as(problem.name())
+                        .hasSizeGreaterThanOrEqualTo(2);
+            } else {
+                before.add(problem);
+            }
+        });
+    }
+
+    private static boolean shareATopic(ExerciseInfo one, ExerciseInfo other) {
+        return one.topics().stream().anyMatch(other.topics()::contains);
+    }
+
+    /// Within 4 percentage points. If there are coding rounds, juniors spend their design time on
+    /// coding, and staff engineers spend some of their coding time on design and behavioral
+    /// questions.
+    @ParameterizedTest
+    @MethodSource("ofWeeks")
+    void everyRoundGetsItsShareOfTheTime(PlanCase each) {
+        Map<RoundType, Integer> shares =
+                new HashMap<>(SHARES.get(each.company().slug().text()));
+        boolean hasDomain = shares.containsKey(RoundType.DOMAIN);
+        if (each.level() == Level.JUNIOR) {
+            int freed = shares.getOrDefault(RoundType.DESIGN, 5) - 5;
+            shares.put(RoundType.DESIGN, 5);
+            Integer objects = shares.remove(RoundType.OBJECT_DESIGN);
+            shares.merge(RoundType.CODING, freed + (objects == null ? 0 : objects), Integer::sum);
+        } else if (each.level() == Level.STAFF) {
+            shares.merge(RoundType.CODING, -12, Integer::sum);
+            shares.merge(RoundType.DESIGN, 8, Integer::sum);
+            shares.merge(RoundType.BEHAVIORAL, 4, Integer::sum);
+        }
+        double all = each.plan().minutes();
+        shares.forEach((type, percent) -> {
+            double minutes = each.minutes(session -> session.kind() != Kind.CARDS
+                    && (session.round() == type
+                            || type == RoundType.DESIGN && !hasDomain && session.round() == RoundType.DOMAIN));
+            // Onsite has too few problems to fill a junior's time. Cards and other rounds get it.
+            boolean fewer = type == RoundType.CODING && each.level() == Level.JUNIOR;
+            assertThat(100 * minutes / all)
+                    .as(each + ", " + type.label())
+                    .isBetween(percent - (fewer ? 20 : 4.5), percent + 4.5);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeksWithCoding")
+    void solvedProblemsComeBack(PlanCase each) {
+        Map<ExerciseId, List<LocalDate>> reviews = new HashMap<>();
+        for (PlanDay day : each.plan().days()) {
+            for (StudySession session : day.sessions()) {
+                if (session.kind() == Kind.REVIEW && session.round() == RoundType.CODING) {
+                    reviews.computeIfAbsent(session.items().getFirst(), _ -> new ArrayList<>())
+                            .add(day.date());
+                }
+            }
+        }
+        List<ExerciseInfo> onlyOnce = new ArrayList<>();
+        each.problems().forEach((problem, day) -> {
+            LocalDate solved = each.plan().days().get(day).date();
+            List<LocalDate> again = reviews.getOrDefault(problem.id(), List.of());
+            assertThat(again).as(problem.name()).isNotEmpty();
+            assertThat(again.getFirst()).as(problem.name()).isBetween(solved.plusDays(2), solved.plusDays(6));
+            if (problem.difficulty() == Difficulty.EASY) {
+                assertThat(again).hasSize(1);
+            } else if (day < each.size() * 45 / 100 && again.size() == 1) {
+                onlyOnce.add(problem);
+            } else if (day < each.size() * 45 / 100) {
+                assertThat(again.get(1))
+                        .isBetween(
+                                again.getFirst().plusDays(7), again.getFirst().plusDays(28));
+            }
+        });
+        // Second reviews get what first ones leave of a day's fifth. For juniors and in long plans,
+        // that's little.
+        if (each.level() != Level.JUNIOR && each.days() == 42) {
+            long early = each.problems().entrySet().stream()
+                    .filter(solved -> solved.getKey().difficulty() != Difficulty.EASY
+                            && solved.getValue() < each.size() * 45 / 100)
+                    .count();
+            assertThat(2L * onlyOnce.size()).isLessThanOrEqualTo(early);
+        }
+        double minutes = each.minutes(s -> s.kind() == Kind.REVIEW && s.round() == RoundType.CODING);
+        // For some staff engineers, coding gets only a third of the time.
+        assertThat(100 * minutes / each.plan().minutes()).isBetween(each.level() == Level.STAFF ? 9.0 : 12.0, 20.5);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofSixWeeksForSeniors")
+    void wellKnownProblemsComeBeforeObscureOnes(PlanCase each) {
+        Set<ExerciseInfo> problems = each.problems().keySet();
+        Company.Favorites typical = each.company().typical();
+
+        assertThat(problems.stream().map(problem -> problem.id().slug().text()))
+                .contains("level-order", "grid-islands", "lru-cache", "coin-change")
+                .containsAnyOf("can-finish", "course-order")
+                .contains("valid-search-tree", "three-sum", "merge-intervals", "search-rotated");
+        for (String topic : List.of(
+                "digit-dp",
+                "interval-dp",
+                "bitmask-dp",
+                "game-theory",
+                "minimum-spanning-tree",
+                "strongly-connected-components",
+                "bridges",
+                "bits",
+                "geometry")) {
+            if (!typical.topics().contains(topic)) {
+                assertThat(problems)
+                        .as(topic)
+                        .filteredOn(problem ->
+                                !typical.problems().contains(problem.id().slug()))
+                        // Subsets and sets of digits can be stored as bits, but nobody has to.
+                        .filteredOn(problem -> !problem.topics().contains("hash-set"))
+                        .filteredOn(problem -> !problem.topics().contains("recursion"))
+                        .noneMatch(problem -> problem.topics().contains(topic));
+            }
+        }
+    }
+
+    /// The plans that an experienced coach wrote by hand have 56 for Google and 43 for Amazon.
+    @Test
+    void thereIsTimeForManyProblems() {
+        Map<String, Integer> least = Map.of("google", 50, "amazon", 38);
+        ofSixWeeksForSeniors()
+                .forEach(each -> assertThat(each.problems().size())
+                        .as(each.toString())
+                        .isGreaterThanOrEqualTo(
+                                least.getOrDefault(each.company().slug().text(), 33)));
+        assertThat(ofSixWeeksForSeniors()
+                        .filter(each -> each.company().slug().text().equals("google"))
+                        .flatMap(each -> each.problems().keySet().stream())
+                        .map(problem -> problem.id().slug().text()))
+                .contains("longest-palindromic-substring", "subsets", "distinct-permutations", "word-dictionary")
+                .contains("partition-equal-subset", "minimum-covering-window", "merge-k-lists");
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofSixWeeksForSeniors")
+    void aPlanWithBehavioralRoundsHasTheStoriesThatEveryoneAsksFor(PlanCase each) {
+        if (each.company().rounds().stream().anyMatch(round -> round.type() == RoundType.BEHAVIORAL)) {
+            assertThat(each.sessions(Kind.NEW).stream()
+                            .map(session -> exercise(session).id().slug().text()))
+                    .contains("conflict-with-coworker", "learnt-from-failure", "greatest-impact", "why-this-mission");
+        }
+    }
+
+    /// Reviews of problems, stories and designs together.
+    @ParameterizedTest
+    @MethodSource("ofSixWeeksForSeniors")
+    void reviewsTakeAtMostAFifthOfTheTime(PlanCase each) {
+        double minutes = each.minutes(session -> session.kind() == Kind.REVIEW);
+        assertThat(100 * minutes / each.plan().minutes()).isBetween(12.0, 20.0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofSixWeeksForSeniors")
+    void thereIsARoundOfCodeReviewsAboutOnceAWeek(PlanCase each) {
+        assertThat(each.sessions(Kind.READ)).hasSizeBetween(4, 6);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeks")
+    void nothingIsNewInTheLastFourDays(PlanCase each) {
+        assertThat(each.plan().days().subList(each.size() - 4, each.size()))
+                .flatMap(PlanDay::sessions)
+                .noneMatch(session -> session.kind() == Kind.NEW);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeks")
+    void mocksBeginEarlyAndRehearseEveryRound(PlanCase each) {
+        Map<Integer, RoundType> mocks = new LinkedHashMap<>();
+        for (int day = 0; day < each.size(); day++) {
+            for (StudySession session : each.plan().days().get(day).sessions()) {
+                if (session.kind() == Kind.MOCK) {
+                    mocks.put(day, session.round());
+                }
+            }
+        }
+        // For debugging, Onsite has only mock rounds.
+        var first = mocks.entrySet().stream()
+                .filter(mock -> mock.getValue() != RoundType.DEBUGGING)
+                .findFirst()
+                .orElseThrow();
+        assertThat(first.getKey()).isLessThan(each.size() / 3);
+        assertThat(first.getValue() == RoundType.CODING).isEqualTo(each.codes());
+        assertThat(mocks).doesNotContainKey(each.size() - 1);
+        each.company().rounds().stream()
+                .filter(round ->
+                        round.phase() == LoopPhase.ONSITE && round.onlyFor().isEmpty())
+                .forEach(round -> assertThat(mocks.values().stream().filter(round.type()::equals))
+                        .as(round.type().label())
+                        .hasSizeGreaterThanOrEqualTo(2));
+        for (int day = each.size() * 5 / 6; day < each.size() - 1; day++) {
+            assertThat(mocks).containsKey(day);
+        }
+        assertThat(each.problems().values()).allMatch(day -> day < each.size() - 4);
+    }
+
+    /// Until the last sixth, which is for mock rounds. Juniors have less time for design.
+    @ParameterizedTest
+    @MethodSource("ofWeeks")
+    void twoDesignsAWeek(PlanCase each) {
+        Map<ExerciseInfo, Integer> designs = each.first(RoundType.DESIGN);
+        assertThat(designs.values().stream().findFirst().orElseThrow()).isLessThanOrEqualTo(1);
+        if (each.level() != Level.JUNIOR) {
+            long mocks = each.sessions(Kind.MOCK).stream()
+                    .filter(s -> s.round() == RoundType.DESIGN)
+                    .count();
+            assertThat(designs.size() + mocks).isGreaterThanOrEqualTo(each.size() * 2 / 6 * 5 / 6);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofNineDays")
+    void shortPlansHaveWhatMattersMost(PlanCase each) {
+        List<RoundType> mocks =
+                each.sessions(Kind.MOCK).stream().map(StudySession::round).toList();
+        assertThat(mocks).hasSize(2);
+        assertThat(each.first(RoundType.DESIGN)).isNotEmpty();
+        if (each.codes()) {
+            assertThat(mocks).containsOnly(RoundType.CODING);
+            Set<ExerciseInfo> problems = each.problems().keySet();
+            for (String topic : List.of("sliding-window", "trees", "graphs", "binary-search", "dynamic-programming")) {
+                assertThat(problems)
+                        .as(topic)
+                        .anyMatch(problem -> problem.difficulty() == Difficulty.MEDIUM
+                                && problem.topics().contains(topic));
+            }
+            assertThat(problems).noneMatch(problem -> problem.difficulty() == Difficulty.HARD);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofWeeks")
+    void theLastMockRoundsAreTheWholeLoopInOrder(PlanCase each) {
+        List<RoundType> loop = new LoopRequest(each.company(), each.level(), false, 0)
+                .rounds().stream().map(Round::type).toList();
+        assertThat(each.plan().days().subList(each.size() - 1 - loop.size(), each.size() - 1))
+                .flatMap(PlanDay::sessions)
+                .filteredOn(session -> session.loop().isPresent())
+                .extracting(StudySession::round)
+                .isEqualTo(loop);
+    }
+
+    /// Whatever the gap between them, and however short the days.
+    @ParameterizedTest
+    @CsvSource({"7, 120", "1, 120", "3, 240", "7, 60", "40, 90", "7, 30"})
+    void eachOfTwoInterviewsHasItsLoopOrASentenceAboutIt(int gap, int minutes, @TempDir Path folder) {
+        var amazon = PlanCase.target(new Slug("amazon"), Level.SENIOR, 21, minutes, Optional.empty());
+        var stripe = new StoredInterviewTarget.Interview(
+                Optional.of(new Slug("stripe")), amazon.date().plusDays(gap), Optional.empty());
+        PlanCase both = PlanCase.of(folder, List.of(amazon.adding(stripe, amazon.startedOn(), amazon.at())))
+                .getFirst();
+
+        for (var interview : both.plan().target().interviews()) {
+            Company company = interview.company().orElseThrow();
+            boolean isLeftOut =
+                    both.plan().gaveWay().stream().anyMatch(it -> it.contains("loop for " + company.name()));
+            assertThat(isLeftOut && minutes >= 90).isFalse();
+            assertThat(both.plan().days())
+                    .noneMatch(day -> day.date().equals(interview.date()))
+                    .filteredOn(day -> day.date().isBefore(interview.date()))
+                    .flatMap(PlanDay::sessions)
+                    .filteredOn(session -> session.loop().equals(Optional.of(company.slug())))
+                    .hasSize(
+                            isLeftOut
+                                    ? 0
+                                    : new LoopRequest(company, Level.SENIOR, false, 0)
+                                            .rounds()
+                                            .size());
+        }
+        assertThat(both.sessions(Kind.NEW)).extracting(StudySession::items).doesNotHaveDuplicates();
+        assertThat(both.plan().days())
+                .allMatch(day -> day.minutes() <= minutes && minutes(day, Kind.REVIEW) <= minutes / 4);
+    }
+
+    @Test
+    void everyCompanyHasItsOwnPlan() {
+        Set<List<PlanDay>> plans = new HashSet<>();
+        for (PlanCase each : CASES) {
+            if (each.level() == Level.SENIOR) {
+                assertThat(plans.add(each.plan().days())).as(each.toString()).isTrue();
+            }
+        }
+    }
+
+    private static int minutes(PlanDay day, Kind kind) {
+        return day.sessions().stream()
+                .filter(each -> each.kind() == kind)
+                .mapToInt(StudySession::minutes)
+                .sum();
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofTwelveWeeksWithCoding")
+    void longPlansKeepThirtySixtyTen(PlanCase each) {
+        DifficultyCounts counts = each.plan().planned();
+        double tenth = each.problems().size() / (each.level() == Level.JUNIOR ? 9.0 : 10.0);
+
+        assertThat((double) counts.easy()).isCloseTo(3 * tenth, within(2.0));
+        assertThat((double) counts.medium()).isCloseTo(6 * tenth, within(2.0));
+        assertThat((double) counts.hard()).isCloseTo(each.level() == Level.JUNIOR ? 0 : tenth, within(2.0));
+        assertThat(each.problems().keySet())
+                .extracting(problem -> problem.id().slug().text())
+                .contains("longest-palindromic-substring");
+    }
+
+    private static PlanCase google(Path folder, int days, int minutes, Optional<String> list) {
+        return PlanCase.of(folder, List.of(PlanCase.target(new Slug("google"), Level.SENIOR, days, minutes, list)))
+                .getFirst();
+    }
+
+    @Test
+    void everyProblemIsPlannedIfTheHoursAllowIt(@TempDir Path folder) {
+        assertThat(google(folder, 84, 180, Optional.empty()).problems()).hasSizeGreaterThanOrEqualTo(180);
+        assertThat(google(folder, 98, 240, Optional.empty()).problems().keySet())
+                .containsAll(EXERCISES.values().stream()
+                        .filter(each -> each.id().is(ExerciseId.PROBLEM))
+                        .toList());
+    }
+
+    @Test
+    void anHourADayIsNotSpentWaitingForSecondReviews(@TempDir Path folder) {
+        assertThat(google(folder, 42, 60, Optional.empty()).problems()).hasSizeGreaterThanOrEqualTo(20);
+    }
+
+    @Test
+    void aListComesBeforeOtherProblemsAndWhatIsLeftOutIsSaid(@TempDir Path folder) {
+        CuratedProblemList list = CuratedProblemList.named(
+                        CuratedProblemList.read(TestContent.all().root()), "NeetCode 150")
+                .orElseThrow();
+        PlanCase enough = google(folder, 84, 180, Optional.of(list.id()));
+        PlanCase brief = google(folder, 28, 120, Optional.of(list.id()));
+
+        assertThat(enough.problems().keySet())
+                .containsAll(EXERCISES.values().stream().filter(list::has).toList());
+        assertThat(enough.plan().gaveWay()).noneMatch(sentence -> sentence.contains("your list"));
+        assertThat(brief.problems().keySet()).allMatch(list::has);
+        assertThat(brief.plan().gaveWay()).anyMatch(sentence -> sentence.contains("problems on your list"));
+    }
+}
