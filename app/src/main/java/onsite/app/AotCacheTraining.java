@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.store.SqliteNativeLibrary;
 import onsite.app.platform.terminal.Terminal;
 
 /// The training run for the JVM's ahead-of-time (AOT) cache: loads the classes that startup needs.

@@ -25,8 +25,8 @@ import onsite.app.platform.terminal.Terminal;
 /// - `onsite.out`, `onsite.err`, `onsite.in`: `terminal` if that stream is interactive
 /// - `onsite.launcher`: the launcher's own path
 /// - `onsite.commit`: for `--version`, the commit of the clone or package
-/// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache ([BackgroundAotTraining],
-///   [SqliteNativeLibrary])
+/// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache (`BackgroundAotTraining`,
+///   `SqliteNativeLibrary`)
 ///
 /// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in `onsite.generated`.
 public final class Main {

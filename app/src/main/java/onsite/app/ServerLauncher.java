@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.jvm.IdleGarbageCollector;
+import onsite.app.platform.monitoring.Logging;
 import onsite.app.platform.terminal.BadInputException;
 import org.slf4j.LoggerFactory;
 

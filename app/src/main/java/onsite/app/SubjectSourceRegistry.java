@@ -6,10 +6,10 @@ import onsite.app.exercises.incident.ShiftSubjects;
 import onsite.app.exercises.systemdesign.DesignRooms;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.mock.RoundSubjects;
-import onsite.app.interview.reading.SubjectSource;
 import onsite.app.interview.speech.AudioBuffers;
 import onsite.app.interview.speech.RehearsalSubjects;
 import onsite.app.interview.speech.RoundSpeech;
+import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 
 /// The registry of everything that a reader can read.

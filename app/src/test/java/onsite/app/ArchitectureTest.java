@@ -65,41 +65,18 @@ class ArchitectureTest {
         "onsite.systemdesign.."
     };
 
-    private static final Set<String> SHARED = Set.of(
-            "study.anki",
-            "platform.command",
-            "platform.context",
-            "platform.drawing",
-            "platform.editor",
-            "platform.importing",
-            "platform.lifecycle",
-            "platform.modelclient",
-            "platform.outbound",
-            "platform.practice",
-            "interview.reading",
-            "platform.report",
-            "platform.rounds",
-            "platform.session",
-            "platform.store",
-            "platform.submissions",
-            "platform.terminal",
-            "platform.text",
-            "platform.web");
-
     private static final Set<String> EXCEPTIONS = Set.of(
-            "platform.authoring uses exercises.coding",
-            "platform.authoring uses study.lessons",
             "exercises.codereview uses exercises.concurrency",
-            "study.historyimport uses exercises.coding",
-            "study.lessons uses exercises.coding",
-            "exercises.levels uses exercises.coding",
-            "interview.mcp uses interview.mock",
             "interview.mcp uses exercises.systemdesign",
             "interview.mock uses exercises.coding",
-            "study.progress uses interview.mock",
+            "platform.authoring uses study.lessons",
+            "study.imports uses career.applications",
             "study.progress uses study.plan",
-            "platform.setup uses career.applications",
-            "platform.setup uses study.historyimport");
+            "study.cards uses study.anki",
+            "study.imports uses study.anki",
+            "study.imports uses study.historyimport",
+            "interview.mcp uses interview.mock",
+            "interview.mcp uses interview.reading");
 
     private static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -300,7 +277,7 @@ class ArchitectureTest {
             for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
                 String from = feature(user);
                 String to = feature(dependency.getTargetClass());
-                if (!from.isEmpty() && !to.isEmpty() && !from.equals(to) && !SHARED.contains(to)) {
+                if (!from.isEmpty() && !to.isEmpty() && !from.equals(to) && !to.startsWith("platform.")) {
                     uses.add(from + " uses " + to);
                 }
             }

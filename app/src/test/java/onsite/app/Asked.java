@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.exercises.systemdesign.DesignMessageMatcher;
-import onsite.app.interview.mock.ClarifyingQuestions;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.InterviewerNotes.Question;

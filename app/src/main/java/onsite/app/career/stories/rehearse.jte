@@ -16,7 +16,7 @@
   </header>
   @template.platform.practice.done(rate = view.rate())
   @template.platform.practice.clock(minutes = 2, primary = view.rate().next().isEmpty())
-  @template.interview.speech.slot(chrome = chrome, subject = "story:" + view.id())
+  @template.platform.answers.slot(chrome = chrome, subject = "story:" + view.id())
   <div class="folds">
     @template.platform.web.fold(title = "Your story", content = @`@template.platform.practice.story(story = view.story())`)
     @template.platform.practice.points(title = "Follow-up questions", lines = view.followUps())

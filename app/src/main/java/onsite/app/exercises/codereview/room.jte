@@ -20,7 +20,7 @@
 <div class="panes reviewing">
   <section class="sheet" id="problem" aria-label="Problem" tabindex="0">
     <h2>${view.name()}</h2>
-    @if(view.statement().isPresent())<div class="blocks">@template.exercises.coding.blocks(statement = view.statement().get())</div>@else<div class="blocks">@template.platform.web.passages(passages = view.passages())</div>@endif
+    @if(view.statement().isPresent())<div class="blocks">@template.platform.submissions.blocks(statement = view.statement().get())</div>@else<div class="blocks">@template.platform.web.passages(passages = view.passages())</div>@endif
   </section>
   <section class="desk" id="code" aria-label="Your colleague's code">
     <div class="pane-head"><b>Your colleague's code</b><span class="muted">${program.language().label()}</span><span class="space"></span>@if(view.problem().isPresent())<span class="state solved">${Icons.of("check")}Passes the examples</span>@endif</div>

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.terminal.BadInputException;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.submissions.LanguageLookup;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SubmissionService;

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.command.SourceFile;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.submissions.LanguageLookup;

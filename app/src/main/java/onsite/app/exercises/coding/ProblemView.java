@@ -3,6 +3,7 @@ package onsite.app.exercises.coding;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.editorial.Editorial;
 import onsite.app.platform.submissions.InputFormatHelp;
 import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.submissions.SubmissionResultView;

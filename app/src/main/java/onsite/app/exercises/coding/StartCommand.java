@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import onsite.app.platform.command.BackgroundTestGeneration;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.submissions.LanguageLookup;
 import onsite.app.platform.terminal.BadInputException;

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.command.BackgroundTestGeneration;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.ProblemFinder;
 import onsite.app.platform.command.ServerClient;
 import onsite.app.platform.command.SourceFile;
 import onsite.app.platform.context.CliAdapter;

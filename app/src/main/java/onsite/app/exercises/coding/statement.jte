@@ -1,6 +1,6 @@
 @import onsite.app.exercises.coding.ProblemView
 @param ProblemView view
-@template.exercises.coding.blocks(statement = view.statement(), usable = true)
+@template.platform.submissions.blocks(statement = view.statement(), usable = true)
 @if(view.known().isPresent() || !view.problem().similarTo().isEmpty())
 <p class="hint-line" id="similar">@if(view.known().isPresent())A follow-up to <a href="/problems/${view.known().get().slug().text()}">${view.known().get().name()}</a>. @endif@if(!view.problem().similarTo().isEmpty())Similar to ${String.join(" and ", view.problem().similarTo())}.@endif</p>
 @endif

@@ -1,3 +1,3 @@
-@import onsite.app.exercises.coding.Editorial
+@import onsite.app.platform.editorial.Editorial
 @param onsite.app.platform.editor.EditorRequest<onsite.catalog.LevelTask> view
-@template.exercises.coding.lesson(editorial = Editorial.readable(view.exercise().whole()), language = view.language().id())
+@template.platform.editorial.lesson(editorial = Editorial.readable(view.exercise().whole()), language = view.language().id())

@@ -2,7 +2,7 @@
 @param onsite.app.platform.editor.EditorRequest<onsite.catalog.LevelTask> view
 !{var task = view.exercise(); var level = task.level(view.stage());}
 @template.platform.editor.timed-stages(request = view, title = level.title(), minutes = level.minutes())
-@template.exercises.coding.blocks(statement = ProblemStatement.of(level.problem()), usable = true)
+@template.platform.submissions.blocks(statement = ProblemStatement.of(level.problem()), usable = true)
 @if(view.stage() > 1)
 <div class="folds">
   @for(int earlier = view.stage() - 1; earlier > 0; earlier--)

@@ -13,7 +13,7 @@
   @if(view.code().isPresent())<div class="prose code-face">${view.code().get()}</div>@endif
   @template.platform.practice.done(rate = view.rate())
   @template.platform.practice.clock(minutes = view.minutes(), primary = view.rate().next().isEmpty(), spoken = view.asks().isPresent())
-  @template.interview.speech.slot(chrome = chrome, subject = view.asks().isPresent() ? view.id() : "")
+  @template.platform.answers.slot(chrome = chrome, subject = view.asks().isPresent() ? view.id() : "")
   @if(view.stories().isPresent())@template.platform.practice.at-hand(stories = view.stories().get())@endif
   @if(view.asks().isPresent())
   <section aria-labelledby="after">

@@ -13,7 +13,7 @@
   @endif
 `, moment = @`@if(view.picture().isPresent() && view.fix().isPresent())@template.platform.drawing.canvas(canvas = view.picture().get())@endif
   @if(view.offersFixBeside())<form method="post" action="${view.address()}/fix"><input type="hidden" name="dive" value="${view.fix().get()}"><button>Fix my design</button></form>@endif
-  @template.interview.speech.slot(chrome = chrome, subject = view.over().mockRound())
+  @template.platform.answers.slot(chrome = chrome, subject = view.over().mockRound())
 `, more = @`
   @if(view.picture().isPresent() && view.fix().isEmpty())@template.platform.rounds.fold(title = "Your design", content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)@endif
   @template.platform.rounds.fold(title = "Your answers next to strong ones", id = "words", content = @`

@@ -20,7 +20,7 @@
   <form method="post" action="${view.address()}/end" data-wait="Measuring…"><button aria-label="End interview"><span>End<span class="wide-only"> interview</span></span></button></form>
 </header>
 `, content = @`
-@template.interview.speech.bar(chrome = chrome, round = now.mockRound())
+@template.platform.answers.bar(chrome = chrome, round = now.mockRound())
 <div class="panes" id="interview" data-step="${now.step().id()}">
   <section class="sheet" id="problem" aria-label="Problem">
     <h2>The problem</h2>

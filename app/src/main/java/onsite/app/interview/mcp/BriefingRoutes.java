@@ -6,7 +6,7 @@ import java.util.Optional;
 import onsite.app.exercises.systemdesign.DesignRooms;
 import onsite.app.interview.mock.MockContext;
 import onsite.app.interview.reading.ReadingService;
-import onsite.app.interview.reading.Subject;
+import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.rounds.RoundState;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import onsite.app.interview.mock.CodingInterviewer.Purpose;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Costs;

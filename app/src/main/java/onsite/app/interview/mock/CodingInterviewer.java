@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import onsite.app.platform.modelclient.TurnDecision;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;

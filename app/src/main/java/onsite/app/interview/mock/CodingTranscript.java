@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.interview.mock.ConversationLine.Role;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;

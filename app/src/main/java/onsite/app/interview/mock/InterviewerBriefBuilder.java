@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.LazyContent;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes;

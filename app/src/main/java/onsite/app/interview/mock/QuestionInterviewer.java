@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.interview.reading.QuestionAnswers;
+import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.modelclient.TurnDecision;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.interview.mock.ConversationLine.Role;
-import onsite.app.interview.reading.QuestionAnswers;
+import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Intent;
 import onsite.app.platform.rounds.RoundState;

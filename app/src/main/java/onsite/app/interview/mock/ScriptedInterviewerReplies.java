@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;

@@ -5,7 +5,7 @@
 @param CodingView coding
 <section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">
   <h2 id="problem-title">${coding.problem().name()}</h2>
-  <div class="blocks">@template.exercises.coding.blocks(statement = coding.statement())</div>
+  <div class="blocks">@template.platform.submissions.blocks(statement = coding.statement())</div>
 </section>
 <section class="desk" id="coding" data-slug="${coding.problem().slug().text()}" aria-label="Your code">
   <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item(), view.live())}</script>

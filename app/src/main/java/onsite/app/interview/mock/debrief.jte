@@ -9,7 +9,7 @@
   @if(!view.result().settled())<p class="notice warn">The judge is still working on your code, so this result may change. <a href="${view.round().address()}">Check again</a></p>@endif
   @if(view.failing().isPresent())<div class="evidence failing"><section>@template.platform.submissions.evidence(evidence = view.failing().get())</section></div>@endif
   @if(!view.round().remark().isEmpty())<dl class="moment"><div><dt>Interviewer</dt><dd class="asks">${view.round().remark()}</dd></div></dl>@endif
-  @template.interview.speech.slot(chrome = chrome, subject = view.round().address().substring(view.round().address().lastIndexOf('/') + 1))
+  @template.platform.answers.slot(chrome = chrome, subject = view.round().address().substring(view.round().address().lastIndexOf('/') + 1))
 `, more = @`
   @for(var attempt : view.stages())@for(int stage : attempt.numbers())
   !{var rework = attempt.rework(stage); String title = attempt.timing().noun() + " " + stage + ": what you changed";}

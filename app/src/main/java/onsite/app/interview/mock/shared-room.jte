@@ -5,7 +5,7 @@
 @param PageLayout chrome
 @param onsite.app.interview.mock.SharedRoundView view
 !{var seat = view.seat(); boolean running = seat.phase().equals("running"); boolean coding = !view.languages().isEmpty();}
-!{gg.jte.Content task = @`@if(view.task().get().statement().isPresent())<div class="blocks">@template.exercises.coding.blocks(statement = view.task().get().statement().get())</div>@else<div class="prose">${view.task().get().asks()}</div>@endif`;}
+!{gg.jte.Content task = @`@if(view.task().get().statement().isPresent())<div class="blocks">@template.platform.submissions.blocks(statement = view.task().get().statement().get())</div>@else<div class="prose">${view.task().get().asks()}</div>@endif`;}
 @template.platform.web.layout(chrome = chrome, script = "shared-round.js", top = @`@template.interview.mock.shared-head(view = view)`, content = @`
 @template.interview.mock.shared-seat(seat = seat, language = view.language())
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">

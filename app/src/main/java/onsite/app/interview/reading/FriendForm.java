@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import onsite.app.platform.answers.Subject;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import onsite.app.platform.answers.Subject;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.rubrics.Answer;

@@ -7,6 +7,7 @@ import io.javalin.http.HandlerType;
 import io.javalin.http.HttpStatus;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import onsite.app.platform.answers.Subject;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.modelclient.LlmEndpoint;

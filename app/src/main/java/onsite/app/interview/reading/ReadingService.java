@@ -3,6 +3,8 @@ package onsite.app.interview.reading;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import onsite.app.platform.answers.Subject;
+import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.Journal;

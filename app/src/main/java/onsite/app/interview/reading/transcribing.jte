@@ -1,5 +1,5 @@
 @param onsite.app.platform.web.PageLayout chrome
-@param onsite.app.interview.reading.Subject view
+@param onsite.app.platform.answers.Subject view
 @template.platform.web.layout(chrome = chrome, content = @`
 <div class="page narrow sections">
   <header>

@@ -2,8 +2,8 @@ package onsite.app.interview.speech;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.interview.reading.Subject;
-import onsite.app.interview.reading.SubjectSource;
+import onsite.app.platform.answers.Subject;
+import onsite.app.platform.answers.SubjectSource;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.RoundExerciseState;

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.app.exercises.coding.LeetCodeNumberParser;
+import onsite.app.platform.command.LeetCodeNumberParser;
 import onsite.app.study.historyimport.Mention.Origin;
 
 /// The ways in which tools and people name their solutions. The first layout that fits a file reads it.

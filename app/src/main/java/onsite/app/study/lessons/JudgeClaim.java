@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.exercises.coding.Editorial;
+import onsite.app.platform.editorial.Editorial;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.catalog.InputNotation;

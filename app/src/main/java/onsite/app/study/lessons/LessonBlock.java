@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import onsite.app.exercises.coding.Editorial;
 import onsite.app.platform.drawing.DiagramSequence;
+import onsite.app.platform.editorial.Editorial;
 import onsite.app.platform.web.Html;
 import onsite.systemdesign.WalkthroughQuiz.Wrong;
 

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import onsite.app.platform.rounds.ImportedRoundValidator;
-import onsite.app.platform.setup.ImportReport;
+import onsite.app.study.imports.ImportReport;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationOutcome;
 import onsite.career.application.ApplicationStage;

@@ -1,0 +1,17 @@
+package onsite.app.platform.answers;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Answer;
+
+/// Collects the answers of an interview that ran on its own page, for the reading of its mock round.
+public interface RoomAnswerSource {
+    /// @return empty if the item is of another type, or has no words
+    List<Answer> answers(UserContext user, RoundExerciseState item);
+
+    /// The level that the interview was held at, which its answers are read for; empty for an item of another type.
+    Optional<Level> level(UserContext user, RoundExerciseState item);
+}

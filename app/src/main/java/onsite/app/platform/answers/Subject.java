@@ -1,0 +1,59 @@
+package onsite.app.platform.answers;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.rounds.ReadingView;
+import onsite.app.platform.store.Journal;
+import onsite.app.platform.store.StoredInterviewTarget;
+import onsite.exercise.interview.Level;
+import onsite.rubrics.Answer;
+import onsite.rubrics.Reading;
+
+/// Answers that get one vote together.
+///
+/// @param key `KIND/ID`, which its reading is stored under
+/// @param address of the page that shows the reading
+/// @param answers not empty
+/// @param editable whether the candidate can still change the answers, which discards their reading. Otherwise, the
+///     first reading that counts is final
+/// @param transcribing whether the answers still lack a transcript that's being made
+public record Subject(
+        String key,
+        String title,
+        String address,
+        Level level,
+        List<Answer> answers,
+        boolean editable,
+        boolean transcribing) {
+    public Subject {
+        answers = List.copyOf(answers);
+    }
+
+    public Subject(String key, String title, String address, Level level, List<Answer> answers, boolean editable) {
+        this(key, title, address, level, answers, editable, false);
+    }
+
+    public Subject whileTranscribing() {
+        return new Subject(key, title, address, level, answers, editable, true);
+    }
+
+    /// Its current reading, which is new if nothing usable is stored.
+    public Reading reading(Journal journal) {
+        return journal.readings()
+                .find(key)
+                .filter(stored -> stored.isAbout(answers) || (!editable && stored.hasBegun()))
+                .map(stored -> editable ? stored.at(level) : stored)
+                .orElseGet(() -> Reading.of(answers, level));
+    }
+
+    /// For `rounds/findings.jte` on its own page.
+    public ReadingView view(Journal journal) {
+        return new ReadingView(key, Optional.of(reading(journal)));
+    }
+
+    /// The level that the candidate is preparing for.
+    public static Level levelOf(UserContext user) {
+        return user.target().map(StoredInterviewTarget::level).orElse(Level.SENIOR);
+    }
+}

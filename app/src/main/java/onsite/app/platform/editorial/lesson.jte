@@ -1,0 +1,16 @@
+@import onsite.app.platform.editorial.Editorial
+@param Editorial editorial
+@param String language
+@for(var block : editorial.blocks())
+@if(block instanceof Editorial.Block.Prose prose)
+<div class="prose">${prose.html()}</div>
+@elseif(block instanceof Editorial.Block.Drawn drawn)
+@template.platform.drawing.drawing(drawing = drawn.drawing())
+@elseif(block instanceof Editorial.Block.Solutions solutions)
+@if(solutions.best())
+@template.platform.editorial.solutions(solutions = solutions, language = language)
+@else
+<details class="more"><summary>Show the code</summary>@template.platform.editorial.solutions(solutions = solutions, language = language)</details>
+@endif
+@endif
+@endfor

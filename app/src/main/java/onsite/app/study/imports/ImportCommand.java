@@ -1,0 +1,207 @@
+package onsite.app.study.imports;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.career.applications.ApplicationImport;
+import onsite.app.career.applications.ImportApplicationsCommand;
+import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.command.InputFile;
+import onsite.app.platform.importing.ImportDialog;
+import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.store.DailyTodoList;
+import onsite.app.platform.store.ExportArchive;
+import onsite.app.platform.store.ImportLog;
+import onsite.app.platform.store.ImportReceipt;
+import onsite.app.platform.store.Store;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.text.SizeLimit;
+import onsite.app.study.anki.AnkiImport;
+import onsite.app.study.anki.CardImport;
+import onsite.app.study.historyimport.HistoryImportCli;
+import onsite.app.study.historyimport.HistoryReader;
+import onsite.app.study.historyimport.SolutionFolder;
+import onsite.app.study.historyimport.SolutionFolderReader;
+import onsite.catalog.Decks;
+import onsite.coach.memory.StudyDay;
+import onsite.exercise.KebabCaseEnum;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "import",
+        description = "Imports solved problems, cards, job applications or an export. Skips what's already here.")
+public final class ImportCommand implements Runnable {
+
+    private final CommandContext context;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "a file from ./onsite export; or from Anki, " + AnkiImport.LIMITS
+                    + "; or a folder of LeetCode solutions, or a list of solved problems (- for standard input)")
+    private Path file = Path.of("");
+
+    @Option(names = "--replace", description = "use the file's version of whatever differs")
+    private boolean replace;
+
+    @Option(
+            names = "--replace-only",
+            paramLabel = "N",
+            split = ",",
+            description = "the same for some differences, by their numbers")
+    private List<Integer> chosen = new ArrayList<>();
+
+    @Option(names = "--yes", description = "import without asking; leaves out whatever is unclear")
+    private boolean yes;
+
+    @Option(
+            names = "--as",
+            paramLabel = "KIND",
+            description = "what FILE holds: history, cards, applications or export")
+    private String kind = "";
+
+    @Option(
+            names = "--answer",
+            paramLabel = "NAME=ANSWER",
+            description = "answer one of the preview's questions, as in dates=dmy")
+    private Map<String, String> answers = new LinkedHashMap<>();
+
+    @Option(names = "--undo", description = "undo the latest import")
+    private boolean undo;
+
+    @Option(
+            names = "--date",
+            paramLabel = "DATE",
+            description = "when you solved the problems that have no date (default: six months ago)")
+    private String date = "";
+
+    public ImportCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void run() {
+        if (undo != file.toString().isEmpty()) {
+            throw new BadInputException("Name a FILE to import, or use --undo without one.");
+        }
+        var dialog = new ImportDialog(
+                context.out(), yes || isStandardInput() ? Optional.empty() : context.keyboard(), answers);
+        try {
+            if (undo) {
+                undoLatest();
+            } else if (Files.isDirectory(file)) {
+                new HistoryImportCli(context, dialog, date, yes)
+                        .run(file.toAbsolutePath().normalize().toString(), "", SolutionFolderReader.read(file));
+            } else {
+                importFile(dialog);
+            }
+        } catch (AnkiImport.Refused e) {
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw InputFile.unreadable(file, e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isStandardInput() {
+        return file.toString().equals("-");
+    }
+
+    private void undoLatest() {
+        try (Store store = context.openStore()) {
+            ImportLog imports = store.journal().imports();
+            ImportReceipt latest = imports.current().stream()
+                    .findFirst()
+                    .orElseThrow(() -> new BadInputException("There's no import to undo."));
+            context.out().println(imports.undo(latest, context.now()));
+            DailyTodoList.expire(store.journal(), StudyDay.of(context.now(), ZoneId.systemDefault()), context.now());
+        }
+    }
+
+    private void importFile(ImportDialog dialog) throws IOException, InterruptedException {
+        try (var in = new BufferedInputStream(isStandardInput() ? System.in : Files.newInputStream(file))) {
+            switch (kindOf(in, dialog)) {
+                case EXPORT -> importExport(in, dialog);
+                case CARDS -> importCards(in, dialog);
+                case HISTORY ->
+                    new HistoryImportCli(context, dialog, date, yes)
+                            .run(file.toString(), text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+                case APPLICATIONS -> importApplications(text(in, ApplicationImport.SIZE), dialog);
+            }
+        }
+    }
+
+    private String text(InputStream in, SizeLimit limit) throws IOException {
+        return limit.readText(in).orElseThrow(() -> new BadInputException(limit.refusal(file.toString())));
+    }
+
+    private ImportKind kindOf(BufferedInputStream in, ImportDialog dialog) throws IOException {
+        if (!kind.isEmpty()) {
+            return KebabCaseEnum.of(ImportKind.class, kind)
+                    .orElseThrow(() -> new BadInputException("--as takes history, cards, applications or export, not "
+                            + DisplaySanitizer.quoted(kind) + "."));
+        }
+        List<ImportKind> candidates = ImportKind.candidates(
+                in,
+                file.toString(),
+                () -> new HistoryReader(
+                        context.loadContent(), _ -> true, context.now().atZone(ZoneId.systemDefault())));
+        if (candidates.size() > 1 && dialog.isInteractive()) {
+            return dialog.ask(ImportKind.question(Optional.empty()))
+                    .flatMap(id -> KebabCaseEnum.of(ImportKind.class, id))
+                    .orElseThrow(() -> new BadInputException("Nothing was imported."));
+        }
+        if (candidates.size() > 1) {
+            context.err()
+                    .println("Reading " + file + " with --as "
+                            + candidates.getFirst().id() + ". It could also be --as "
+                            + candidates.getLast().id() + ".");
+        }
+        return candidates.getFirst();
+    }
+
+    private void importCards(BufferedInputStream in, ImportDialog dialog) throws IOException {
+        try (Store store = context.openStore()) {
+            var cards = AnkiImport.read(in, file.toString(), Decks.read(context.content()));
+            dialog.addUnlessDeclined(new CardImport(cards, file.toString(), store.journal()), context.now());
+        }
+    }
+
+    private void importApplications(String table, ImportDialog dialog) {
+        boolean onlyPreview = !yes && !dialog.isInteractive();
+        new ImportApplicationsCommand(context, dialog.isInteractive() ? context.keyboard() : Optional.empty())
+                .run(file, table, onlyPreview);
+        if (onlyPreview) {
+            context.out().println("Nothing has changed yet. To import this, add --yes.");
+        }
+    }
+
+    private void importExport(BufferedInputStream in, ImportDialog dialog) throws IOException {
+        boolean isOwnFile = Files.isRegularFile(file) && ExportArchive.isOwn(in);
+        Optional<SizeLimit> limit = isOwnFile ? Optional.empty() : Optional.of(ExportArchive.SIZE);
+        if (!isOwnFile && !isStandardInput() && Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
+            throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
+        }
+        try (Store store = context.openStore()) {
+            var archive = new ExportArchive(store, store.journal(), ImportedRoundValidator::complaint);
+            var _ = archive.open(in, file.toString(), limit, export -> {
+                var pending =
+                        new ExportImport(export, file.toString(), each -> replace || chosen.contains(each.number()));
+                dialog.addUnlessDeclined(pending, context.now());
+                return true;
+            });
+        }
+    }
+}

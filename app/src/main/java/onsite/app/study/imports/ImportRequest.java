@@ -1,0 +1,179 @@
+package onsite.app.study.imports;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.career.applications.ApplicationImport;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.importing.ImportAnswers;
+import onsite.app.platform.importing.ImportQuestion;
+import onsite.app.platform.rounds.ImportedRoundValidator;
+import onsite.app.platform.store.ExportArchive;
+import onsite.app.platform.terminal.BadInputException;
+import onsite.app.platform.text.SizeLimit;
+import onsite.app.platform.text.TextFileDecoder;
+import onsite.app.study.anki.AnkiImport;
+import onsite.app.study.anki.CardImport;
+import onsite.app.study.historyimport.HistoryImport;
+import onsite.app.study.historyimport.HistoryReader;
+import onsite.app.study.historyimport.SolutionFolder;
+import onsite.app.study.historyimport.SolutionFolderReader;
+import onsite.exercise.KebabCaseEnum;
+import onsite.exercise.text.HumanFormat;
+
+/// One request to preview or confirm an import. The server keeps no copy of the input, so each step sends it again.
+final class ImportRequest {
+    static final String THIS_FILE = "This file";
+
+    private final AppContext app;
+    private final UserContext user;
+    private final JsonNode options;
+    private final Runnable requireJudge;
+    private final ImportAnswers answers;
+    private Optional<ImportQuestion> kindQuestion = Optional.empty();
+
+    /// @param options `confirmed`, `date` and `answers`; each may be missing
+    /// @param requireJudge throws if no code may run
+    ImportRequest(AppContext app, UserContext user, JsonNode options, Runnable requireJudge) {
+        this.app = app;
+        this.user = user;
+        this.options = options;
+        this.requireJudge = requireJudge;
+        this.answers = new ImportAnswers(strings("answers"));
+    }
+
+    private Map<String, String> strings(String field) {
+        Map<String, String> all = new HashMap<>();
+        options.path(field).forEachEntry((key, value) -> all.put(key, value.asText()));
+        return all;
+    }
+
+    List<ImportQuestion> questions() {
+        return Stream.concat(kindQuestion.stream(), answers.questions().stream())
+                .toList();
+    }
+
+    private boolean isConfirmed() {
+        return options.path("confirmed").asBoolean();
+    }
+
+    /// Reads a file or pasted text from the page.
+    ///
+    /// @param replaced the keys of an export's differences to replace
+    ImportView.Outcome file(BufferedInputStream in, String name, List<String> replaced) throws IOException {
+        List<ImportKind> candidates = ImportKind.candidates(in, name, this::historyReader);
+        Optional<ImportKind> kind = KebabCaseEnum.of(
+                ImportKind.class, options.path("answers").path("kind").asText());
+        if (kind.isEmpty() && candidates.size() == 1) {
+            kind = Optional.of(candidates.getFirst());
+        }
+        kindQuestion = Optional.of(ImportKind.question(kind));
+        if (kind.isEmpty()) {
+            return new ImportView.Nothing();
+        }
+        return switch (kind.get()) {
+            case EXPORT -> export(in, name, replaced, isConfirmed());
+            case CARDS -> cards(in, name, isConfirmed());
+            case HISTORY -> history(name, text(in, HistoryReader.LIST_SIZE), SolutionFolder.EMPTY);
+            case APPLICATIONS -> new ImportView.Applications(text(in, ApplicationImport.SIZE));
+        };
+    }
+
+    /// A script's export or cards are added at once.
+    ImportView.Outcome fileFromScript(BufferedInputStream in, String name, List<String> replaced) throws IOException {
+        if (!AnkiImport.recognizes(in, name)) {
+            return export(in, name, replaced, true);
+        }
+        return ImportKind.candidates(in, name, this::historyReader).contains(ImportKind.CARDS)
+                ? cards(in, name, true)
+                : file(in, name, replaced);
+    }
+
+    private static String text(InputStream in, SizeLimit limit) throws IOException {
+        return limit.readText(in).orElseThrow(() -> new BadInputException(limit.refusal(THIS_FILE)));
+    }
+
+    private ImportView.Outcome export(InputStream in, String name, List<String> replaced, boolean adds)
+            throws IOException {
+        var archive = new ExportArchive(app.store(), user.journal(), ImportedRoundValidator::complaint);
+        return archive.open(in, THIS_FILE, Optional.of(ExportArchive.SIZE), export -> {
+            var pending = new ExportImport(export, name, each -> replaced.contains(each.key()));
+            return adds ? new ImportView.Merged(pending.merge(app.now())) : new ImportView.Previewed(pending.preview());
+        });
+    }
+
+    private ImportView.Outcome cards(BufferedInputStream in, String name, boolean adds) throws IOException {
+        var cards = new CardImport(AnkiImport.read(in, THIS_FILE, app.decks()), name, user.journal());
+        return adds
+                ? new ImportView.Added(cards.add(app.now()), "/cards", "See your cards")
+                : new ImportView.Previewed(cards.preview());
+    }
+
+    /// Reads the options `list`, and a `path` or `files` with their folder's `name`. Files that aren't UTF-8 are in
+    /// `encoded`, as Base64, and `tooLarge` names those that weren't sent.
+    ImportView.Outcome folder(boolean inGroup) {
+        String path = options.path("path").asText().strip();
+        if (!path.isEmpty() && inGroup) {
+            throw new BadInputException("A group's server can't read your folders. Upload the folder instead.");
+        }
+        Path home = Path.of(System.getProperty("user.home"));
+        return history(
+                path.isEmpty() ? options.path("name").asText() : path,
+                options.path("list").asText(),
+                path.isEmpty() ? uploaded() : SolutionFolderReader.read(home.resolve(path.replaceFirst("^~/", ""))));
+    }
+
+    private SolutionFolder uploaded() {
+        Map<String, String> files = strings("files");
+        try {
+            strings("encoded")
+                    .forEach((name, bytes) -> files.put(
+                            name, TextFileDecoder.decode(Base64.getDecoder().decode(bytes))));
+        } catch (IllegalArgumentException e) {
+            throw new BadInputException("The files in 'encoded' must be Base64.", e);
+        }
+        Set<String> tooLarge =
+                options.path("tooLarge").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        return new SolutionFolder(files, tooLarge, Map.of());
+    }
+
+    private HistoryReader historyReader() {
+        return new HistoryReader(app.content(), app.installed(), app.now().atZone(app.zone()));
+    }
+
+    private ImportView.Outcome history(String source, String list, SolutionFolder folder) {
+        HistoryImport found = historyReader()
+                .prepare(
+                        list,
+                        folder,
+                        options.path("date").asText(),
+                        answers,
+                        user.journal(),
+                        user.practice().now());
+        if (!isConfirmed()) {
+            return new ImportView.Previewed(found.preview());
+        }
+        if (found.needsJudge()) {
+            requireJudge.run();
+        }
+        List<String> sentences = new ArrayList<>(user.journal().imports().from(source, () -> found.add(app.now())));
+        app.submissions().judgeImported();
+        if (!answers.open().isEmpty()) {
+            sentences.add("Left out whatever depends on "
+                    + HumanFormat.count(answers.open().size(), "unanswered question") + ".");
+        }
+        return new ImportView.Added(sentences, "/today", "See what's next");
+    }
+}

@@ -1,0 +1,84 @@
+@import onsite.app.study.anki.AnkiImport
+@import onsite.app.study.historyimport.SolutionFolder
+@import onsite.app.study.imports.ImportPages
+@import onsite.app.study.imports.ImportView
+@param onsite.app.platform.web.PageLayout chrome
+@param ImportView view
+!{var inGroup = chrome.visitor().inGroup();}
+@template.platform.web.layout(chrome = chrome, script = "importing.js", content = @`
+<div class="page narrow sections">
+  <header>
+    <p class="trail">@if(inGroup)<a href="/account">Your account</a>@else<a href="/setup">Setup</a>@endif</p>
+    <h1>Import your data</h1>
+    <p class="lead">Bring your LeetCode history, Anki cards, job applications or an export. You'll see what Onsite found before it changes anything.</p>
+  </header>
+  <form id="importing" class="stack">
+    <div class="field">
+      <label for="file">A file</label>
+      <input type="file" id="file" aria-describedby="limits"
+        data-bytes-max="${view.limit().bytes()}" data-too-large="${view.limit().refusal("This file")}"
+        data-package-bytes-max="${AnkiImport.PACKAGE.bytes()}" data-package-too-large="${AnkiImport.PACKAGE.refusal("This file")}">
+      <p class="hint-line" id="limits">A list or a CSV file. From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>
+      @if(inGroup)<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif
+    </div>
+    <div class="field">
+      <label for="folder">Or a folder of solutions</label>
+      <input type="file" id="folder" webkitdirectory aria-describedby="tools"
+        data-files="${SolutionFolder.FILES}" data-ignored="${SolutionFolder.IGNORED}" data-file-bytes-max="${SolutionFolder.FILE_BYTES_MAX}"
+        data-bytes-max="${ImportPages.FOLDER_SIZE.bytes()}" data-too-large="${ImportPages.FOLDER_SIZE.refusal("This")}">
+      <p class="hint-line" id="tools">Your own, or from NeetCode, LeetHub, leetcode-export, leetcode-sync or an editor plugin.</p>
+    </div>
+    @if(!inGroup)
+    <div class="field">
+      <label for="path">Or that folder's path on this computer</label>
+      <input type="text" id="path" placeholder="~/code/leetcode" spellcheck="false" aria-describedby="commits">
+      <p class="hint-line" id="commits">Better for a Git repository, because Onsite can read the dates of your commits.</p>
+    </div>
+    @endif
+    <div class="field">
+      <label for="list">Or paste a list or a table</label>
+      <textarea id="list" rows="4" spellcheck="false" placeholder="1, 15, 20-23&#10;200. Number of Islands 2025-03-14"></textarea>
+    </div>
+    <div class="field">
+      <label for="date">If a problem has no date, when did you solve it?</label>
+      <input type="date" id="date" aria-describedby="assumed">
+      <p class="hint-line" id="assumed">If you leave this empty, Onsite assumes six months ago.</p>
+    </div>
+    <div class="row"><button class="big">Preview</button></div>
+    <noscript><p class="notice warn">This page needs JavaScript. You can also run <code>./onsite import FILE</code>.</p></noscript>
+  </form>
+  <p class="notice bad" id="trouble" role="alert" hidden></p>
+  <form id="imported" class="stack" tabindex="-1">
+    @if(view.outcome() instanceof ImportView.Refused refused)
+    <p class="notice bad" role="alert">${refused.complaint()}</p>
+    @elseif(view.outcome() instanceof ImportView.Previewed previewed)
+    <div class="notice" role="status">@for(var sentence : previewed.preview().summary())<p>${sentence}</p>@endfor</div>
+    @endif
+    @if(!view.open().isEmpty())
+    <h2>Questions</h2>
+    <p class="hint-line">Onsite leaves out whatever you don't answer.</p>
+    @template.study.imports.questions(questions = view.open())
+    @endif
+    @if(!view.answered().isEmpty())
+    <details open="${view.answered().size() <= 3}">
+      <summary>Change how Onsite reads it</summary>
+      <div class="stack">@template.study.imports.questions(questions = view.answered())</div>
+    </details>
+    @endif
+    @if(view.outcome() instanceof ImportView.Previewed previewed)
+    @template.study.imports.preview(preview = previewed.preview())
+    @elseif(view.outcome() instanceof ImportView.Applications applications)
+    <input type="hidden" name="table" value="${applications.table()}">
+    <div class="row">
+      <button name="preview" value="1" formmethod="post" formaction="/applications/import#preview" class="primary big">Check the columns</button>
+    </div>
+    @elseif(view.outcome() instanceof ImportView.Added added)
+    <div class="notice" role="status">@for(var sentence : added.sentences())<p>${sentence}</p>@endfor</div>
+    <div class="row"><a class="button primary big" href="${added.next()}">${added.label()}</a></div>
+    @elseif(view.outcome() instanceof ImportView.Merged merged)
+    @template.study.imports.merged(report = merged.report())
+    @endif
+  </form>
+  @template.study.imports.earlier(view = view)
+</div>
+`)
