@@ -22,7 +22,7 @@ fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-cp "$root"/engine/runner/src/main/resources/onsite/runner/language/gods/go.* "$work"
+cp "$root"/engine/runner/src/main/resources/onsite/runner/go/gods/go.* "$work"
 cd "$work"
 unset GOROOT
 export GO111MODULE=on GOFLAGS=-mod=mod GOTOOLCHAIN=local GOWORK=off

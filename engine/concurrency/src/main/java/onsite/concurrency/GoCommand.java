@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.runner.language.GoEnvironment;
+import onsite.runner.go.GoEnvironment;
 
 /// Runs the `go` command outside the sandbox, so use it only on our own sources.
 ///

@@ -9,7 +9,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
-import onsite.runner.language.JavaProgram;
+import onsite.runner.java.JavaProgram;
 import onsite.runner.language.Program;
 import onsite.runner.run.FunctionSubmissionRunner;
 import onsite.runner.run.RunLog;

@@ -3,9 +3,9 @@ package onsite.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import onsite.runner.language.JavacProcessPool;
-import onsite.runner.language.JavacProcessPool.Mode;
-import onsite.runner.language.JavacProcessPool.Outcome;
+import onsite.runner.java.JavacProcessPool;
+import onsite.runner.java.JavacProcessPool.Mode;
+import onsite.runner.java.JavacProcessPool.Outcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

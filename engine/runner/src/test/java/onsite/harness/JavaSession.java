@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import onsite.exercise.Signature;
-import onsite.runner.language.JavaProgram;
+import onsite.runner.java.JavaProgram;
 import onsite.runner.wire.AnswerDecoder;
 import onsite.runner.wire.InputEncoder;
 import onsite.runner.wire.WrongShapeException;

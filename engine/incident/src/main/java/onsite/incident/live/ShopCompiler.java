@@ -20,8 +20,8 @@ import onsite.catalog.file.Sha256Builder;
 import onsite.exercise.JudgingListener;
 import onsite.incident.drill.ReleaseSources;
 import onsite.runner.ProgramRunner;
+import onsite.runner.java.JavacProcessPool;
 import onsite.runner.language.Jars;
-import onsite.runner.language.JavacProcessPool;
 import onsite.runner.sandbox.BuildFolder;
 import onsite.runner.sandbox.CacheFile;
 

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import onsite.exercise.Problem;
-import onsite.runner.language.JavaToolchain;
-import onsite.runner.language.JavacProcessPool;
+import onsite.runner.java.JavaToolchain;
+import onsite.runner.java.JavacProcessPool;
 import org.jspecify.annotations.Nullable;
 
 /// An LRU pool of running `Tests.java` processes, so that checkers respond immediately. Thread-safe; requests for

@@ -11,7 +11,7 @@ import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSuiteProcess;
-import onsite.runner.language.JavaProgram;
+import onsite.runner.java.JavaProgram;
 import onsite.runner.run.FunctionSubmissionRunner;
 import onsite.runner.run.HarnessSession;
 import onsite.runner.run.RunLog;

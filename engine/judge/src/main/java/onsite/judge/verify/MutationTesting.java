@@ -17,8 +17,8 @@ import onsite.judge.Judge;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
+import onsite.runner.java.JavaProgram;
 import onsite.runner.language.Compilation;
-import onsite.runner.language.JavaProgram;
 import onsite.runner.language.LanguageSupport;
 import onsite.runner.run.FunctionSubmissionRunner;
 

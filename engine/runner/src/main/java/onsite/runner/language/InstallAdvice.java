@@ -27,7 +27,7 @@ public enum InstallAdvice {
         return install(what, program -> ExecutableFinder.find(program).isPresent());
     }
 
-    String install(String what, Predicate<String> isInstalled) {
+    public String install(String what, Predicate<String> isInstalled) {
         for (int i = 0; i < COMMANDS.size(); i++) {
             if (isInstalled.test(COMMANDS.get(i).split(" ")[0])) {
                 return "install " + what + ", such as: " + COMMANDS.get(i) + " " + packages.get(i);

@@ -100,7 +100,7 @@ public final class Jars {
 
     /// The folder or jar that a class comes from. Doesn't use its code source, which a class from an AOT cache
     /// loses once the installation is moved.
-    static Path origin(Class<?> type) throws IOException {
+    public static Path origin(Class<?> type) throws IOException {
         return origin(fileOf(type));
     }
 

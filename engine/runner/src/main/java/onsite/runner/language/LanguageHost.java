@@ -3,6 +3,8 @@ package onsite.runner.language;
 import java.io.IOException;
 import java.nio.file.Path;
 import onsite.runner.ProgramRunnerSettings;
+import onsite.runner.java.JavaToolchain;
+import onsite.runner.java.JavacProcessPool;
 import onsite.runner.sandbox.BuildFolder;
 import onsite.runner.sandbox.Sandbox;
 import onsite.runner.sandbox.SharedLibraries;

@@ -2,7 +2,10 @@ package onsite.runner.language;
 
 import onsite.exercise.Language;
 import onsite.runner.cpp.CppLanguage;
+import onsite.runner.go.GoLanguage;
+import onsite.runner.java.JavaLanguage;
 import onsite.runner.node.NodeLanguage;
+import onsite.runner.python.PythonLanguage;
 
 /// The one place where a language is registered.
 public final class LanguageRegistry {

@@ -88,7 +88,7 @@ public final class PrestartedProcessPool implements AutoCloseable {
     }
 
     /// @throws IOException if the process ends before it is ready
-    static SandboxedProcess startReady(Starter starter, String name) throws IOException {
+    public static SandboxedProcess startReady(Starter starter, String name) throws IOException {
         SandboxedProcess process = starter.start();
         String first;
         try (var _ = new ProcessDeadline(process, START_SECONDS_MAX)) { // which ends the reading, too

@@ -126,7 +126,8 @@ public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path
     /// @param environment of the program
     /// @param overheadBytes the memory that its runtime uses
     /// @param threads of its runtime
-    Compilation<StdioProgram> standard(Call call, Map<String, String> environment, long overheadBytes, int threads)
+    public Compilation<StdioProgram> standard(
+            Call call, Map<String, String> environment, long overheadBytes, int threads)
             throws IOException, InterruptedException {
         Outcome outcome = compile(call);
         if (outcome.folder().isEmpty()) {
@@ -144,7 +145,7 @@ public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path
     }
 
     /// Writes files into a folder, for the sandbox's user to read.
-    static void fill(Path folder, Map<String, String> files) throws IOException {
+    public static void fill(Path folder, Map<String, String> files) throws IOException {
         for (var file : files.entrySet()) {
             // getBytes tolerates a lone surrogate, which the compiler then reports
             Path written =

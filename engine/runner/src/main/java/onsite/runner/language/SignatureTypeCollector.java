@@ -11,7 +11,7 @@ import onsite.exercise.Type;
 public final class SignatureTypeCollector {
     private SignatureTypeCollector() {}
 
-    static Stream<Type> all(Signature signature) {
+    public static Stream<Type> all(Signature signature) {
         return switch (signature) {
             case Signature.Function function -> function.methods().stream().flatMap(SignatureTypeCollector::of);
             case Signature.ClassOf type ->

@@ -2,6 +2,7 @@ package onsite.runner.language;
 
 import java.util.function.Function;
 import onsite.exercise.Language;
+import onsite.runner.cpp.StdioCpp;
 
 /// The languages of programs that read standard input and write standard output.
 public final class StdioLanguages {

@@ -26,7 +26,7 @@ public record Toolchain(
         return found(language, version, home, List.of());
     }
 
-    static Toolchain found(Language language, String version, Path home, List<String> remarks) {
+    public static Toolchain found(Language language, String version, Path home, List<String> remarks) {
         return new Toolchain(language, Optional.of(version), Optional.of(home), "", remarks, false);
     }
 

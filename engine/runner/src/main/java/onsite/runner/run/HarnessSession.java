@@ -11,7 +11,7 @@ import java.util.Optional;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.harness.RequestFrame;
-import onsite.runner.language.JavaProgram;
+import onsite.runner.java.JavaProgram;
 import onsite.runner.language.Program;
 import onsite.runner.sandbox.ExitStatus;
 import onsite.runner.sandbox.SandboxedProcess;

@@ -1,0 +1,126 @@
+package onsite.runner.go;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.exercise.Language;
+import onsite.runner.language.InstallAdvice;
+import onsite.runner.language.Toolchain;
+import onsite.runner.language.VersionQueries;
+import onsite.runner.sandbox.ExecutableFinder;
+
+/// The Go releases on this machine, and the one chosen for judging: the newest usable one, unless another is
+/// configured.
+///
+/// @param found without duplicates; for equal versions, in PATH order
+/// @param named a GOROOT or a `go` binary
+record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoRelease> chosen) {
+    private static final String WANTED = "Go 1." + GoRelease.OLDEST_MINOR + " or newer";
+    private static final List<Path> USUAL = List.of(Path.of("/usr/local/go/bin/go"), Path.of("/usr/lib/golang/bin/go"));
+
+    /// Debian installs releases side by side here.
+    private static final Path LIBRARIES = Path.of("/usr/lib");
+
+    GoReleases {
+        found = List.copyOf(found);
+    }
+
+    static GoReleases find(Optional<Path> named) {
+        return find(named, new VersionQueries());
+    }
+
+    static GoReleases find(Optional<Path> named, VersionQueries queries) {
+        List<GoRelease> found = ask(named.isPresent() ? List.of(program(named.get())) : programs(), queries);
+        return new GoReleases(found, named, newest(found));
+    }
+
+    static Optional<GoRelease> newest(List<GoRelease> found) {
+        return found.stream().filter(GoRelease::isUsable).max(GoRelease::compareTo);
+    }
+
+    /// The same releases with each usable one chosen in turn, newest first.
+    Stream<GoReleases> choices() {
+        return found.stream()
+                .filter(GoRelease::isUsable)
+                .sorted(Comparator.reverseOrder())
+                .map(release -> new GoReleases(found, named, Optional.of(release)));
+    }
+
+    private static Path program(Path named) {
+        return Files.isDirectory(named) ? named.resolve("bin/go") : named;
+    }
+
+    private static List<Path> programs() {
+        var programs = new ArrayList<>(ExecutableFinder.all("go"));
+        programs.addAll(USUAL);
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(LIBRARIES, "go-[0-9]*")) {
+            folders.forEach(folder -> programs.add(folder.resolve("bin/go")));
+        } catch (IOException e) {
+            // a system without this folder has its Go elsewhere
+        }
+        return programs;
+    }
+
+    /// Deduplicates first: one binary often has several paths, and each query starts a process.
+    private static List<GoRelease> ask(List<Path> programs, VersionQueries queries) {
+        Set<Path> distinct = new LinkedHashSet<>();
+        for (Path program : programs) {
+            try {
+                distinct.add(program.toRealPath());
+            } catch (IOException e) {
+                // it doesn't exist
+            }
+        }
+        Set<Path> roots = new LinkedHashSet<>();
+        return distinct.stream()
+                .filter(program -> Files.isRegularFile(program) && Files.isExecutable(program))
+                .flatMap(program -> GoRelease.ask(program, queries).stream())
+                .filter(release -> roots.add(release.root()))
+                .toList();
+    }
+
+    Toolchain toolchain() {
+        return chosen.map(release -> Toolchain.found(Language.GO, release.version(), release.root(), remarks(release)))
+                .orElseGet(() -> Toolchain.missing(Language.GO, advice()));
+    }
+
+    /// Installation advice for when no release is usable.
+    String advice() {
+        if (named.isPresent()) {
+            return "ONSITE_GO names " + named.get() + ", but Onsite needs " + WANTED;
+        }
+        String unusable = found.isEmpty()
+                ? ""
+                : " (found, but unusable: Go "
+                        + found.stream().map(GoRelease::toString).collect(Collectors.joining("; "))
+                        + ")";
+        return InstallAdvice.GO.install(WANTED) + unusable;
+    }
+
+    private List<String> remarks(GoRelease release) {
+        var remarks = new ArrayList<String>();
+        String others = found.stream()
+                .filter(each -> !each.equals(release))
+                .map(GoRelease::toString)
+                .collect(Collectors.joining("; "));
+        if (!others.isEmpty()) {
+            remarks.add("Onsite uses the newest Go that works. Also found: "
+                    + others
+                    + ". To use another one, set ONSITE_GO to its folder.");
+        }
+        if (!release.lacks().isEmpty()) {
+            remarks.add(
+                    "Go solutions can't use what this Go does not have: " + String.join("; ", release.lacks()) + ".");
+        }
+        return remarks;
+    }
+}
