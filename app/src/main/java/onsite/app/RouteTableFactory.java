@@ -54,6 +54,7 @@ import onsite.app.platform.monitoring.MonitoringRoutes;
 import onsite.app.platform.practice.ExerciseSearch;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.practice.PracticeHistory;
+import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.setup.BackupPages;
 import onsite.app.platform.setup.ExportPages;
@@ -121,11 +122,13 @@ record RouteTableFactory(
                 new TodaysList(store.journal(person), content.decks(), practice.of(person), plans.of(person)));
         var next = new PerPersonCache<>(
                 person -> new NextStepRecommender(lists.of(person), practice.of(person), plans.of(person)));
+        RoundFormats formats = Feature.formats(context.features());
         var scores = new PerPersonCache<>(person -> new RoundScorer(
                 store.journal(person),
                 content.catalog(),
                 ExerciseStage::ids,
                 id -> Feature.timing(context.features(), id, content),
+                formats::rule,
                 clock));
         var readiness =
                 new PerPersonCache<>(person -> readiness(person, content, practice.of(person), scores.of(person)));
@@ -157,7 +160,7 @@ record RouteTableFactory(
                 clock,
                 ZoneId.systemDefault(),
                 random);
-        var mocks = new MockContext(app, sessions, live, shared::canRun);
+        var mocks = new MockContext(app, formats, sessions, live, shared::canRun);
         return new RouteTable(
                 routes(app, mocks, readiness, plans, lists),
                 (request, problem) -> app.show(request, "platform/web/error", problem.title(), Section.NONE, problem));

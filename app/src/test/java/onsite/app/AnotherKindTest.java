@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.interview.mock.MockSessionService;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.context.Feature;
 import onsite.app.platform.lifecycle.ExerciseTypeFeature;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.rounds.RoundPlan;
@@ -197,7 +198,12 @@ class AnotherKindTest {
             var sessions = new MockSessionService(
                     store.journal(),
                     new RoundScorer(
-                            store.journal(), content.catalog(), List::of, _ -> Optional.empty(), context.clock()),
+                            store.journal(),
+                            content.catalog(),
+                            List::of,
+                            _ -> Optional.empty(),
+                            Feature.formats(FeatureRegistry.ALL)::rule,
+                            context.clock()),
                     Clock.offset(context.clock(), Duration.ofMinutes(-45)),
                     new Random(2),
                     _ -> OptionalDouble.empty(),

@@ -10,6 +10,11 @@ import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
@@ -84,6 +89,21 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     @Override
     public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
         return AssistedCatalog.read(content, slug, new Diagnostics()).map(AssistedCliAdapter::new);
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        var room = new Room.OwnPage(
+                "Assisted coding",
+                "Repair a small backend, extend it, and make it scale. The assistant helps, and is sometimes wrong.",
+                "Open the code");
+        return List.of(
+                RoundFormat.builder("assisted", names().kind(), RoundType.ASSISTED, RoundLength.ofExercise("60 min"))
+                        .menu(60, "Coding with an assistant")
+                        .draw(new ExerciseDraw.InKnownLanguage())
+                        .room(room)
+                        .rule(RoundRule.REPORTED)
+                        .build());
     }
 
     @Override

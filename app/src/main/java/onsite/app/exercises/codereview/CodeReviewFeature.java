@@ -11,6 +11,11 @@ import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.web.Routes;
@@ -68,6 +73,19 @@ public final class CodeReviewFeature implements Feature {
                 Files.exists(content.root().resolve(ReviewProgramPool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
         return new ExercisesOfType(
                 KIND, "Code reviews", () -> rounds, PracticeMenuPlacement.REVIEWS.inChapter("Code reviews"));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        var room = new Room.OwnPage(
+                "Code review", "Read a colleague's code, and decide whether to merge it.", "Start the review");
+        return List.of(RoundFormat.builder(
+                        "reviews", ExerciseRegistry.REVIEWS, RoundType.CODE_REVIEW, RoundLength.fixed(10))
+                .menu(50, "Code review")
+                .draw(new ExerciseDraw.OfKind(exercise -> exercise.id().equals(ExerciseRegistry.SOLUTION_REVIEWS)))
+                .room(room)
+                .rule(RoundRule.REPORTED)
+                .build());
     }
 
     @Override

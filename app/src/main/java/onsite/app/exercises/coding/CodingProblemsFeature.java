@@ -11,6 +11,11 @@ import onsite.app.platform.editor.EditorRoutes;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
@@ -73,6 +78,20 @@ public final class CodingProblemsFeature implements Feature {
                 ExerciseId.PROBLEM,
                 new ProblemEditorAdapter(),
                 slug -> app.catalog().problem(slug).orElseThrow());
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(
+                format(RoundType.CODING).menu(10, "Coding").overMcp().build(),
+                format(RoundType.DEBUGGING).build());
+    }
+
+    private static RoundFormat.Builder format(RoundType type) {
+        return RoundFormat.builder(type.id(), ExerciseId.PROBLEM, type, RoundLength.fixed(45))
+                .draw(new ExerciseDraw.AsInLoop())
+                .rule(RoundRule.CODING)
+                .script((id, content) -> content.catalog().problem(id.slug()).map(ClarifyingQuestions::brief));
     }
 
     @Override

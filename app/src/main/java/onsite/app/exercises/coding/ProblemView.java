@@ -2,14 +2,11 @@ package onsite.app.exercises.coding;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.platform.editorial.Editorial;
 import onsite.app.platform.submissions.InputFormatHelp;
 import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.submissions.SubmissionResultView;
-import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
-import onsite.exercise.text.HumanFormat;
 
 /// The view model of a coding problem in the editor.
 ///
@@ -31,14 +28,6 @@ public record ProblemView(
     public record Company(String name, String address, String about) {}
 
     /// A time complexity that the candidate can claim.
-    public record ComplexityOption(String notation, String words) {
-        public static List<ComplexityOption> all() {
-            return Stream.of(ComplexityClass.values())
-                    .map(growth -> new ComplexityOption(growth.notation(), HumanFormat.growth(growth)))
-                    .toList();
-        }
-    }
-
     public Editorial editorial() {
         return Editorial.readable(problem);
     }

@@ -11,6 +11,8 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.concurrency.Kata;
@@ -112,6 +114,13 @@ public final class KataType implements ExerciseType<Kata> {
     @Override
     public Optional<EditorAdapter<Kata>> code() {
         return Optional.of(new KataEditorAdapter());
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(RoundFormat.builder("threads", names().kind(), RoundType.DOMAIN, RoundLength.fixed(30))
+                .menu(100, "Threads")
+                .build());
     }
 
     @Override

@@ -9,6 +9,10 @@ import java.util.stream.Stream;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -67,6 +71,17 @@ public final class DrillType implements ExerciseType<Drill> {
                 Duration.ofMinutes(drill.minutes()),
                 Optional.empty(),
                 drill.question());
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        var room = new Room.OwnPage(
+                "Incident", "Ask what you'd look at, say what you'd do, and name the cause.", "Take the pager");
+        return List.of(RoundFormat.builder("incident", names().kind(), RoundType.DOMAIN, RoundLength.fixed(20))
+                .menu(120, "Incident")
+                .room(room)
+                .rule(RoundRule.REPORTED)
+                .build());
     }
 
     @Override

@@ -10,6 +10,10 @@ import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -97,6 +101,16 @@ public final class IntegrationType implements ExerciseType<IntegrationExercise> 
     @Override
     public Optional<Grader> grader(IntegrationExercise exercise, int stage, SharedProgramRunner shared) {
         return Optional.of(new IntegrationGrader(exercise, stage, shared::runner));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(RoundFormat.builder(
+                        "integration", names().kind(), RoundType.INTEGRATION, RoundLength.ofExercise("60 min"))
+                .menu(30, "API integration")
+                .draw(new ExerciseDraw.ForRoundType())
+                .rule(RoundRule.STAGES)
+                .build());
     }
 
     @Override

@@ -15,6 +15,9 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
@@ -110,6 +113,16 @@ public final class LabType implements ExerciseType<Lab> {
                 ? Optional.ofNullable(LabCatalog.read(content).labs().get(slug))
                         .map(lab -> new LabCliAdapter(lab, content))
                 : Optional.empty();
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        int minutesMax = 75;
+        return List.of(RoundFormat.builder(
+                        "lab", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to " + minutesMax + " min"))
+                .menu(110, "Distributed systems")
+                .draw(new ExerciseDraw.OfKind(lab -> lab.minutes() <= minutesMax))
+                .build());
     }
 
     @Override

@@ -13,6 +13,9 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.LevelTask;
@@ -104,6 +107,14 @@ public final class LevelsType implements ExerciseType<LevelTask> {
     @Override
     public Optional<Grader> grader(LevelTask task, int stage, SharedProgramRunner shared) {
         return Optional.of(new ProblemGrader(task.level(stage).problem(), shared::judge));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(RoundFormat.builder("levels", names().kind(), RoundType.LEVELS, RoundLength.ofExercise("90 min"))
+                .menu(20, "Coding in levels")
+                .rule(RoundRule.STAGES)
+                .build());
     }
 
     @Override

@@ -15,6 +15,9 @@ import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.LoadedContent;
@@ -147,6 +150,15 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     @Override
     public Optional<Grader> grader(ObjectDesign design, int stage, SharedProgramRunner shared) {
         return Optional.of(new StageGrader(design, design.stages().get(stage - 1), check, shared::runner));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(
+                RoundFormat.builder("object-design", names().kind(), RoundType.OBJECT_DESIGN, RoundLength.fixed(60))
+                        .menu(80, "Object design")
+                        .draw(new ExerciseDraw.AsInLoop())
+                        .build());
     }
 
     @Override

@@ -9,6 +9,10 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.web.Routes;
 import onsite.app.platform.web.Tab;
@@ -40,6 +44,25 @@ public final class InterviewQuestionsFeature implements Feature {
                 .map(question -> exercise(question, all.theme(question)))
                 .toList();
         return new ExercisesOfType(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(
+                format(RoundType.BEHAVIORAL, 10)
+                        .menu(130, "Behavioral")
+                        .overMcp()
+                        .build(),
+                format(RoundType.PROJECT, 45).overMcp().build(),
+                format(RoundType.DOMAIN, 45).overMcp().build(),
+                format(RoundType.CROSS_FUNCTIONAL, 45).overMcp().build(),
+                format(RoundType.CODE_REVIEW, 45).build());
+    }
+
+    private static RoundFormat.Builder format(RoundType type, int minutes) {
+        return RoundFormat.builder(type.id(), ExerciseId.QUESTION, type, RoundLength.fixed(minutes))
+                .draw(new ExerciseDraw.AsInLoop())
+                .rule(RoundRule.WORDS);
     }
 
     @Override

@@ -12,6 +12,9 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -116,6 +119,15 @@ public final class SqlType implements ExerciseType<SqlExercise> {
     @Override
     public Optional<Grader> grader(SqlExercise exercise, int stage, SharedProgramRunner shared) {
         return Optional.of(new SqlGrader(exercise, shared::runner));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(
+                RoundFormat.builder("sql", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to 30 min"))
+                        .menu(40, "SQL")
+                        .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                        .build());
     }
 
     @Override

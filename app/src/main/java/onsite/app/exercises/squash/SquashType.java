@@ -9,6 +9,10 @@ import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.LoadedContent;
@@ -81,6 +85,15 @@ public final class SquashType implements ExerciseType<BugSquash> {
     @Override
     public Optional<Grader> grader(BugSquash squash, int stage, SharedProgramRunner shared) {
         return Optional.of(new SquashGrader(squash, shared::runner));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return List.of(RoundFormat.builder("squash", names().kind(), RoundType.DEBUGGING, RoundLength.fixed(45))
+                .menu(90, "Bug squash")
+                .draw(new ExerciseDraw.ForRoundType())
+                .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                .build());
     }
 
     @Override

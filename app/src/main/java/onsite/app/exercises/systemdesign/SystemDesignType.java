@@ -12,6 +12,11 @@ import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.Room;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.store.SerialTaskRunner;
 import onsite.app.platform.submissions.SharedProgramRunner;
@@ -86,6 +91,21 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     @Override
     public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, DesignInterview> interviews) {
         return Optional.of(new DesignSessionType(app, interviews, simulations));
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        var room = new Room.OwnPage(
+                "System design",
+                "Ask, estimate, draw, and see your design run. What you do there is this round's result.",
+                "Go to the whiteboard");
+        return List.of(RoundFormat.builder("design", names().kind(), RoundType.DESIGN, RoundLength.fixed(45))
+                .menu(70, "System design")
+                .draw(new ExerciseDraw.AsInLoop())
+                .room(room)
+                .rule(RoundRule.REPORTED)
+                .overMcp()
+                .build());
     }
 
     @Override

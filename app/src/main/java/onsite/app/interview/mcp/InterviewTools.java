@@ -7,12 +7,14 @@ import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.util.ToolInputValidator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.terminal.BadInputException;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
@@ -20,7 +22,7 @@ import onsite.exercise.interview.Level;
 import onsite.rubrics.TurnRequest;
 
 /// The tools and the prompt of `onsite mcp`.
-record InterviewTools(RemoteInterview interview, ToolCalls calls, RandomGenerator random) {
+record InterviewTools(RoundFormats formats, RemoteInterview interview, ToolCalls calls, RandomGenerator random) {
     static final String RULES = """
             You hold a practice interview with Onsite. The person you're talking to is the candidate. Show them each \
             question, and pass on every line that begins with "Interviewer" word for word. Pass each of their messages \
@@ -28,8 +30,6 @@ record InterviewTools(RemoteInterview interview, ToolCalls calls, RandomGenerato
             yourself, and never give hints, solutions, praise or a grade. When the interviewer has no more questions, \
             or the candidate wants to go on, use the action next_question, and after the last question, end_round.""";
 
-    private static final List<String> KINDS =
-            List.of("loop", "coding", "design", "behavioral", "project", "domain", "cross-functional");
     private static final List<String> ACTIONS = List.of(
             "next_question",
             "look",
@@ -50,97 +50,112 @@ record InterviewTools(RemoteInterview interview, ToolCalls calls, RandomGenerato
 
     List<SyncToolSpecification> tools() {
         return List.of(
-                tool(
-                        "start_round",
-                        "Starts a timed interview round, or a company's whole loop. Returns the round's id, its first question, and your rules.",
-                        Map.of(
-                                "kind",
-                                        choice(
-                                                "A loop, or one round for the company and level that the candidate has set in Onsite.",
-                                                KINDS),
-                                "company", text("For a loop, such as amazon, google, meta or stripe."),
-                                "level",
-                                        choice(
-                                                "For a loop; senior if you leave it out.",
-                                                KebabCaseEnum.ids(Level.class)),
-                                "seed", integer("For a loop. The same seed gives the same questions."),
-                                "after", text("The id of a loop's finished round, to start the next one.")),
-                        List.of(),
-                        this::start),
-                tool(
-                        "say",
-                        "Records the candidate's message, and returns what the interviewer says.",
-                        Map.of("round", ROUND, "words", text("The candidate's message, unchanged."), "turn", TURN),
-                        List.of("round", "words"),
-                        it -> interview.say(it.text("round"), it.text("words"), it.text("turn"))),
-                tool(
-                        "act",
-                        "Takes one of the actions that the current question lists. next_question goes on, and look repeats the question and the conversation.",
-                        Map.of(
-                                "round",
-                                ROUND,
-                                "action",
-                                choice("What the candidate does.", ACTIONS),
-                                "fields",
-                                text("The action's fields as a JSON object, in the candidate's words."),
-                                "turn",
-                                TURN),
-                        List.of("round", "action"),
-                        it -> interview.act(it.text("round"), it.text("action"), it.fields())),
-                tool(
-                        "run",
-                        "Runs the candidate's code on their own tests, or checks their drawing. With submit, it judges the code, or simulates the drawing and goes on to the deep dives.",
-                        Map.of(
-                                "round", ROUND,
-                                "source",
-                                        text("The code or the drawing. Leave it out to use what's in Onsite's editor."),
-                                "language",
-                                        choice(
-                                                "The code's language.",
-                                                Language.PROGRAMMING.stream()
-                                                        .map(Language::id)
-                                                        .toList()),
-                                "submit",
-                                        Map.of(
-                                                "type",
-                                                "boolean",
-                                                "description",
-                                                "Only when the candidate says so; a failure costs points.")),
-                        List.of("round"),
-                        it -> interview.run(
-                                it.text("round"),
-                                it.text("language"),
-                                it.text("source"),
-                                it.text("submit").equals("true"))),
-                tool(
-                        "end_round",
-                        "Ends the whole round, and returns a request for you to read its answers. For a finished round, it returns the next step or the debrief.",
-                        Map.of("round", ROUND),
-                        List.of("round"),
-                        it -> interview.end(it.text("round"))),
-                tool(
-                        "submit_reading",
-                        "Takes your reply to the request from end_round. Returns what to correct, follow-up questions, or where the debrief is.",
-                        Map.of("round", ROUND, "reply", text("The JSON object that the request asks for.")),
-                        List.of("round", "reply"),
-                        it -> interview.submitReading(it.text("round"), it.text("reply"))),
-                tool(
-                        "answer_follow_ups",
-                        "Records the candidate's replies to the follow-up questions after a round.",
-                        Map.of(
-                                "round",
-                                ROUND,
-                                "replies",
-                                Map.of(
-                                        "type",
-                                        "array",
-                                        "items",
-                                        Map.of("type", "string"),
-                                        "description",
-                                        "One for each question, in order and unchanged; empty if they pass.")),
-                        List.of("round", "replies"),
-                        it -> interview.answerFollowUps(it.text("round"), it.texts("replies"))),
-                resultTool());
+                startTool(), sayTool(), actTool(), runTool(), endTool(), readingTool(), followUpsTool(), resultTool());
+    }
+
+    private SyncToolSpecification startTool() {
+        List<String> kinds = new ArrayList<>(List.of("loop"));
+        kinds.addAll(formats.idsOverMcp());
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry(
+                        "kind",
+                        choice(
+                                "A loop, or one round for the company and level that the candidate has set in Onsite.",
+                                kinds)),
+                Map.entry("company", text("For a loop, such as amazon, google, meta or stripe.")),
+                Map.entry("level", choice("For a loop; senior if you leave it out.", KebabCaseEnum.ids(Level.class))),
+                Map.entry("seed", integer("For a loop. The same seed gives the same questions.")),
+                Map.entry("after", text("The id of a loop's finished round, to start the next one.")));
+        return tool(
+                "start_round",
+                "Starts a timed interview round, or a company's whole loop. Returns the round's id, its "
+                        + "first question, and your rules.",
+                properties,
+                List.of(),
+                this::start);
+    }
+
+    private SyncToolSpecification sayTool() {
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry("round", ROUND),
+                Map.entry("words", text("The candidate's message, unchanged.")),
+                Map.entry("turn", TURN));
+        return tool(
+                "say",
+                "Records the candidate's message, and returns what the interviewer says.",
+                properties,
+                List.of("round", "words"),
+                it -> interview.say(it.text("round"), it.text("words"), it.text("turn")));
+    }
+
+    private SyncToolSpecification actTool() {
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry("round", ROUND),
+                Map.entry("action", choice("What the candidate does.", ACTIONS)),
+                Map.entry("fields", text("The action's fields as a JSON object, in the candidate's words.")),
+                Map.entry("turn", TURN));
+        return tool(
+                "act",
+                "Takes one of the actions that the current question lists. next_question goes on, and "
+                        + "look repeats the question and the conversation.",
+                properties,
+                List.of("round", "action"),
+                it -> interview.act(it.text("round"), it.text("action"), it.fields()));
+    }
+
+    private SyncToolSpecification runTool() {
+        List<String> languages = Language.PROGRAMMING.stream().map(Language::id).toList();
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry("round", ROUND),
+                Map.entry("source", text("The code or the drawing. Leave it out to use what's in Onsite's editor.")),
+                Map.entry("language", choice("The code's language.", languages)),
+                Map.entry("submit", flag("Only when the candidate says so; a failure costs points.")));
+        return tool(
+                "run",
+                "Runs the candidate's code on their own tests, or checks their drawing. With submit, it "
+                        + "judges the code, or simulates the drawing and goes on to the deep dives.",
+                properties,
+                List.of("round"),
+                it -> interview.run(
+                        it.text("round"),
+                        it.text("language"),
+                        it.text("source"),
+                        it.text("submit").equals("true")));
+    }
+
+    private SyncToolSpecification endTool() {
+        Map<String, Object> properties = Map.of("round", ROUND);
+        return tool(
+                "end_round",
+                "Ends the whole round, and returns a request for you to read its answers. For a finished "
+                        + "round, it returns the next step or the debrief.",
+                properties,
+                List.of("round"),
+                it -> interview.end(it.text("round")));
+    }
+
+    private SyncToolSpecification readingTool() {
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry("round", ROUND), Map.entry("reply", text("The JSON object that the request asks for.")));
+        return tool(
+                "submit_reading",
+                "Takes your reply to the request from end_round. Returns what to correct, follow-up "
+                        + "questions, or where the debrief is.",
+                properties,
+                List.of("round", "reply"),
+                it -> interview.submitReading(it.text("round"), it.text("reply")));
+    }
+
+    private SyncToolSpecification followUpsTool() {
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry("round", ROUND),
+                Map.entry("replies", texts("One for each question, in order and unchanged; empty if they pass.")));
+        return tool(
+                "answer_follow_ups",
+                "Records the candidate's replies to the follow-up questions after a round.",
+                properties,
+                List.of("round", "replies"),
+                it -> interview.answerFollowUps(it.text("round"), it.texts("replies")));
     }
 
     private String start(ToolArguments given) {
@@ -238,6 +253,14 @@ record InterviewTools(RemoteInterview interview, ToolCalls calls, RandomGenerato
 
     private static Map<String, Object> text(String description) {
         return Map.of("type", "string", "description", description);
+    }
+
+    private static Map<String, Object> texts(String description) {
+        return Map.of("type", "array", "items", Map.of("type", "string"), "description", description);
+    }
+
+    private static Map<String, Object> flag(String description) {
+        return Map.of("type", "boolean", "description", description);
     }
 
     private static Map<String, Object> choice(String description, List<String> values) {

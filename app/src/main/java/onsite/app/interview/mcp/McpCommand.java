@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import onsite.app.platform.command.CommandContext;
+import onsite.app.platform.context.Feature;
 import picocli.CommandLine.Command;
 
 @Command(name = "mcp", description = "Lets your AI assistant hold an interview. Setup shows how to connect it.")
@@ -21,6 +22,7 @@ public record McpCommand(CommandContext context, InputStream in) implements Runn
                     .println("An app starts this command for you; Setup has the lines to paste. Press Ctrl+C to stop.");
         }
         var tools = new InterviewTools(
+                Feature.formats(context.features()),
                 new RemoteInterview(new LocalServer(context.home())),
                 new ToolCalls(ToolCalls.PATIENCE),
                 new SecureRandom());

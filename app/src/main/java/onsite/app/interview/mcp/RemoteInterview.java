@@ -24,19 +24,12 @@ final class RemoteInterview {
 
     /// The form behind each action.
     private static final Map<Kind, Map<String, String>> ACTIONS = Map.of(
-            Kind.CODING, Map.of("approach", "/approach", "test", "/test", "hint", "/hint", "complexity", "/complexity"),
+            Kind.CODING,
+            Map.of("approach", "/approach", "test", "/test", "hint", "/hint", "complexity", "/complexity"),
+            Kind.SCRIPTED,
+            Map.of("hint", "/hint"),
             Kind.DESIGN,
-                    Map.of(
-                            "go",
-                            "/go",
-                            "estimate",
-                            "/estimate",
-                            "note",
-                            "/note",
-                            "predict",
-                            "/run",
-                            "next_dive",
-                            "/next"));
+            Map.of("go", "/go", "estimate", "/estimate", "note", "/note", "predict", "/run", "next_dive", "/next"));
 
     private final LocalServer server;
 
@@ -81,7 +74,7 @@ final class RemoteInterview {
     String say(String round, String words, String turn) {
         RoundBriefing now = running(round);
         String form = switch (now.kind()) {
-            case CODING -> "/ask";
+            case CODING, SCRIPTED -> "/ask";
             case QUESTION -> "/answer";
             case DESIGN -> "/say";
             case ELSEWHERE, OVER -> throw new BadInputException(now.setup());

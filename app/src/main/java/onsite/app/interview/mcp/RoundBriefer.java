@@ -30,6 +30,10 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             In a coding round, Onsite asks its own question about the topic of your probe.
             Code can run once there is an approach and a test. Never write or fix the candidate's code.""";
 
+    private static final String SCRIPTED = """
+            Actions:
+            - hint: no fields. Only when the candidate asks for one; it costs points.
+            The candidate works on the exercise in the browser.""";
     private static final String DESIGN = """
             Actions:
             - go: step (estimate, design, deep-dive or wrap-up).
@@ -63,15 +67,15 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
         List<String> lines = talk.lines().stream()
                 .map(line -> (line.candidate() ? RoundBriefing.CANDIDATE : "Interviewer: ") + line.text())
                 .toList();
-        String actions = item.isProblem()
-                ? talk.starters() + "\n\n" + CODING + "\nComplexities: " + ComplexityClass.notations() + "."
-                : "";
-        return briefing(
-                item.isProblem() ? Kind.CODING : Kind.QUESTION,
-                round.address(),
-                setup(talk.request().get(), actions),
-                lines,
-                "");
+        TurnRequest request = talk.request().get();
+        if (item.isProblem()) {
+            String actions = talk.starters() + "\n\n" + CODING + "\nComplexities: " + ComplexityClass.notations() + ".";
+            return briefing(Kind.CODING, round.address(), setup(request, actions), lines, "");
+        }
+        if (mocks.formats().script(item.plan()).isPresent()) {
+            return briefing(Kind.SCRIPTED, round.address(), setup(request, SCRIPTED), lines, "");
+        }
+        return briefing(Kind.QUESTION, round.address(), setup(request, ""), lines, "");
     }
 
     private RoundBriefing briefing(Kind kind, String forms, String setup, List<String> lines, String screen) {

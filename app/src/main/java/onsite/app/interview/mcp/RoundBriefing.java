@@ -29,6 +29,8 @@ record RoundBriefing(
     enum Kind implements KebabCaseEnum {
         CODING,
         QUESTION,
+        /// Any other exercise with a script. The candidate talks in the chat, and works in the browser.
+        SCRIPTED,
         DESIGN,
         /// An exercise that needs the browser, such as an object design.
         ELSEWHERE,

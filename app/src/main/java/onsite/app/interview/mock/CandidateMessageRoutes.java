@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import onsite.app.interview.mock.CodingInterviewer.Purpose;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.interview.mock.InterviewerTurn.Purpose;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Costs;
@@ -43,20 +42,32 @@ final class CandidateMessageRoutes implements Routes {
     }
 
     private static void ask(RoundExerciseRequest request) {
-        Map<Integer, Question> questions = ClarifyingQuestions.of(request.problem());
+        Map<Integer, Question> questions = request.brief().facts();
         Context context = request.context();
         checkLimit(request);
         if (context.formParam("correct") != null) {
             correct(request, MockFormFields.number(context, "correct"));
         } else if (context.formParam("question") == null) {
             Optional<Purpose> purpose = purpose(MockFormFields.text(context, "as"));
-            new CodingInterviewer(request, MockFormFields.required(context, "text", "a question")).message(purpose);
+            reply(request, MockFormFields.required(context, "text", "a question"), purpose);
         } else {
             int number = MockFormFields.number(context, "question");
             if (!questions.containsKey(number)) {
                 throw HttpErrors.notFound("Not found", "There is no question " + number + ".");
             }
             request.add(MockEvent.Asked.chosen(request.index(), number));
+        }
+    }
+
+    /// @param chosen empty if the candidate pressed neither button
+    private static void reply(RoundExerciseRequest request, String text, Optional<Purpose> chosen) {
+        var turn = new InterviewerTurn(request, text);
+        if (chosen.orElseGet(turn::likelyPurpose) == Purpose.ASK) {
+            turn.answerQuestion();
+        } else if (request.item().isProblem()) {
+            new CodingInterviewer(request, turn).explanation();
+        } else {
+            turn.probeExplanation();
         }
     }
 
@@ -87,8 +98,7 @@ final class CandidateMessageRoutes implements Routes {
                 .orElseGet(() -> item.approaches().getLast().text());
         boolean wasQuestion = asked.filter(each -> each.intent().asks()).isPresent();
         request.add(new MockEvent.Withdrawn(request.index(), seq));
-        new CodingInterviewer(request.reloaded(), text)
-                .message(Optional.of(wasQuestion ? Purpose.EXPLAIN : Purpose.ASK));
+        reply(request.reloaded(), text, Optional.of(wasQuestion ? Purpose.EXPLAIN : Purpose.ASK));
     }
 
     /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays there
@@ -116,7 +126,7 @@ final class CandidateMessageRoutes implements Routes {
     }
 
     private static void hint(RoundExerciseRequest request) {
-        int hints = request.problem().interview().hints().size();
+        int hints = request.brief().hints().size();
         int next = IntStream.range(0, hints)
                 .filter(hint -> !request.item().hasHint(hint))
                 .findFirst()
@@ -129,6 +139,7 @@ final class CandidateMessageRoutes implements Routes {
         var costs = new Costs(
                 MockFormFields.text(context, "time").isEmpty() ? "" : MockFormFields.growth(context, "time"),
                 MockFormFields.text(context, "space").isEmpty() ? "" : MockFormFields.space(request));
-        new CodingInterviewer(request, MockFormFields.text(context, "text")).approach(costs);
+        new CodingInterviewer(request, new InterviewerTurn(request, MockFormFields.text(context, "text")))
+                .approach(costs);
     }
 }

@@ -2,16 +2,11 @@ package onsite.app.interview.mock;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.interview.mock.ConversationLine.Role;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.CandidateTestChecker;
-import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundExerciseState.Intent;
 import onsite.coach.mock.CodingEvidence.Tested;
-import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
@@ -45,15 +40,15 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
 
     /// Unsorted, except for the lines of one event.
     List<ConversationLine> lines() {
-        Map<Integer, Question> questions = ClarifyingQuestions.of(problem);
+
         boolean coding = item.plan().type() == RoundType.CODING;
         List<ConversationLine> lines = new ArrayList<>();
         lines.add(ConversationLine.scripted(0, "opening", coding ? STAGES.getFirst() : BUG)
                 .aside());
-        item.hints().forEach(hint -> lines.addAll(hint(hint)));
+
         int solved = solved();
         item.approaches().forEach(each -> lines.addAll(approach(each, solved)));
-        item.asked().forEach(each -> lines.addAll(typed(each, questions)));
+        lines.addAll(reactions().transcript().lines(message -> reactions().reaction(message, onward)));
         lines.addAll(tests(new CandidateTestChecker(problem, item, sessions.scores()::judgement)));
         item.submissions()
                 .forEach(sent -> sessions.scores()
@@ -103,21 +98,6 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
         return PASSES + (item.plan().type() == RoundType.CODING ? "" : " " + onward);
     }
 
-    private List<ConversationLine> typed(RoundExerciseState.Asked typed, Map<Integer, Question> questions) {
-        int seq = typed.seq();
-        InterviewerReply decided = item.reply(seq);
-        if (typed.intent() == Intent.QUESTION && decided.facts().isEmpty() && !decided.unknown()) {
-            return ClarificationTranscript.of(typed, questions, item.asked());
-        }
-        String reply = reactions().reply(seq, typed.text(), reactions().reaction(typed, onward));
-        // A follow-up is about another problem, so a reader gets it separately.
-        boolean explains = !typed.intent().asks() && typed.intent() != Intent.FOLLOW_UP;
-        Role role = explains ? Role.ANSWER : Role.ASIDE;
-        return List.of(
-                ConversationLine.candidate(seq, typed.text()).as(role),
-                ConversationLine.scripted(seq, "reply-" + seq, reply).as(role));
-    }
-
     /// The current stage's opening question, unless it's redundant: the reply to an approach already says whether
     /// to start coding, and the last stage begins just after the verdict, so its question may already be answered.
     private Optional<ConversationLine> stage() {
@@ -147,7 +127,7 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
                 ConversationLine.scripted(
                         seq,
                         last ? "approach-reply" : "reply-" + seq,
-                        reactions().reply(seq, approach.text(), reaction)));
+                        reactions().transcript().reply(seq, approach.text(), reaction)));
     }
 
     private static List<ConversationLine> tests(CandidateTestChecker tests) {
@@ -187,20 +167,5 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
         return List.of(
                 ConversationLine.candidate(seq, stated).withId("restated").aside(),
                 ConversationLine.scripted(seq, "follow-up", reply).aside());
-    }
-
-    private List<ConversationLine> hint(RoundExerciseState.Hint hint) {
-        List<String> texts = problem.interview().hints();
-        if (hint.index() < 0 || hint.index() >= texts.size()) {
-            return List.of();
-        }
-        ConversationLine given = ConversationLine.scripted(hint.seq(), "hint-" + hint.index(), texts.get(hint.index()))
-                .aside();
-        return hint.given()
-                ? List.of(given)
-                : List.of(
-                        ConversationLine.candidate(hint.seq(), "Could you give me a hint?")
-                                .aside(),
-                        given);
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.exercises.coding.ProblemView;
+import onsite.app.platform.editor.ComplexityOption;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -30,7 +30,6 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundType;
-import onsite.localmodels.questions.StatementSentenceAnswers;
 import onsite.runner.language.StarterCode;
 
 /// The view model of a coding problem in a mock round.
@@ -49,8 +48,8 @@ public record CodingView(
 
     public record Run(String id, String title, VerdictBadge verdict) {}
 
-    public List<ProblemView.ComplexityOption> growths() {
-        return ProblemView.ComplexityOption.all();
+    public List<ComplexityOption> growths() {
+        return ComplexityOption.all();
     }
 
     /// The editor's configuration, as JSON that's safe inside a script element.
@@ -79,30 +78,11 @@ public record CodingView(
         return ProblemStatement.of(problem, ClarifyingQuestions.statement(problem));
     }
 
-    public int hintsLeft() {
-        return problem.interview().hints().size() - item.hints().size();
-    }
-
     /// Whether the interviewer is waiting for a better approach, and not for the reply to a probe.
     public boolean doubted() {
         return sent.isEmpty()
                 && new ScriptedInterviewerReplies(problem, item).doubts()
                 && item.reply(item.approaches().getLast().seq()).probe().isEmpty();
-    }
-
-    /// The prepared questions that the candidate hasn't asked yet.
-    public List<ConversationLine.Choice> suggestions() {
-        var questions = ClarifyingQuestions.of(problem);
-        return ClarificationTranscript.choices(
-                questions,
-                questions.keySet().stream()
-                        .filter(n -> !StatementSentenceAnswers.isQuote(n) && !item.hasAsked(n))
-                        .toList());
-    }
-
-    /// Whether the candidate picked the latest question from the suggestions.
-    public boolean browsing() {
-        return !item.asked().isEmpty() && item.asked().getLast().text().isEmpty();
     }
 
     /// Whether the interviewer has asked for the code's complexity.

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.interview.mock.ConversationLine.Choice;
 import onsite.app.platform.modelclient.StoredRemark;
+import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -34,6 +35,7 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
                 : "That's all from me, so you can end the round.";
         lines.addAll(mock.problem(item)
                 .map(problem -> new CodingTranscript(problem, item, mock.sessions(), onward).lines())
+                .or(() -> mock.brief(item).map(brief -> scriptLines(brief, item)))
                 .orElseGet(() -> questionLines(QuestionView.of(mock, item), item, onward)));
         lines.addAll(remarks(mock, round, item));
         lines.sort(Comparator.comparingInt(ConversationLine::seq));
@@ -57,6 +59,14 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
                 ? List.of()
                 : List.of(ConversationLine.scripted(0, "announcement", text + share)
                         .aside());
+    }
+
+    private static List<ConversationLine> scriptLines(InterviewScript.Brief brief, RoundExerciseState item) {
+        List<ConversationLine> lines = new ArrayList<>();
+        lines.add(ConversationLine.scripted(0, "opening", brief.statement()));
+        lines.addAll(new ScriptTranscript(brief, item)
+                .lines(message -> message.intent().asks() ? "" : "Go on."));
+        return lines;
     }
 
     private static List<ConversationLine> questionLines(QuestionView question, RoundExerciseState item, String onward) {

@@ -11,7 +11,7 @@ import onsite.rubrics.TurnRequest;
 /// The current exercise of a round as plain text, for an app that holds the interview.
 ///
 /// @param item its index in the round
-/// @param request as it stands, without a new message; empty unless the exercise is a coding problem or a question
+/// @param request as it stands, without a new message; empty unless the exercise has a script or is a question
 /// @param lines in order
 /// @param starters a coding problem's starter code in each language; otherwise empty
 /// @param entrance the POST URL that starts the exercise on its own page, if it has one and hasn't begun

@@ -98,7 +98,8 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         boolean interviews = choice(context, "role", "candidate", "interviewer");
         RoundPlan plan = problem(context.formParam("problem"))
                 .map(problem -> RoundPlan.single(problem.slug(), MINUTES))
-                .orElseGet(() -> mock.draws().withFriend(design));
+                .orElseGet(() -> mock.draws()
+                        .withFriend(mock.mocks().format((design ? RoundType.DESIGN : RoundType.CODING).id())));
         SessionId id = SessionId.next(rounds.app().random());
         rounds.links()
                 .add(

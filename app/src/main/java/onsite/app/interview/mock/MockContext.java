@@ -9,12 +9,16 @@ import java.util.function.Predicate;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEvent;
+import onsite.app.platform.text.DisplaySanitizer;
+import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Language;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
@@ -25,6 +29,7 @@ import onsite.exercise.interview.Rubric;
 /// @param available whether code in a language can run here
 public record MockContext(
         AppContext app,
+        RoundFormats formats,
         PerPersonCache<MockSessionService> sessions,
         RoomPresenceRegistry live,
         Predicate<Language> available) {
@@ -53,6 +58,15 @@ public record MockContext(
 
     public DebriefView debrief(UserContext user, RoundState round) {
         return RoundDebrief.of(user(user), round).debrief();
+    }
+
+    /// Rejects the request if no format has this id.
+    RoundFormat format(String id) {
+        return formats.named(id)
+                .orElseThrow(() -> HttpErrors.unprocessable(
+                        "No such round",
+                        "There's no round called " + DisplaySanitizer.quoted(id) + ". Choose from: "
+                                + String.join(", ", formats.ids()) + "."));
     }
 
     Optional<RoundOutline> outline(RoundType type) {

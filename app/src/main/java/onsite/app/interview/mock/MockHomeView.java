@@ -3,6 +3,7 @@ package onsite.app.interview.mock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.web.FormattedTime;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
@@ -19,6 +20,7 @@ import onsite.exercise.text.HumanFormat;
 /// @param seed the suggested one
 /// @param past newest first
 public record MockHomeView(
+        List<RoundFormat> menu,
         Optional<RoundType> round,
         Optional<Past> open,
         Optional<CompanyView> company,
@@ -59,6 +61,7 @@ public record MockHomeView(
     public record Past(String address, String name, String about, FormattedTime at, String state) {}
 
     public MockHomeView {
+        menu = List.copyOf(menu);
         companies = List.copyOf(companies);
         levels = List.copyOf(levels);
         past = List.copyOf(past);

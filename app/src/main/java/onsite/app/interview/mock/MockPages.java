@@ -73,6 +73,7 @@ public record MockPages(MockContext mocks) implements Routes {
                         (MockHomeView.Past each) -> Instant.parse(each.at().iso()))
                 .reversed());
         var view = new MockHomeView(
+                mocks.formats().menu(),
                 FormParams.query(context, "round").flatMap(RoundType::of),
                 open,
                 asked.or(mock.draws()::company).map(this::company),
@@ -118,7 +119,8 @@ public record MockPages(MockContext mocks) implements Routes {
             startClock(mock, context, exercise);
             return;
         }
-        RoundPlan plan = mock.draws().single(MockFormFields.text(context, "type"));
+        String type = MockFormFields.text(context, "type");
+        RoundPlan plan = mock.draws().single(mocks.format(type.isEmpty() ? RoundType.BEHAVIORAL.id() : type));
         enter(mock, context, mock.sessions().begin(plan));
     }
 

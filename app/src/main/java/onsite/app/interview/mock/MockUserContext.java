@@ -7,6 +7,8 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseRegistry;
+import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -68,10 +70,18 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
         return round.current()
                 .filter(item ->
                         !round.ended() && item.room().isEmpty() && item.notes().isBlank())
-                .filter(item -> ExerciseRegistry.hasRoom(item.exercise())
-                        && exercise(item).isPresent())
+                .filter(item -> ownPage(item).isPresent() && exercise(item).isPresent())
                 .map(item -> ExerciseRegistry.address(item.exercise()) + "?round=" + round.id() + "&level="
                         + level(round).id());
+    }
+
+    Optional<Room.OwnPage> ownPage(RoundExerciseState item) {
+        return mocks.formats().room(item.plan()) instanceof Room.OwnPage page ? Optional.of(page) : Optional.empty();
+    }
+
+    /// Empty if the item's format has no script, or its exercise no longer exists.
+    Optional<InterviewScript.Brief> brief(RoundExerciseState item) {
+        return mocks.formats().script(item.plan()).flatMap(script -> script.brief(item.exercise(), app().content()));
     }
 
     Level level(RoundState round) {

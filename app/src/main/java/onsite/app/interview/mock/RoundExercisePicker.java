@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeSnapshot;
+import onsite.app.platform.roundformats.ExerciseDraw;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.StoredInterviewTarget;
@@ -31,10 +33,7 @@ import onsite.exercise.interview.RoundType;
 /// Randomly picks the exercises of a loop or a single round for one candidate.
 record RoundExercisePicker(InterviewContent content, UserContext user, RandomGenerator random) {
     static final int SEEDS = 1_000_000;
-    private static final int THREADS_MINUTES = 30;
-    private static final int DEBUGGING_MINUTES = 45;
-    private static final int INCIDENT_MINUTES = 20;
-    private static final int LAB_MINUTES_MAX = 75;
+
     private static final Slug USUAL = new Slug("google");
 
     Optional<Company> company() {
@@ -134,45 +133,21 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     }
 
     /// A round with one exercise.
-    ///
-    /// @param type a round type's id, or the name of a more specific round
-    RoundPlan single(String type) {
+    RoundPlan single(RoundFormat format) {
         ExerciseRegistry all = user.exercises();
-        return switch (type) {
-            case "threads" ->
-                RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.KATA)), THREADS_MINUTES);
-            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, ExerciseRegistry.SOLUTION_REVIEWS, 10);
-            case "incident" ->
-                RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.DRILL)), INCIDENT_MINUTES);
-            case "lab" ->
-                fullLength(
-                        RoundType.DOMAIN, all.all(ExerciseRegistry.LAB).filter(it -> it.minutes() <= LAB_MINUTES_MAX));
-            case "assisted" ->
-                fullLength(RoundType.ASSISTED, all.in(languages(), _ -> false).all(ExerciseRegistry.ASSISTED));
-            case "levels" -> fullLength(RoundType.LEVELS, all.all(ExerciseRegistry.LEVELS));
-            case "sql" -> fullLength(RoundType.DOMAIN, all.all(ExerciseRegistry.SQL));
-            case "integration" ->
-                fullLength(
-                        RoundType.INTEGRATION,
-                        askable().filter(each -> each.rounds().contains(RoundType.INTEGRATION)));
-            case "squash" -> {
-                ExerciseId id = fresh(askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING)));
-                yield RoundPlan.single(RoundType.DEBUGGING, id, DEBUGGING_MINUTES);
-            }
-            default -> single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
+        ExerciseId drawn = switch (format.draw()) {
+            case ExerciseDraw.OfKind draw -> fresh(all.all(format.kind()).filter(draw.eligible()));
+            case ExerciseDraw.InKnownLanguage _ ->
+                fresh(all.in(languages(), _ -> false).all(format.kind()));
+            case ExerciseDraw.ForRoundType _ ->
+                fresh(askable().filter(each -> each.rounds().contains(format.countsAs())));
+            case ExerciseDraw.AsInLoop _ -> asInLoop(format.countsAs());
         };
+        return format.plan(all.find(drawn).orElseThrow());
     }
 
-    /// A round that lasts as long as its exercise.
-    private RoundPlan fullLength(RoundType type, Stream<ExerciseInfo> exercises) {
-        ExerciseId id = fresh(exercises);
-        return RoundPlan.single(
-                type, id, user.exercises().find(id).orElseThrow().minutes());
-    }
-
-    /// Draws the exercise as for a whole loop.
-    private RoundPlan single(RoundType type) {
-        ExerciseId exercise = Stream.concat(company().stream(), content.companies().values().stream())
+    private ExerciseId asInLoop(RoundType type) {
+        return Stream.concat(company().stream(), content.companies().values().stream())
                 .map(each -> new LoopRequest(each, level(), true, random.nextInt(SEEDS)))
                 .flatMap(request -> loop(request).rounds().stream())
                 .flatMap(round -> round.exercises().stream())
@@ -184,14 +159,12 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
                         .ours()
                         .filter(each -> !each.isBrief())
                         .filter(each -> each.rounds().contains(type))));
-        int minutes = type == RoundType.BEHAVIORAL ? 10 : type == RoundType.OBJECT_DESIGN ? 60 : 45;
-        return RoundPlan.single(type, exercise, minutes);
     }
 
-    /// A round that a friend can conduct: a coding problem, or a system design question with a script.
-    RoundPlan withFriend(boolean design) {
-        RoundPlan drawn = single(design ? RoundType.DESIGN : RoundType.CODING);
-        String kind = design ? ExerciseRegistry.SYSTEM_DESIGN : ExerciseId.PROBLEM;
+    /// A round that a friend can conduct. It needs the notes that only the format's own kind of exercise has.
+    RoundPlan withFriend(RoundFormat format) {
+        RoundPlan drawn = single(format);
+        String kind = format.kind();
         return drawn.items().getFirst().exercise().is(kind)
                 ? drawn
                 : RoundPlan.single(drawn.type(), fresh(user.exercises().all(kind)), drawn.minutes());

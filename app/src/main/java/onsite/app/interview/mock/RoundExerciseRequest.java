@@ -5,6 +5,7 @@ import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;
 import java.util.function.Consumer;
 import onsite.app.platform.modelclient.TurnDecision;
+import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -62,6 +63,12 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
                         context,
                         mock.app().ownModel(),
                         () -> new TurnRequests(mock, round, item).after(message).orElseThrow());
+    }
+
+    InterviewScript.Brief brief() {
+        return mock.brief(item)
+                .orElseThrow(() -> HttpErrors.conflict(
+                        "Nothing prepared", "This exercise has no prepared answers or hints, or no longer exists."));
     }
 
     Problem problem() {

@@ -1,6 +1,7 @@
 package onsite.app.interview.mock;
 
 import java.util.Optional;
+import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 
@@ -15,6 +16,8 @@ public record RoundInProgressView(
         boolean interviewerThere,
         boolean counts,
         String room,
+        Optional<Room.OwnPage> invitation,
+        Optional<MessageBoxView> messageBox,
         Optional<CodingView> coding,
         Optional<QuestionView> question,
         Optional<InterviewConversation> conversation,
@@ -28,6 +31,8 @@ public record RoundInProgressView(
                 mock.hasInterviewer(round),
                 mock.sessions().result(round).counts(),
                 mock.entrance(round).orElse(""),
+                current.flatMap(mock::ownPage),
+                current.flatMap(item -> mock.brief(item).map(brief -> new MessageBoxView(brief, item))),
                 current.flatMap(item -> CodingView.of(mock, round, item)),
                 current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, item)),
                 current.map(item -> InterviewConversation.of(mock, round, item)),

@@ -1,11 +1,7 @@
 package onsite.app.interview.mock;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
-import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundScorer;
@@ -14,14 +10,11 @@ import onsite.coach.mock.BigO;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.ComplexityClass;
-import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
-import onsite.localmodels.questions.KeywordMatcher;
-import onsite.rubrics.Turn;
 
 /// The scripted interviewer's replies to an approach, a failed submission or a stated complexity, in Markdown. It never
 /// calls an approach correct, because only the judge can tell.
@@ -35,34 +28,9 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
     }
 
     /// Whether any hints remained as of the event with this sequence number.
-    private boolean hasHint(int seq) {
-        return item.hints().stream().filter(hint -> hint.seq() < seq).count()
-                < problem.interview().hints().size();
-    }
 
-    /// The whole reply to a message: the facts that it asks for, and then at most one question.
-    ///
-    /// @param reaction what to say if the stored decision has no question; may be empty
-    String reply(int seq, String typed, String reaction) {
-        InterviewerReply decided = item.reply(seq);
-        Map<Integer, Question> questions = ClarifyingQuestions.of(problem);
-        Stream<String> facts = decided.facts().stream()
-                .flatMap(number -> Stream.ofNullable(questions.get(number))
-                        .map(question -> KeywordMatcher.answer(typed, number, question)));
-        String last = decided.hint()
-                ? offer(seq)
-                : decided.unknown()
-                        ? (decided.facts().isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED)
-                        : decided.probe().map(Turn.Probe::question).orElse(reaction);
-        return Stream.concat(facts.distinct(), Stream.of(last))
-                .collect(Collectors.joining("\n\n"))
-                .strip();
-    }
-
-    private String offer(int seq) {
-        return hasHint(seq)
-                ? "Would you like a hint? It costs points."
-                : "I'm out of hints. Write the simplest code that could work.";
+    ScriptTranscript transcript() {
+        return new ScriptTranscript(ClarifyingQuestions.brief(problem), item);
     }
 
     /// The reaction to a message that gets no probe; empty for a question.
@@ -71,10 +39,10 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
     String reaction(RoundExerciseState.Asked said, String onward) {
         return switch (said.intent()) {
             case QUESTION -> "";
-            case STUCK -> offer(said.seq());
+            case STUCK -> transcript().offer(said.seq());
             case GIVING_UP ->
                 "That's okay. You can stop here whenever you like."
-                        + (hasHint(said.seq()) ? " Would you like a hint first?" : "");
+                        + (transcript().hasHint(said.seq()) ? " Would you like a hint first?" : "");
             case ASIDE, ANSWER -> "Go on.";
             case REMARK -> "Okay. Show me in code.";
             case DIAGNOSIS -> "Okay. Change your code, and let's see if that fixes it.";

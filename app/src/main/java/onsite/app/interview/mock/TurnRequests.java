@@ -7,14 +7,13 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.answers.QuestionAnswers;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
-import onsite.exercise.Problem;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Question;
 import onsite.exercise.text.HumanFormat;
 import onsite.localmodels.questions.KeywordMatcher;
-import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.TurnRequest;
 
@@ -24,29 +23,25 @@ record TurnRequests(MockUserContext mock, RoundState round, RoundExerciseState i
     private static final int CODE_MAX = 12_000;
 
     /// @param message the candidate's new one; may be empty
-    /// @return empty unless the exercise is a coding problem or a question
+    /// @return empty unless the exercise has a script or is a question
     Optional<TurnRequest> after(String message) {
         List<Exchange> conversation =
                 InterviewConversation.of(mock, round, item).exchanges(_ -> true, message);
-        return mock.problem(item)
-                .map(problem -> coding(problem, conversation))
+        return mock.brief(item)
+                .map(brief -> scripted(brief, conversation))
                 .or(() -> mock.question(item).map(question -> question(question, conversation)));
     }
 
-    private TurnRequest coding(Problem problem, List<Exchange> conversation) {
+    private TurnRequest scripted(InterviewScript.Brief brief, List<Exchange> conversation) {
         var facts = new LinkedHashMap<String, String>();
-        ClarifyingQuestions.of(problem)
-                .forEach((number, question) -> facts.put(
-                        number.toString(),
-                        (question.question() + " " + String.join(" ", question.phrasings())
-                                        + (number == KeywordMatcher.CONSTRAINTS ? " Is the input always valid?" : ""))
-                                .strip()));
+        brief.facts().forEach((number, question) -> facts.put(number.toString(), phrasings(number, question)));
         return new TurnRequest(
-                ClarifyingQuestions.statement(problem),
-                facts,
-                TurnRequest.topics(AnswerType.APPROACH.rubric(), mock.level(round)),
-                work(),
-                conversation);
+                brief.statement(), facts, TurnRequest.topics(brief.rubric(), mock.level(round)), work(), conversation);
+    }
+
+    private static String phrasings(int number, InterviewerNotes.Question question) {
+        String all = question.question() + " " + String.join(" ", question.phrasings());
+        return number == KeywordMatcher.CONSTRAINTS ? all + " Is the input always valid?" : all.strip();
     }
 
     private String work() {

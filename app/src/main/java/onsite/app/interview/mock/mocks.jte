@@ -20,19 +20,9 @@
   <aside aria-labelledby="short">
     <h2 id="short">Just one round</h2>
     <form method="post" action="/mocks/single"><ul class="shortcuts">
-      <li><button class="link" name="type" value="coding">Coding</button><span>45 min</span></li>
-      <li><button class="link" name="type" value="levels">Coding in levels</button><span>90 min</span></li>
-      <li><button class="link" name="type" value="integration">API integration</button><span>60 min</span></li>
-      <li><button class="link" name="type" value="sql">SQL</button><span>up to 30 min</span></li>
-      <li><button class="link" name="type" value="reviews">Code review</button><span>10 min</span></li>
-      <li><button class="link" name="type" value="assisted">Coding with an assistant</button><span>60 min</span></li>
-      <li><button class="link" name="type" value="design">System design</button><span>45 min</span></li>
-      <li><button class="link" name="type" value="object-design">Object design</button><span>60 min</span></li>
-      <li><button class="link" name="type" value="squash">Bug squash</button><span>45 min</span></li>
-      <li><button class="link" name="type" value="threads">Threads</button><span>30 min</span></li>
-      <li><button class="link" name="type" value="lab">Distributed systems</button><span>up to 75 min</span></li>
-      <li><button class="link" name="type" value="incident">Incident</button><span>20 min</span></li>
-      <li><button class="link" name="type" value="behavioral">Behavioral</button><span>10 min</span></li>
+      @for(var format : view.menu())
+      <li><button class="link" name="type" value="${format.id()}">${format.menu().orElseThrow().label()}</button><span>${format.length().label()}</span></li>
+      @endfor
       <li><a href="/together">With a friend</a><span>45 min</span></li>
       <li><a href="/negotiation">Negotiate an offer</a><span>5 min</span></li>
     </ul></form>

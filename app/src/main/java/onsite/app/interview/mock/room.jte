@@ -13,12 +13,15 @@
   <div class="page narrow">@template.platform.web.panel(eyebrow = "The clock has stopped", title = "Paused", text = "Your work is saved. You'll see the question again when you resume.", actions = @`<form method="post" action="${view.address()}/resume"><button class="primary big">Resume</button></form><a class="or" href="${view.round().plan().loop().map(id -> "/mocks/" + id).orElse("/mocks")}">Come back later</a>`)</div>
   @elseif(view.coding().isPresent())
   @template.interview.mock.coding(view = view, coding = view.coding().get())
-  @elseif(view.room().startsWith("/drill/"))
-  <div class="page narrow">@template.platform.web.panel(eyebrow = "Incident", title = view.question().get().name(), text = "Ask what you'd look at, say what you'd do, and name the cause.", actions = @`<form method="post" action="${view.room()}"><button class="primary big">Take the pager</button></form>`)</div>
-  @elseif(view.room().startsWith("/assisted/"))
-  <div class="page narrow">@template.platform.web.panel(eyebrow = "Assisted coding", title = view.question().get().name(), text = "Repair a small backend, extend it, and make it scale. The assistant helps, and is sometimes wrong.", actions = @`<form method="post" action="${view.room()}"><button class="primary big">Open the code</button></form>`)</div>
   @elseif(!view.room().isEmpty())
-  <div class="page narrow">@template.platform.web.panel(eyebrow = "System design", title = view.question().get().name(), text = "Ask, estimate, draw, and see your design run. What you do there is this round's result.", actions = @`<form method="post" action="${view.room()}"><button class="primary big">Go to the whiteboard</button></form>`)</div>
+  !{var invitation = view.invitation().orElseThrow();}
+  <div class="page narrow">
+    @template.platform.web.panel(
+        eyebrow = invitation.heading(),
+        title = view.question().get().name(),
+        text = invitation.text(),
+        actions = @`<form method="post" action="${view.room()}"><button class="primary big">${invitation.button()}</button></form>`)
+  </div>
   @elseif(view.question().isPresent())
   !{var question = view.question().get();}
   @if(!question.code().isEmpty())

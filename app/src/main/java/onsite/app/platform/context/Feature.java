@@ -8,6 +8,8 @@ import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
@@ -48,6 +50,17 @@ public interface Feature {
     /// Empty unless the exercise is of this type, and a mock round gives it points for each stage.
     default Optional<TimedStages> timing(ExerciseId exercise, LoadedContent content) {
         return Optional.empty();
+    }
+
+    /// The formats of mock round that ask for its exercises.
+    default List<RoundFormat> formats() {
+        return List.of();
+    }
+
+    /// Collects the formats of all features.
+    static RoundFormats formats(List<Feature> features) {
+        return new RoundFormats(
+                features.stream().flatMap(feature -> feature.formats().stream()).toList());
     }
 
     /// Asks all features.

@@ -13,6 +13,7 @@ import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.session.SessionType;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
@@ -64,6 +65,11 @@ public interface ExerciseType<E> {
     ExerciseInfo describe(E exercise, LoadedContent content);
 
     Verifier<E> verifier(Path content, SharedProgramRunner shared);
+
+    /// The formats of mock round that ask for its exercises.
+    default List<RoundFormat> formats() {
+        return List.of();
+    }
 
     /// The editor adapter; empty unless the type is solved in the shared editor.
     default Optional<EditorAdapter<E>> code() {

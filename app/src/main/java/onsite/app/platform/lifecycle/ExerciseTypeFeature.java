@@ -21,6 +21,7 @@ import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
+import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.Journal;
@@ -127,6 +128,11 @@ public final class ExerciseTypeFeature<E> implements Feature {
     @Override
     public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
         return type.inTerminal(slug, content);
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        return type.formats();
     }
 
     @Override

@@ -175,11 +175,6 @@ public final class ExerciseRegistry {
                 .findFirst();
     }
 
-    /// Whether a mock round runs this exercise on its own page, starting with a POST to its URL.
-    public static boolean hasRoom(ExerciseId id) {
-        return id.is(DRILL) || id.is(SYSTEM_DESIGN) || id.is(REVIEWS) || id.is(ASSISTED);
-    }
-
     /// The URL of an exercise type's list.
     public static String list(String kind) {
         return PracticeArea.HOME + "/" + kind;

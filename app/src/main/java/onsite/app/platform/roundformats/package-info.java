@@ -1,4 +1,7 @@
-/// The clarifying questions of a mock round.
+/// The formats of mock rounds. A type of exercise returns its [RoundFormat] from `formats()`, and that's the only
+/// registration: the Mock page's menu, the draw, the room, the score and MCP all ask [RoundFormats].
+///
+/// A format with an [InterviewScript] also gets an interviewer who answers questions, gives hints and probes.
 @NullMarked
 package onsite.app.platform.roundformats;
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
@@ -39,11 +40,9 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.rubrics.Reading;
 import onsite.runner.sandbox.HostFailure;
-import onsite.sql.SqlExercise;
 
 /// Collects the evidence of one user's rounds from their journal, for the rules in `onsite.coach.mock`. Their own
 /// grades and guesses don't count as evidence. Thread-safe.
@@ -58,6 +57,7 @@ public final class RoundScorer {
     private final ProblemCatalog catalog;
     private final Function<ExerciseId, List<ExerciseId>> parts;
     private final Function<ExerciseId, Optional<TimedStages>> timing;
+    private final Function<RoundPlan.Item, RoundRule> ruleOf;
     private final Clock clock;
     private final Map<SessionId, Kept> kept = new ConcurrentHashMap<>();
 
@@ -70,11 +70,13 @@ public final class RoundScorer {
             ProblemCatalog catalog,
             Function<ExerciseId, List<ExerciseId>> parts,
             Function<ExerciseId, Optional<TimedStages>> timing,
+            Function<RoundPlan.Item, RoundRule> ruleOf,
             Clock clock) {
         this.journal = journal;
         this.catalog = catalog;
         this.parts = parts;
         this.timing = timing;
+        this.ruleOf = ruleOf;
         this.clock = clock;
     }
 
@@ -157,14 +159,24 @@ public final class RoundScorer {
     }
 
     private Optional<Scorecard> score(RoundState round, RoundExerciseState item, boolean early) {
-        if (item.isProblem()) {
-            return catalog.problem(item.exercise().slug())
-                    .map(problem -> CodingScore.of(evidence(round, item, problem, early)));
-        }
-        return item.result()
-                .map(result -> Scorecard.reported(result.points(), result.vote(), result.headline()))
-                .or(() -> stages(round, item).map(attempt -> points(round, item, attempt, early)))
-                .or(() -> verdicts(round, item, early).map(EditorExerciseScore::scorecard));
+        Supplier<Optional<Scorecard>> byVerdicts =
+                () -> verdicts(round, item, early).map(EditorExerciseScore::scorecard);
+        return switch (ruleOf.apply(item.plan())) {
+            case CODING ->
+                catalog.problem(item.exercise().slug())
+                        .map(problem -> CodingScore.of(evidence(round, item, problem, early)));
+            case REPORTED -> reported(item).or(byVerdicts);
+            case STAGES ->
+                stages(round, item)
+                        .map(attempt -> points(round, item, attempt, early))
+                        .or(byVerdicts);
+            case VERDICTS, VERDICTS_WITH_REVEALING_HINTS -> byVerdicts.get();
+            case WORDS -> Optional.empty();
+        };
+    }
+
+    private static Optional<Scorecard> reported(RoundExerciseState item) {
+        return item.result().map(result -> Scorecard.reported(result.points(), result.vote(), result.headline()));
     }
 
     public Optional<TimedStages> timing(ExerciseId exercise) {
@@ -191,7 +203,7 @@ public final class RoundScorer {
                 .orElse(attempt.submissions().getLast())
                 .at();
         boolean readSolution = !opened(Help.EDITORIAL, round, item, until).isEmpty();
-        return attempt.score(early, opened(Help.HINT, round, item, until).size(), readSolution)
+        return attempt.score(early, hints(round, item, until).size(), readSolution)
                 .scorecard();
     }
 
@@ -216,14 +228,22 @@ public final class RoundScorer {
                 .map(at -> new EditorExerciseScore.Solved(
                         usedUntil(round, at),
                         !opened(Help.EDITORIAL, round, item, at).isEmpty(),
-                        opened(Help.HINT, round, item, at)));
+                        hints(round, item, at)));
         List<Verdict> verdicts = all.stream()
                 .map(each -> each.judgement().orElseThrow().verdict())
                 .toList();
         String last = all.getLast().judgement().orElseThrow().label();
-        boolean hintsTell =
-                item.plan().type() == RoundType.DEBUGGING || item.exercise().is(SqlExercise.KIND);
+        boolean hintsTell = ruleOf.apply(item.plan()) == RoundRule.VERDICTS_WITH_REVEALING_HINTS;
         return Optional.of(new EditorExerciseScore(hintsTell, round.plan().minutes(), early, verdicts, last, solved));
+    }
+
+    /// The indexes of the hints that the candidate had by then, from the exercise's page or from the interviewer.
+    private List<Integer> hints(RoundState round, RoundExerciseState item, Instant until) {
+        Stream<Integer> asked =
+                asOf(round, until).items().get(item.index()).hints().stream().map(RoundExerciseState.Hint::index);
+        return Stream.concat(opened(Help.HINT, round, item, until).stream(), asked)
+                .distinct()
+                .toList();
     }
 
     /// The indexes of the help that the candidate opened on the exercise's own page, just before or during the round.
@@ -239,11 +259,14 @@ public final class RoundScorer {
 
     /// The round's timer reading at that moment.
     private Duration usedUntil(RoundState round, Instant moment) {
+        return asOf(round, moment).used(moment);
+    }
+
+    private RoundState asOf(RoundState round, Instant moment) {
         return RoundState.of(journal.sessions().of(round.id()).stream()
                         .takeWhile(event -> !event.at().isAfter(moment))
                         .toList())
-                .orElse(round)
-                .used(moment);
+                .orElse(round);
     }
 
     /// The submissions for an exercise, from any page, made while the round ran; oldest first.

@@ -81,7 +81,13 @@ class LoopReadinessTest {
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
-        var scores = new RoundScorer(store.journal(), ALL.catalog(), ExerciseStage::ids, _ -> Optional.empty(), CLOCK);
+        var scores = new RoundScorer(
+                store.journal(),
+                ALL.catalog(),
+                ExerciseStage::ids,
+                _ -> Optional.empty(),
+                Feature.formats(FeatureRegistry.ALL)::rule,
+                CLOCK);
         readiness = new InterviewLoopReadiness(
                 store.journal().entries(JournalEntryKind.TARGET),
                 history,

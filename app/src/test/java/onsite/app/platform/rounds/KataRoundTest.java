@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.exercises.coding.Judgements;
+import onsite.app.platform.context.Feature;
 import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.MockEventLog.Kind;
 import onsite.app.platform.store.PersonId;
@@ -85,6 +87,7 @@ class KataRoundTest {
                     TestContent.all().catalog(),
                     List::of,
                     _ -> Optional.empty(),
+                    Feature.formats(FeatureRegistry.ALL)::rule,
                     Clock.fixed(after(200), ZoneOffset.UTC));
 
             return scores.vote(RoundState.of(log.of(round)).orElseThrow());

@@ -1,0 +1,89 @@
+package onsite.app.interview.mock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.interview.mock.ConversationLine.Role;
+import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.rounds.InterviewerReply;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundExerciseState.Intent;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.localmodels.questions.KeywordMatcher;
+import onsite.rubrics.Turn;
+
+/// The lines that every format with a script has: hints, questions and their answers, and probes.
+record ScriptTranscript(InterviewScript.Brief brief, RoundExerciseState item) {
+    /// Unsorted, except for the lines of one event.
+    ///
+    /// @param reaction what to say to a message that gets no probe
+    List<ConversationLine> lines(Function<RoundExerciseState.Asked, String> reaction) {
+        List<ConversationLine> lines = new ArrayList<>();
+        item.hints().forEach(hint -> lines.addAll(hint(hint)));
+        item.asked().forEach(message -> lines.addAll(typed(message, reaction.apply(message))));
+        return lines;
+    }
+
+    private List<ConversationLine> hint(RoundExerciseState.Hint hint) {
+        List<String> texts = brief.hints();
+        if (hint.index() < 0 || hint.index() >= texts.size()) {
+            return List.of();
+        }
+        ConversationLine given = ConversationLine.scripted(hint.seq(), "hint-" + hint.index(), texts.get(hint.index()))
+                .aside();
+        return hint.given()
+                ? List.of(given)
+                : List.of(
+                        ConversationLine.candidate(hint.seq(), "Could you give me a hint?")
+                                .aside(),
+                        given);
+    }
+
+    private List<ConversationLine> typed(RoundExerciseState.Asked typed, String reaction) {
+        int seq = typed.seq();
+        InterviewerReply decided = item.reply(seq);
+        if (typed.intent() == Intent.QUESTION && decided.facts().isEmpty() && !decided.unknown()) {
+            return ClarificationTranscript.of(typed, brief.facts(), item.asked());
+        }
+        String reply = reply(seq, typed.text(), reaction);
+        // A follow-up is about another problem, so a reader gets it separately.
+        boolean explains = !typed.intent().asks() && typed.intent() != Intent.FOLLOW_UP;
+        Role role = explains ? Role.ANSWER : Role.ASIDE;
+        return List.of(
+                ConversationLine.candidate(seq, typed.text()).as(role),
+                ConversationLine.scripted(seq, "reply-" + seq, reply).as(role));
+    }
+
+    /// The whole reply to a message: the facts that it asks for, and then at most one question.
+    ///
+    /// @param reaction what to say if the stored decision has no question; may be empty
+    String reply(int seq, String typed, String reaction) {
+        InterviewerReply decided = item.reply(seq);
+        Map<Integer, Question> questions = brief.facts();
+        Stream<String> facts = decided.facts().stream()
+                .flatMap(number -> Stream.ofNullable(questions.get(number))
+                        .map(question -> KeywordMatcher.answer(typed, number, question)));
+        String last = decided.hint()
+                ? offer(seq)
+                : decided.unknown()
+                        ? (decided.facts().isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED)
+                        : decided.probe().map(Turn.Probe::question).orElse(reaction);
+        return Stream.concat(facts.distinct(), Stream.of(last))
+                .collect(Collectors.joining("\n\n"))
+                .strip();
+    }
+
+    String offer(int seq) {
+        return hasHint(seq)
+                ? "Would you like a hint? It costs points."
+                : "I'm out of hints. Write the simplest code that could work.";
+    }
+
+    boolean hasHint(int seq) {
+        return item.hints().stream().filter(hint -> hint.seq() < seq).count()
+                < brief.hints().size();
+    }
+}

@@ -1,0 +1,69 @@
+package onsite.app.platform.roundformats;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundRule;
+import onsite.exercise.interview.RoundType;
+
+/// Every registered [RoundFormat].
+public record RoundFormats(List<RoundFormat> all) {
+    public RoundFormats {
+        all = List.copyOf(all);
+        Set<String> ids = new HashSet<>();
+        for (RoundFormat format : all) {
+            if (!ids.add(format.id())) {
+                throw new IllegalArgumentException("Two formats have the id " + format.id());
+            }
+        }
+    }
+
+    /// Also accepts the earlier spelling of a round type.
+    public Optional<RoundFormat> named(String id) {
+        String current = RoundType.of(id).map(RoundType::id).orElse(id);
+        return all.stream().filter(format -> format.id().equals(current)).findFirst();
+    }
+
+    public List<String> ids() {
+        return all.stream().map(RoundFormat::id).toList();
+    }
+
+    public List<String> idsOverMcp() {
+        return all.stream().filter(RoundFormat::overMcp).map(RoundFormat::id).toList();
+    }
+
+    /// The formats that the Mock page lists, in order.
+    public List<RoundFormat> menu() {
+        return all.stream()
+                .filter(format -> format.menu().isPresent())
+                .sorted(Comparator.comparingInt(
+                        format -> format.menu().orElseThrow().position()))
+                .toList();
+    }
+
+    public Room room(RoundPlan.Item item) {
+        return of(item).map(RoundFormat::room).orElseGet(Room.RoundPage::new);
+    }
+
+    public RoundRule rule(RoundPlan.Item item) {
+        return of(item).map(RoundFormat::rule).orElse(RoundRule.VERDICTS);
+    }
+
+    public Optional<InterviewScript> script(RoundPlan.Item item) {
+        return of(item).flatMap(RoundFormat::script);
+    }
+
+    /// The format of the exercise's kind; among several, the one of the item's type. A loop can also ask for an
+    /// exercise that has none.
+    private Optional<RoundFormat> of(RoundPlan.Item item) {
+        List<RoundFormat> ofKind =
+                all.stream().filter(format -> item.exercise().is(format.kind())).toList();
+        return ofKind.stream()
+                .filter(format -> format.countsAs() == item.type())
+                .findFirst()
+                .or(() -> ofKind.stream().findFirst());
+    }
+}
