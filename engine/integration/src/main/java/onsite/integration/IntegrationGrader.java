@@ -23,9 +23,9 @@ import onsite.exercise.Verdict;
 import onsite.exercise.text.HumanFormat;
 import onsite.integration.sandbox.ClockedBuild;
 import onsite.integration.sandbox.NetworkJob;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program.Outcome;
+import onsite.integration.scenario.ScenarioLog;
 import onsite.integration.scenario.Transcript;
 import onsite.runner.ExecutionSlot;
 import onsite.runner.ProgramRunner;
@@ -129,7 +129,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
             for (Seeded each : scenarios) {
                 Outcome<T> outcome = player.play(each.part(), each.seed());
                 cases.add(result(each, outcome));
-                if (outcome.books().fault().isPresent()) {
+                if (outcome.log().violation().isPresent()) {
                     return failed(player, each, outcome);
                 }
                 progress.tested(cases.size(), scenarios.size());
@@ -149,7 +149,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
             try {
                 Outcome<T> smallest = player.shrink(outcome);
                 CaseResult shown = result(seeded, smallest);
-                int size = smallest.books().things().size();
+                int size = smallest.log().items().size();
                 var example = new Counterexample(
                         shown.input().orElseThrow(), "", "", size, shown.message(), Optional.empty());
                 return judgement(
@@ -162,24 +162,25 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
         }
 
         private CaseResult result(Seeded seeded, Outcome<?> outcome) {
-            Optional<Books.Fault> fault = outcome.books().fault();
-            List<Exchange> all = outcome.books().exchanges();
+            Optional<ScenarioLog.Violation> violation = outcome.log().violation();
+            List<Exchange> all = outcome.log().exchanges();
             Duration took = all.isEmpty()
                     ? Duration.ZERO
                     : Duration.between(all.getFirst().at(), all.getLast().at());
             boolean whole = evidence == Evidence.WHOLE;
             return new CaseResult(
                     "Part " + seeded.part() + ", scenario " + seeded.seed(),
-                    fault.map(Books.Fault::verdict).orElse(Verdict.ACCEPTED),
+                    violation.map(ScenarioLog.Violation::verdict).orElse(Verdict.ACCEPTED),
                     0,
-                    whole || fault.isPresent()
-                            ? Optional.of(Transcript.of(outcome.books(), outcome.printed(), whole)
+                    whole || violation.isPresent()
+                            ? Optional.of(Transcript.of(outcome.log(), outcome.printed(), whole)
                                     .json())
                             : Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     "",
-                    fault.map(found -> HumanFormat.truncate(found.message(), 500))
+                    violation
+                            .map(found -> HumanFormat.truncate(found.message(), 500))
                             .orElse(HumanFormat.count(all.size(), "request") + " in " + HumanFormat.clock(took)));
         }
 

@@ -8,11 +8,11 @@ import java.util.Optional;
 import onsite.codebase.Codebase;
 import onsite.exercise.Verdict;
 import onsite.integration.sandbox.NetworkJob;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Program.Outcome;
 import onsite.integration.scenario.RulesFactory;
 import onsite.integration.scenario.Scenario;
+import onsite.integration.scenario.ScenarioLog;
 
 /// Plays an exercise's scenarios with one compiled program.
 record ScenarioPlayer<T>(RulesFactory<T> rules, Codebase code, NetworkJob job) {
@@ -26,7 +26,7 @@ record ScenarioPlayer<T>(RulesFactory<T> rules, Codebase code, NetworkJob job) {
         for (int attempt = 1; ; attempt++) {
             Outcome<T> outcome = Program.play(job, code, rules, rules.scenario(part, seed));
             if (!outcome.doubtful()
-                    || (attempt == ATTEMPTS_MAX && outcome.books().fault().isEmpty())) {
+                    || (attempt == ATTEMPTS_MAX && outcome.log().violation().isEmpty())) {
                 return outcome;
             } else if (attempt == ATTEMPTS_MAX) {
                 throw new IOException("the program was killed repeatedly while the computer stood still");
@@ -34,24 +34,24 @@ record ScenarioPlayer<T>(RulesFactory<T> rules, Codebase code, NetworkJob job) {
         }
     }
 
-    /// Removes things and trouble while the same rule breaks, so the result is a real run, too.
+    /// Removes items and faults while the same rule breaks, so the result is a real run, too.
     Outcome<T> shrink(Outcome<T> failed) throws IOException, InterruptedException {
-        Books.Fault fault = failed.books().fault().orElseThrow();
+        ScenarioLog.Violation violation = failed.log().violation().orElseThrow();
         long began = System.nanoTime();
         Outcome<T> smallest = failed;
         var tried = new HashSet<Scenario<T>>();
-        var guesses = new ArrayDeque<>(failed.books().scenario().smaller(fault.thing()));
+        var guesses = new ArrayDeque<>(failed.log().scenario().smaller(violation.item()));
         while (!guesses.isEmpty()
-                && fault.verdict() != Verdict.TIME_LIMIT_EXCEEDED
+                && violation.verdict() != Verdict.TIME_LIMIT_EXCEEDED
                 && System.nanoTime() - began < SHRINKING_MAX.toNanos()) {
             Scenario<T> guess = guesses.removeFirst();
             if (tried.add(guess)) {
                 Outcome<T> outcome = Program.play(job, code, rules, guess);
-                Optional<Books.Fault> same =
-                        outcome.books().fault().filter(found -> found.rule().equals(fault.rule()));
+                Optional<ScenarioLog.Violation> same =
+                        outcome.log().violation().filter(found -> found.rule().equals(violation.rule()));
                 if (same.isPresent() && !outcome.doubtful()) {
                     smallest = outcome;
-                    guesses = new ArrayDeque<>(guess.smaller(same.get().thing()));
+                    guesses = new ArrayDeque<>(guess.smaller(same.get().item()));
                 }
             }
         }

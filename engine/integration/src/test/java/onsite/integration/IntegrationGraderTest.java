@@ -25,7 +25,7 @@ import onsite.integration.scenario.Request;
 import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
 import onsite.integration.scenario.RulesFactory;
-import onsite.integration.scenario.Thing;
+import onsite.integration.scenario.ScenarioItem;
 import onsite.runner.ProgramRunner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,7 +67,7 @@ final class IntegrationGraderTest {
 
     /// Plays one scenario of made-up rules.
     private Judgement play(Codebase code, Function<Request, Response> api, Script script) throws InterruptedException {
-        var rules = new RulesFactory<String>((_, _, _) -> List.of(new Thing<>(1, "", List.of())), _ -> {
+        var rules = new RulesFactory<String>((_, _, _) -> List.of(new ScenarioItem<>(1, "", List.of())), _ -> {
             requests.clear();
             seen.clear();
             return new Rules() {

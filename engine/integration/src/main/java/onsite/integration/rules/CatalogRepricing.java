@@ -14,14 +14,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Request;
 import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
-import onsite.integration.scenario.Thing;
-import onsite.integration.scenario.Trouble;
+import onsite.integration.scenario.ScenarioFault;
+import onsite.integration.scenario.ScenarioItem;
+import onsite.integration.scenario.ScenarioLog;
 
 /// Reprice the catalog: start a sale and undo it, while a colleague edits the same products.
 final class CatalogRepricing implements Rules {
@@ -33,7 +33,7 @@ final class CatalogRepricing implements Rules {
     /// At 15%, 25% and 30% off, some of these end in half a cent. At 30%, floating point rounds the last two down.
     private static final List<Integer> PRICES = List.of(1130, 2011, 4492, 3370, 7999, 1285, 1295);
 
-    private final Books<Product> books;
+    private final ScenarioLog<Product> log;
     private final int percent;
     private final String category;
     private final Map<String, Product> products = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ final class CatalogRepricing implements Rules {
     }
 
     /// During a run, it strikes just before a write, so no read can be recent enough.
-    private record Mishap(Event event, Phase phase) implements Trouble {}
+    private record Fault(Event event, Phase phase) implements ScenarioFault {}
 
     record Product(String id, String name, String category, long price, String etag) {
         Product next(String name, String category, long price) {
@@ -71,34 +71,34 @@ final class CatalogRepricing implements Rules {
 
     private record Result(String id, int status, String etag) {}
 
-    CatalogRepricing(Books<Product> books) {
-        this.books = books;
-        percent = 10 + 5 * books.part();
-        category = category(books.part());
-        books.things().forEach(thing -> products.put(thing.data().id(), thing.data()));
+    CatalogRepricing(ScenarioLog<Product> log) {
+        this.log = log;
+        percent = 10 + 5 * log.part();
+        category = category(log.part());
+        log.items().forEach(item -> products.put(item.data().id(), item.data()));
     }
 
     private static String category(int part) {
         return part == 2 ? "dining" : "kitchen";
     }
 
-    static List<Thing<Product>> things(int part, int seed, Random random) {
-        List<Mishap> all = Stream.of(Phase.values())
-                .flatMap(phase -> Stream.of(Event.values()).map(event -> new Mishap(event, phase)))
+    static List<ScenarioItem<Product>> items(int part, int seed, Random random) {
+        List<Fault> all = Stream.of(Phase.values())
+                .flatMap(phase -> Stream.of(Event.values()).map(event -> new Fault(event, phase)))
                 .filter(each -> part >= (each.phase != Phase.SALE ? 4 : each.event == Event.BUSY ? 3 : 2))
                 .toList();
-        var troubles = new ArrayList<>(Trouble.spread(all, all, 2, random));
-        for (Mishap each : all) {
+        var faults = new ArrayList<>(ScenarioFault.spread(all, all, 2, random));
+        for (Fault each : all) {
             if (each.phase != Phase.BETWEEN && (each.event == Event.BUSY || each.event == Event.RENAMED)) {
-                troubles.add(Collections.nCopies(FAILURES_MAX, each));
+                faults.add(Collections.nCopies(FAILURES_MAX, each));
             } else if (each.phase != Phase.BETWEEN && each.event == Event.DELETED) {
-                troubles.add(List.of(new Mishap(Event.RENAMED, each.phase), each));
+                faults.add(List.of(new Fault(Event.RENAMED, each.phase), each));
             }
         }
-        troubles.addAll(Collections.nCopies((part < 3 ? 14 : 34) - troubles.size(), List.of()));
-        Collections.shuffle(troubles, random);
-        return Thing.numbered(1, troubles, n -> {
-            boolean elsewhere = troubles.get(n - 1).isEmpty() && n % 3 == seed % 3;
+        faults.addAll(Collections.nCopies((part < 3 ? 14 : 34) - faults.size(), List.of()));
+        Collections.shuffle(faults, random);
+        return ScenarioItem.numbered(1, faults, n -> {
+            boolean elsewhere = faults.get(n - 1).isEmpty() && n % 3 == seed % 3;
             String category = category(part) + (elsewhere ? "-tools" : "");
             return new Product("p_" + n, n + "\" crêpe pan", category, PRICES.get(n % PRICES.size()), "e" + n);
         });
@@ -109,10 +109,10 @@ final class CatalogRepricing implements Rules {
         Request request = exchange.request();
         String id = request.route().replaceFirst("^\\w+ /v1/products/(?=p_)", "");
         boolean isWrite = !request.method().equals("GET");
-        if (isWrite && books.part() == 1) {
-            books.fail("preview-writes", "A preview may only read, but you sent a write request.", exchange);
-        } else if (isWrite && books.part() >= 3 && ++writes > WRITES_MAX) {
-            books.fail("too-many-writes", "You sent more than 20 write requests in one run.", exchange);
+        if (isWrite && log.part() == 1) {
+            log.fail("preview-writes", "A preview may only read, but you sent a write request.", exchange);
+        } else if (isWrite && log.part() >= 3 && ++writes > WRITES_MAX) {
+            log.fail("too-many-writes", "You sent more than 20 write requests in one run.", exchange);
         }
         Response response = switch (request.route().replaceFirst("p_\\d+$", "ID")) {
             case "GET /v1/products" -> page(exchange);
@@ -132,14 +132,14 @@ final class CatalogRepricing implements Rules {
         // The second page is empty.
         int from = after > PAGE_SIZE ? after - PAGE_SIZE : after;
         int size = after == PAGE_SIZE ? 0 : PAGE_SIZE;
-        List<Product> data = books.things().stream()
+        List<Product> data = log.items().stream()
                 .skip(from)
                 .limit(size)
-                .map(thing -> products.get(thing.data().id()))
+                .map(item -> products.get(item.data().id()))
                 .filter(Objects::nonNull)
                 .toList();
         data.forEach(product -> lastSeen.put(product.id, exchange));
-        boolean last = from + size >= books.things().size();
+        boolean last = from + size >= log.items().size();
         exchange.showResponse(data.stream().map(Product::id).toList() + (last ? "" : " and a Link"));
         Response page = Response.of(200, "data", data);
         return last ? page : page.withHeader("Link", "</v1/products?after=" + (after + PAGE_SIZE) + ">; rel=\"next\"");
@@ -175,17 +175,17 @@ final class CatalogRepricing implements Rules {
 
     private Result write(Exchange exchange, String id, String etag, JsonNode body) {
         lastSeen.put(id, exchange);
-        Optional<Thing<Product>> thing = books.thing("p_", id);
-        if (thing.isPresent() && books.strikes(thing.get(), new Mishap(Event.BUSY, phase))) {
+        Optional<ScenarioItem<Product>> item = log.item("p_", id);
+        if (item.isPresent() && log.strikes(item.get(), new Fault(Event.BUSY, phase))) {
             return new Result(id, 503, "");
         }
-        thing.ifPresent(it -> interfere(it, Event.RENAMED));
+        item.ifPresent(it -> interfere(it, Event.RENAMED));
         Product old = products.get(id);
         if (old == null) {
             return new Result(id, 404, "");
         } else if (!etag.replace("\"", "").equals(old.etag)) {
             // A deletion that's still due comes before the product can be read again.
-            thing.ifPresent(it -> interfere(it, Event.DELETED));
+            item.ifPresent(it -> interfere(it, Event.DELETED));
             return new Result(id, etag.isEmpty() ? 428 : 412, old.etag);
         } else if (!body.path("price").isIntegralNumber() || !body.has("name") || !body.has("category")) {
             return new Result(id, 400, old.etag);
@@ -208,10 +208,10 @@ final class CatalogRepricing implements Rules {
     }
 
     /// Makes the colleague's next edit of this phase, from `first` on. A markdown looks like the program's own.
-    private void interfere(Thing<Product> thing, Event first) {
+    private void interfere(ScenarioItem<Product> item, Event first) {
         for (Event event : EnumSet.range(first, Event.DELETED)) {
-            if (books.strikes(thing, new Mishap(event, phase))) {
-                products.computeIfPresent(thing.data().id, (_, old) -> switch (event) {
+            if (log.strikes(item, new Fault(event, phase))) {
+                products.computeIfPresent(item.data().id, (_, old) -> switch (event) {
                     case RENAMED -> old.next("Big " + old.name, old.category, old.price);
                     case MARKED_UP -> old.next(old.name, old.category, old.price + 777);
                     case MARKED_DOWN -> old.next(old.name, old.category, discounted(old));
@@ -219,7 +219,7 @@ final class CatalogRepricing implements Rules {
                     default -> null;
                 });
                 news.add("a colleague had "
-                        + event.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + thing.data().id);
+                        + event.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + item.data().id);
                 return;
             }
         }
@@ -249,21 +249,21 @@ final class CatalogRepricing implements Rules {
 
     @Override
     public void play(Program program) throws IOException, InterruptedException {
-        List<String> printed = program.run(books.part() == 1 ? "preview" : "sale", category, "" + percent);
+        List<String> printed = program.run(log.part() == 1 ? "preview" : "sale", category, "" + percent);
         var lines = new ArrayList<>(printed);
-        lines.removeIf(line -> books.part() > 1 || !line.startsWith("p_"));
+        lines.removeIf(line -> log.part() > 1 || !line.startsWith("p_"));
         for (Product product : unfinished()) {
             String line = product.id + " " + product.price + " " + wanted(product);
-            if (books.part() > 1) {
+            if (log.part() > 1) {
                 fail("not-repriced", product, "is in the sale, but still costs " + product.price);
             } else if (!lines.remove(line)) {
                 fail("missing-line", product, "needs this line in your output: " + line);
             }
         }
-        lines.forEach(line -> books.fail("extra-line", "Your output has one line too many: " + line));
-        if (books.part() == 4) {
+        lines.forEach(line -> log.fail("extra-line", "Your output has one line too many: " + line));
+        if (log.part() == 4) {
             phase = Phase.BETWEEN;
-            books.things().forEach(it -> interfere(it, Event.RENAMED));
+            log.items().forEach(it -> interfere(it, Event.RENAMED));
             news.addFirst("undo begins");
             phase = Phase.UNDO;
             writes = 0;
@@ -280,6 +280,6 @@ final class CatalogRepricing implements Rules {
 
     private void fail(String rule, Product product, String predicate) {
         Exchange proof = lastSeen.get(product.id);
-        books.fail(rule, books.thing("p_", product.id).orElseThrow(), product.id + " " + predicate + ".", proof);
+        log.fail(rule, log.item("p_", product.id).orElseThrow(), product.id + " " + predicate + ".", proof);
     }
 }

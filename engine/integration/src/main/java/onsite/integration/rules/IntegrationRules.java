@@ -11,14 +11,14 @@ public final class IntegrationRules {
     public static Optional<RulesFactory<?>> of(Slug slug) {
         return Optional.ofNullable(
                 switch (slug.text()) {
-                    case "night-billing" -> new RulesFactory<>(NightBilling::things, NightBilling::new);
-                    case "mirror-contacts" -> new RulesFactory<>(MirrorContacts::things, MirrorContacts::new);
-                    case "label-dataset" -> new RulesFactory<>(LabelDataset::things, LabelDataset::new);
-                    case "reconcile-payouts" -> new RulesFactory<>(ReconcilePayouts::things, ReconcilePayouts::new);
-                    case "upload-archive" -> new RulesFactory<>(UploadArchive::things, UploadArchive::new);
-                    case "reprice-catalog" -> new RulesFactory<>(CatalogRepricing::things, CatalogRepricing::new);
-                    case "refunds" -> new RulesFactory<>(Refunds::things, Refunds::new);
-                    case "order-history" -> new RulesFactory<>(OrderHistory::things, OrderHistory::new);
+                    case "night-billing" -> new RulesFactory<>(NightBilling::items, NightBilling::new);
+                    case "mirror-contacts" -> new RulesFactory<>(MirrorContacts::items, MirrorContacts::new);
+                    case "label-dataset" -> new RulesFactory<>(LabelDataset::items, LabelDataset::new);
+                    case "reconcile-payouts" -> new RulesFactory<>(ReconcilePayouts::items, ReconcilePayouts::new);
+                    case "upload-archive" -> new RulesFactory<>(UploadArchive::items, UploadArchive::new);
+                    case "reprice-catalog" -> new RulesFactory<>(CatalogRepricing::items, CatalogRepricing::new);
+                    case "refunds" -> new RulesFactory<>(Refunds::items, Refunds::new);
+                    case "order-history" -> new RulesFactory<>(OrderHistory::items, OrderHistory::new);
                     default -> null;
                 });
     }

@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Message;
 import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
-import onsite.integration.scenario.Thing;
-import onsite.integration.scenario.Trouble;
+import onsite.integration.scenario.ScenarioFault;
+import onsite.integration.scenario.ScenarioItem;
+import onsite.integration.scenario.ScenarioLog;
 
 /// Label a dataset: the Larkspur API, whose model answers whole, in a stream, or in a batch.
 final class LabelDataset implements Rules {
     private static final int BUCKET = 200;
     private static final Response INVALID = Response.error(400, "bad_request", "Check input and max_tokens.");
-    private static final Thing<Ticket> UNKNOWN = new Thing<>(99, new Ticket("", "other"), List.of());
+    private static final ScenarioItem<Ticket> UNKNOWN = new ScenarioItem<>(99, new Ticket("", "other"), List.of());
     private static final List<Ticket> USUAL = List.of(
             new Ticket("Please give me my money back.", "billing/refund"),
             new Ticket("It has said \"on its way\" for weeks.", "shipping/late"),
@@ -35,15 +35,15 @@ final class LabelDataset implements Rules {
             new Ticket("I can't sign in to see it.  Merci, Zoë ", "account/login"),
             new Ticket("The box arrived crushed.", "shipping/damaged/outer-packaging"));
 
-    private final Books<Ticket> books;
-    private final Map<Thing<Ticket>, Exchange> latest = new HashMap<>();
-    private final Map<Thing<Ticket>, Exchange> answered = new HashMap<>();
+    private final ScenarioLog<Ticket> log;
+    private final Map<ScenarioItem<Ticket>, Exchange> latest = new HashMap<>();
+    private final Map<ScenarioItem<Ticket>, Exchange> answered = new HashMap<>();
     private final Map<String, Batch> batches = new HashMap<>();
     private final Map<String, Exchange> polls = new HashMap<>();
     private Instant bucketFullAt = Instant.EPOCH;
 
     /// In the order of the parts that bring them.
-    enum Mishap implements Trouble {
+    enum Fault implements ScenarioFault {
         REFUSED,
         ERROR,
         STOPS_EARLY,
@@ -65,35 +65,35 @@ final class LabelDataset implements Rules {
         }
     }
 
-    LabelDataset(Books<Ticket> books) {
-        this.books = books;
+    LabelDataset(ScenarioLog<Ticket> log) {
+        this.log = log;
     }
 
-    static List<Thing<Ticket>> things(int part, int seed, Random random) {
-        List<Mishap> lastOfPart = List.of(Mishap.ERROR, Mishap.BROKEN_OFF, Mishap.LONG_TEXT, Mishap.LEFT_OUT);
-        List<Mishap> all = List.copyOf(EnumSet.range(Mishap.REFUSED, lastOfPart.get(part - 1)));
+    static List<ScenarioItem<Ticket>> items(int part, int seed, Random random) {
+        List<Fault> lastOfPart = List.of(Fault.ERROR, Fault.BROKEN_OFF, Fault.LONG_TEXT, Fault.LEFT_OUT);
+        List<Fault> all = List.copyOf(EnumSet.range(Fault.REFUSED, lastOfPart.get(part - 1)));
         boolean even = seed % 2 == 0;
-        var troubles = new ArrayList<>(Trouble.spread(all, all.subList(0, Math.min(4, all.size())), 1, random));
+        var faults = new ArrayList<>(ScenarioFault.spread(all, all.subList(0, Math.min(4, all.size())), 1, random));
         // Long requests in a row defeat a fixed pause, and a program that doesn't count a failed one.
-        troubles.add(part < 3 ? List.of() : List.of(Mishap.LONG_TEXT, even ? Mishap.ERROR : Mishap.BROKEN_OFF));
-        troubles.add(part == 3 && !even ? List.of(Mishap.LONG_TEXT, Mishap.STOPS_EARLY) : List.of());
+        faults.add(part < 3 ? List.of() : List.of(Fault.LONG_TEXT, even ? Fault.ERROR : Fault.BROKEN_OFF));
+        faults.add(part == 3 && !even ? List.of(Fault.LONG_TEXT, Fault.STOPS_EARLY) : List.of());
         // The most failures that one ticket can have.
-        troubles.add(
+        faults.add(
                 switch (part) {
-                    case 1 -> Collections.nCopies(4, Mishap.ERROR);
-                    case 2 -> Collections.nCopies(4, even ? Mishap.STOPS_EARLY : Mishap.BROKEN_OFF);
-                    case 4 -> List.of(Mishap.LEFT_OUT, Mishap.LEFT_OUT, Mishap.FAILS_IN_BATCH, Mishap.FAILS_IN_BATCH);
-                    default -> List.of(Mishap.ERROR, Mishap.STOPS_EARLY, Mishap.STOPS_EARLY, Mishap.BROKEN_OFF);
+                    case 1 -> Collections.nCopies(4, Fault.ERROR);
+                    case 2 -> Collections.nCopies(4, even ? Fault.STOPS_EARLY : Fault.BROKEN_OFF);
+                    case 4 -> List.of(Fault.LEFT_OUT, Fault.LEFT_OUT, Fault.FAILS_IN_BATCH, Fault.FAILS_IN_BATCH);
+                    default -> List.of(Fault.ERROR, Fault.STOPS_EARLY, Fault.STOPS_EARLY, Fault.BROKEN_OFF);
                 });
         // In part 4, more tickets have to be sent again than fit into one batch.
         boolean crowded = part == 4 && even;
-        troubles.addAll(Collections.nCopies(crowded ? 10 : 5, crowded ? List.of(Mishap.FAILS_IN_BATCH) : List.of()));
-        return Thing.numbered(1, troubles, n -> USUAL.get((n - 1 + seed) % USUAL.size()));
+        faults.addAll(Collections.nCopies(crowded ? 10 : 5, crowded ? List.of(Fault.FAILS_IN_BATCH) : List.of()));
+        return ScenarioItem.numbered(1, faults, n -> USUAL.get((n - 1 + seed) % USUAL.size()));
     }
 
-    private static String text(Thing<Ticket> thing) {
-        String pleas = " Please help.".repeat(thing.has(Mishap.LONG_TEXT) ? 75 : 0);
-        return "Order " + (1000 + thing.number()) + ": " + thing.data().text + pleas;
+    private static String text(ScenarioItem<Ticket> item) {
+        String pleas = " Please help.".repeat(item.has(Fault.LONG_TEXT) ? 75 : 0);
+        return "Order " + (1000 + item.number()) + ": " + item.data().text + pleas;
     }
 
     private static int tokensMax(JsonNode request) {
@@ -119,23 +119,23 @@ final class LabelDataset implements Rules {
         }
         Exchange before = polls.put(route, exchange);
         if (before != null
-                && books.now().isBefore(batch.endsAt)
-                && books.now().isBefore(before.at().plusMillis(990))) {
-            books.fail("too-early", "You asked about a batch again without pausing for a second.", before, exchange);
+                && log.now().isBefore(batch.endsAt)
+                && log.now().isBefore(before.at().plusMillis(990))) {
+            log.fail("too-early", "You asked about a batch again without pausing for a second.", before, exchange);
         }
-        return batch.at(books.now());
+        return batch.at(log.now());
     }
 
     /// Each token takes 250 ms to come back. A tenth of a second of slack forgives rounding.
     private Response limit(Exchange exchange, JsonNode request) {
         int words = request.path("input").asText().strip().split("\\s+", -1).length;
-        int cost = books.part() < 3 ? 0 : words + tokensMax(request);
-        Instant from = Collections.max(List.of(bucketFullAt, books.now()));
-        long refillMillis = Duration.between(books.now(), from).toMillis();
+        int cost = log.part() < 3 ? 0 : words + tokensMax(request);
+        Instant from = Collections.max(List.of(bucketFullAt, log.now()));
+        long refillMillis = Duration.between(log.now(), from).toMillis();
         long left = BUCKET - Math.ceilDiv(refillMillis, 250);
         if (refillMillis + cost * 250L > BUCKET * 250L + 100) {
             String message = "Your request counts as %s tokens, but only %s were left.".formatted(cost, left);
-            books.fail("over-limit", message, exchange);
+            log.fail("over-limit", message, exchange);
             return Response.error(429, "over_limit", message);
         }
         bucketFullAt = from.plusMillis(cost * 250L);
@@ -147,32 +147,32 @@ final class LabelDataset implements Rules {
     }
 
     private Response respond(Exchange exchange, JsonNode request) {
-        Thing<Ticket> thing = ticket(exchange, request);
+        ScenarioItem<Ticket> item = ticket(exchange, request);
         boolean streamed = request.path("stream").asBoolean();
-        exchange.showRequest("t_" + thing.number() + " max_tokens=" + tokensMax(request) + (streamed ? " stream" : ""));
-        if (latest.put(thing, exchange) == null && books.part() == 4 && !thing.equals(UNKNOWN)) {
-            books.fail("not-batched", thing, "You asked about a ticket without trying a batch first.", exchange);
-        } else if (books.part() > 1 && !streamed) {
-            books.fail("not-streamed", thing, "You asked for an answer without a stream.", exchange);
+        exchange.showRequest("t_" + item.number() + " max_tokens=" + tokensMax(request) + (streamed ? " stream" : ""));
+        if (latest.put(item, exchange) == null && log.part() == 4 && !item.equals(UNKNOWN)) {
+            log.fail("not-batched", item, "You asked about a ticket without trying a batch first.", exchange);
+        } else if (log.part() > 1 && !streamed) {
+            log.fail("not-streamed", item, "You asked for an answer without a stream.", exchange);
         }
-        if (books.strikes(thing, Mishap.ERROR)) {
+        if (log.strikes(item, Fault.ERROR)) {
             return Response.SERVER_ERROR;
         } else if (streamed) {
-            return stream(exchange, thing, request);
+            return stream(exchange, item, request);
         }
-        Answer answer = generate(exchange, thing, request);
+        Answer answer = generate(exchange, item, request);
         return Response.of(200, "text", answer.text, "stop_reason", answer.stopReason);
     }
 
-    private Response stream(Exchange exchange, Thing<Ticket> thing, JsonNode request) {
-        String beginning = thing.data().label.substring(0, 4);
+    private Response stream(Exchange exchange, ScenarioItem<Ticket> item, JsonNode request) {
+        String beginning = item.data().label.substring(0, 4);
         exchange.showResponse(beginning + ", and no done event");
-        if (books.strikes(thing, Mishap.STOPS_EARLY)) {
+        if (log.strikes(item, Fault.STOPS_EARLY)) {
             return events(beginning, "").streamed();
-        } else if (books.strikes(thing, Mishap.BROKEN_OFF)) {
+        } else if (log.strikes(item, Fault.BROKEN_OFF)) {
             return events(beginning, "data: {\"type\":\"done\",\"stop_re").brokenOff();
         }
-        Answer answer = generate(exchange, thing, request);
+        Answer answer = generate(exchange, item, request);
         exchange.showResponse(answer.text + " stop_reason=" + answer.stopReason);
         return events(answer.text, event("type", "done", "stop_reason", answer.stopReason))
                 .streamed();
@@ -191,27 +191,27 @@ final class LabelDataset implements Rules {
     }
 
     /// Finds the ticket that a request is about, which mustn't have its answer yet.
-    private Thing<Ticket> ticket(Exchange exchange, JsonNode request) {
+    private ScenarioItem<Ticket> ticket(Exchange exchange, JsonNode request) {
         String input = request.path("input").asText();
-        Thing<Ticket> thing = books.things().stream()
+        ScenarioItem<Ticket> item = log.items().stream()
                 .filter(each -> input.equals(text(each)))
                 .findFirst()
                 .orElse(UNKNOWN);
-        Exchange before = answered.get(thing);
-        if (before != null && !thing.equals(UNKNOWN)) {
-            String message = "You paid for t_" + thing.number() + " again, after its answer was complete.";
-            books.fail("paid-twice", thing, message, before, exchange);
+        Exchange before = answered.get(item);
+        if (before != null && !item.equals(UNKNOWN)) {
+            String message = "You paid for t_" + item.number() + " again, after its answer was complete.";
+            log.fail("paid-twice", item, message, before, exchange);
         }
-        return thing;
+        return item;
     }
 
-    private Answer generate(Exchange exchange, Thing<Ticket> thing, JsonNode request) {
-        String label = thing.data().label;
-        if (!thing.has(Mishap.REFUSED) && label.length() > 4 * tokensMax(request)) {
+    private Answer generate(Exchange exchange, ScenarioItem<Ticket> item, JsonNode request) {
+        String label = item.data().label;
+        if (!item.has(Fault.REFUSED) && label.length() > 4 * tokensMax(request)) {
             return new Answer(label.substring(0, 4 * tokensMax(request)), "max_tokens");
         }
-        answered.put(thing, exchange);
-        return thing.has(Mishap.REFUSED) ? new Answer("Sorry, no.", "refusal") : new Answer(label, "end");
+        answered.put(item, exchange);
+        return item.has(Fault.REFUSED) ? new Answer("Sorry, no.", "refusal") : new Answer(label, "end");
     }
 
     private Response submit(Exchange exchange, List<JsonNode> requests) {
@@ -220,21 +220,21 @@ final class LabelDataset implements Rules {
         }
         var results = new ArrayList<JsonNode>();
         for (JsonNode request : requests) {
-            Thing<Ticket> thing = ticket(exchange, request);
-            latest.put(thing, exchange);
+            ScenarioItem<Ticket> item = ticket(exchange, request);
+            latest.put(item, exchange);
             JsonNode id = request.get("custom_id");
-            if (books.strikes(thing, Mishap.LEFT_OUT)) {
-                exchange.note("t_" + thing.number() + " is left out");
-            } else if (books.strikes(thing, Mishap.FAILS_IN_BATCH)) {
-                exchange.note("t_" + thing.number() + " fails");
+            if (log.strikes(item, Fault.LEFT_OUT)) {
+                exchange.note("t_" + item.number() + " is left out");
+            } else if (log.strikes(item, Fault.FAILS_IN_BATCH)) {
+                exchange.note("t_" + item.number() + " fails");
                 results.addFirst(Message.object("custom_id", id, "error", "overloaded"));
             } else {
-                results.addFirst(Message.object("custom_id", id, "answer", generate(exchange, thing, request)));
+                results.addFirst(Message.object("custom_id", id, "answer", generate(exchange, item, request)));
             }
         }
         String id = "b_" + (batches.size() + 1);
         // Only one batch is slow, so that asking every second stays within the limit on requests.
-        Instant endsAt = books.now().plusSeconds(batches.isEmpty() ? 300 : 5);
+        Instant endsAt = log.now().plusSeconds(batches.isEmpty() ? 300 : 5);
         batches.put("GET /v1/batches/" + id, new Batch(endsAt, results));
         exchange.showRequest(
                 exchange.request().json().findValuesAsText("custom_id").toString());
@@ -244,25 +244,21 @@ final class LabelDataset implements Rules {
     @Override
     public void play(Program program) throws IOException, InterruptedException {
         var file = new StringBuilder();
-        for (Thing<Ticket> thing : books.things()) {
-            file.append(Message.object("id", "t_" + thing.number(), "text", text(thing)) + "\n");
+        for (ScenarioItem<Ticket> item : log.items()) {
+            file.append(Message.object("id", "t_" + item.number(), "text", text(item)) + "\n");
         }
         program.folder().write("tickets.jsonl", file.toString().getBytes(UTF_8));
-        List<String> printed = program.run(books.part() < 4 ? "label" : "batch");
-        for (Thing<Ticket> thing : books.things()) {
-            if (!answered.containsKey(thing)) {
-                String missed = latest.containsKey(thing) ? "got a complete answer for" : "sent the exact text of";
-                books.fail(
-                        "unanswered", thing, "You never " + missed + " t_" + thing.number() + ".", latest.get(thing));
+        List<String> printed = program.run(log.part() < 4 ? "label" : "batch");
+        for (ScenarioItem<Ticket> item : log.items()) {
+            if (!answered.containsKey(item)) {
+                String missed = latest.containsKey(item) ? "got a complete answer for" : "sent the exact text of";
+                log.fail("unanswered", item, "You never " + missed + " t_" + item.number() + ".", latest.get(item));
             }
         }
-        new PrintedLines<>(books, "t_", latest)
-                .check(
-                        printed,
-                        thing -> Optional.of(thing.has(Mishap.REFUSED) ? "refused" : thing.data().label),
-                        _ -> "");
-        if (books.part() == 3 && books.elapsed().toSeconds() > 600) {
-            books.fail("too-slow", "Your program took more than 10 minutes.");
+        new PrintedLines<>(log, "t_", latest)
+                .check(printed, item -> Optional.of(item.has(Fault.REFUSED) ? "refused" : item.data().label), _ -> "");
+        if (log.part() == 3 && log.elapsed().toSeconds() > 600) {
+            log.fail("too-slow", "Your program took more than 10 minutes.");
         }
     }
 }

@@ -17,37 +17,37 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Message;
 import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
-import onsite.integration.scenario.Thing;
-import onsite.integration.scenario.Trouble;
+import onsite.integration.scenario.ScenarioFault;
+import onsite.integration.scenario.ScenarioItem;
+import onsite.integration.scenario.ScenarioLog;
 
-/// Reconcile the payouts: the shop's orders, and the API of Saguaro Bank. A thing is one of the bank's days. Its number
+/// Reconcile the payouts: the shop's orders, and the API of Saguaro Bank. An item is one of the bank's days. Its number
 /// is the day of the month, and its data is the amount of its first order, in cents.
 final class ReconcilePayouts implements Rules {
     private static final int PAGE_SIZE = 5;
-    private static final Map<Trouble, Order> EXTRA_ORDERS = Map.of(
-            Mishap.FIRST_SECOND, new Order("00:00:00", "31.00", "USD", "paid"),
-            Mishap.CANCELED_ORDER, new Order("11:03:15", "64.50", "USD", "canceled"),
-            Mishap.HALF_CENT, new Order("12:47:02", "5.00", "USD", "paid"),
-            Mishap.FLOAT_TRAP, new Order("13:26:44", "30.00", "USD", "paid"),
-            Mishap.BELOW_THE_FEE, new Order("16:41:18", "0.10", "USD", "paid"),
-            Mishap.YEN, new Order("18:20:51", "2500", "JPY", "paid"),
-            Mishap.EUROS, new Order("20:05:09", "10.00", "EUR", "paid"),
-            Mishap.LAST_SECOND, new Order("23:59:59", "8.20", "USD", "paid"));
+    private static final Map<ScenarioFault, Order> EXTRA_ORDERS = Map.of(
+            Fault.FIRST_SECOND, new Order("00:00:00", "31.00", "USD", "paid"),
+            Fault.CANCELED_ORDER, new Order("11:03:15", "64.50", "USD", "canceled"),
+            Fault.HALF_CENT, new Order("12:47:02", "5.00", "USD", "paid"),
+            Fault.FLOAT_TRAP, new Order("13:26:44", "30.00", "USD", "paid"),
+            Fault.BELOW_THE_FEE, new Order("16:41:18", "0.10", "USD", "paid"),
+            Fault.YEN, new Order("18:20:51", "2500", "JPY", "paid"),
+            Fault.EUROS, new Order("20:05:09", "10.00", "EUR", "paid"),
+            Fault.LAST_SECOND, new Order("23:59:59", "8.20", "USD", "paid"));
 
-    private final Books<Integer> books;
+    private final ScenarioLog<Integer> log;
     private final List<Payout> payouts = new ArrayList<>();
-    private final Map<Thing<Integer>, Exchange> filed = new HashMap<>();
+    private final Map<ScenarioItem<Integer>, Exchange> filed = new HashMap<>();
     private final Fee fee;
     private final String month;
 
     /// In the order of the parts that bring them. Those after `KILLED` occur only in fixed combinations.
-    enum Mishap implements Trouble {
+    enum Fault implements ScenarioFault {
         CANCELED_ORDER,
         RETURNED,
         SHORT,
@@ -85,47 +85,46 @@ final class ReconcilePayouts implements Rules {
 
     private record Payout(String id, String day, long amount, String status) {}
 
-    ReconcilePayouts(Books<Integer> books) {
-        this.books = books;
-        fee = books.part() < 3 ? new Fee(0, 0) : books.part() == 3 ? new Fee(290, 30) : new Fee(205, 25);
+    ReconcilePayouts(ScenarioLog<Integer> log) {
+        this.log = log;
+        fee = log.part() < 3 ? new Fee(0, 0) : log.part() == 3 ? new Fee(290, 30) : new Fee(205, 25);
         // Every time zone with daylight saving time is wrong in one of these.
-        month = books.part() == 3 ? "2026-01-" : "2026-03-";
-        for (Thing<Integer> day : books.things()) {
-            if (day.has(Mishap.RETURNED)) {
+        month = log.part() == 3 ? "2026-01-" : "2026-03-";
+        for (ScenarioItem<Integer> day : log.items()) {
+            if (day.has(Fault.RETURNED)) {
                 payouts.add(new Payout("po_" + (payouts.size() + 1), month + day.number(), expected(day), "returned"));
             }
-            if (!day.has(Mishap.NO_PAYOUT)) {
+            if (!day.has(Fault.NO_PAYOUT)) {
                 payouts.add(new Payout("po_" + (payouts.size() + 1), month + day.number(), paid(day), "paid"));
             }
         }
     }
 
-    static List<Thing<Integer>> things(int part, int seed, Random random) {
-        Mishap last = seed % 2 == 0 ? Mishap.KILLED : Mishap.CLOSED_AFTER;
-        List<Mishap> lastOfPart = List.of(Mishap.SHORT, Mishap.FIRST_SECOND, Mishap.HALF_CENT, last);
-        List<Mishap> all = List.copyOf(EnumSet.range(Mishap.CANCELED_ORDER, lastOfPart.get(part - 1)));
-        var sets = new ArrayList<>(Trouble.spread(all, all, part < 4 ? 3 : 0, random));
+    static List<ScenarioItem<Integer>> items(int part, int seed, Random random) {
+        Fault last = seed % 2 == 0 ? Fault.KILLED : Fault.CLOSED_AFTER;
+        List<Fault> lastOfPart = List.of(Fault.SHORT, Fault.FIRST_SECOND, Fault.HALF_CENT, last);
+        List<Fault> all = List.copyOf(EnumSet.range(Fault.CANCELED_ORDER, lastOfPart.get(part - 1)));
+        var sets = new ArrayList<>(ScenarioFault.spread(all, all, part < 4 ? 3 : 0, random));
         // On the 10th, the fee on ten euros depends on rounding them first.
-        sets.addFirst(part < 3 ? List.of() : List.of(Mishap.EUROS, Mishap.FLOAT_TRAP, Mishap.BELOW_THE_FEE));
+        sets.addFirst(part < 3 ? List.of() : List.of(Fault.EUROS, Fault.FLOAT_TRAP, Fault.BELOW_THE_FEE));
         if (part == 4) {
-            sets.add(List.of(Mishap.ERROR_BEFORE, seed % 2 == 0 ? Mishap.ERROR_AFTER : Mishap.ERROR_BEFORE));
-            sets.add(seed % 2 == 0 ? List.of(Mishap.KILLED_BEFORE) : Collections.nCopies(2, Mishap.CLOSED_BEFORE));
+            sets.add(List.of(Fault.ERROR_BEFORE, seed % 2 == 0 ? Fault.ERROR_AFTER : Fault.ERROR_BEFORE));
+            sets.add(seed % 2 == 0 ? List.of(Fault.KILLED_BEFORE) : Collections.nCopies(2, Fault.CLOSED_BEFORE));
         }
-        List<Thing<Integer>> days = Thing.numbered(10, sets, _ -> 1_000 + random.nextInt(9_000));
+        List<ScenarioItem<Integer>> days = ScenarioItem.numbered(10, sets, _ -> 1_000 + random.nextInt(9_000));
         if (part > 1) {
-            days.add(new Thing<>(30, 2_500, List.of(Mishap.NO_PAID_ORDER, Mishap.OVERPAID)));
-            days.add(new Thing<>(31, 2_500, List.of(Mishap.RETURNED, Mishap.NO_PAYOUT, Mishap.LAST_SECOND)));
+            days.add(new ScenarioItem<>(30, 2_500, List.of(Fault.NO_PAID_ORDER, Fault.OVERPAID)));
+            days.add(new ScenarioItem<>(31, 2_500, List.of(Fault.RETURNED, Fault.NO_PAYOUT, Fault.LAST_SECOND)));
         }
         return days;
     }
 
-    private static List<Order> orders(Thing<Integer> day) {
+    private static List<Order> orders(ScenarioItem<Integer> day) {
         var orders = new ArrayList<Order>();
-        String status = day.has(Mishap.NO_PAID_ORDER) ? "canceled" : "paid";
+        String status = day.has(Fault.NO_PAID_ORDER) ? "canceled" : "paid";
         orders.add(new Order("09:12:40", BigDecimal.valueOf(day.data(), 2).toString(), "USD", status));
         orders.add(new Order("14:30:27", "19.99", "USD", status));
-        day.troubles()
-                .forEach(each -> Optional.ofNullable(EXTRA_ORDERS.get(each)).ifPresent(orders::add));
+        day.faults().forEach(each -> Optional.ofNullable(EXTRA_ORDERS.get(each)).ifPresent(orders::add));
         return orders;
     }
 
@@ -134,11 +133,11 @@ final class ReconcilePayouts implements Rules {
         return new TreeMap<>(Map.of("USD", "1", "EUR", "1." + (1_005 + 20 * day), "JPY", "0.00" + (6_511 + 13 * day)));
     }
 
-    private long expected(Thing<Integer> day) {
+    private long expected(ScenarioItem<Integer> day) {
         return credits(day).stream().mapToLong(it -> it.cents - it.fees).sum();
     }
 
-    private List<Credit> credits(Thing<Integer> day) {
+    private List<Credit> credits(ScenarioItem<Integer> day) {
         var credits = new ArrayList<Credit>();
         for (Order order : orders(day)) {
             var rate = new BigDecimal(rates(day.number()).get(order.currency));
@@ -151,7 +150,7 @@ final class ReconcilePayouts implements Rules {
         return credits;
     }
 
-    private String explain(Thing<Integer> day) {
+    private String explain(ScenarioItem<Integer> day) {
         String owed = credits(day).stream().map(Credit::describe).collect(Collectors.joining(", "));
         String sent = payouts.stream()
                 .filter(it -> it.day.equals(month + day.number()))
@@ -161,20 +160,20 @@ final class ReconcilePayouts implements Rules {
                 .formatted(month + day.number(), owed.isEmpty() ? "none" : owed, sent.isEmpty() ? "none" : sent);
     }
 
-    /// Trouble with a dispute needs a day that's short.
-    private long paid(Thing<Integer> day) {
-        var shortening = EnumSet.range(Mishap.ALREADY_FILED, Mishap.CLOSED_BEFORE);
-        boolean isShort = day.has(Mishap.SHORT) || shortening.stream().anyMatch(day::has);
-        int direction = isShort ? -1 : day.has(Mishap.OVERPAID) ? 1 : 0;
+    /// A fault in a dispute needs a day that's short.
+    private long paid(ScenarioItem<Integer> day) {
+        var shortening = EnumSet.range(Fault.ALREADY_FILED, Fault.CLOSED_BEFORE);
+        boolean isShort = day.has(Fault.SHORT) || shortening.stream().anyMatch(day::has);
+        int direction = isShort ? -1 : day.has(Fault.OVERPAID) ? 1 : 0;
         long cents = day.number() % 2 == 0 ? 1 : 1L + day.data() % 400;
-        return day.has(Mishap.NO_PAYOUT) ? 0 : expected(day) + direction * cents;
+        return day.has(Fault.NO_PAYOUT) ? 0 : expected(day) + direction * cents;
     }
 
-    private long owed(Thing<Integer> day) {
+    private long owed(ScenarioItem<Integer> day) {
         return expected(day) - paid(day);
     }
 
-    private String debt(Thing<Integer> day) {
+    private String debt(ScenarioItem<Integer> day) {
         return "The bank owes you %s cent%s for %s"
                 .formatted(owed(day), owed(day) == 1 ? "" : "s", month + day.number());
     }
@@ -209,10 +208,10 @@ final class ReconcilePayouts implements Rules {
 
     private Response disputes() {
         var data = new ArrayList<JsonNode>();
-        for (Thing<Integer> day : books.things()) {
+        for (ScenarioItem<Integer> day : log.items()) {
             Exchange filing = filed.get(day);
-            if (day.has(Mishap.ALREADY_FILED)
-                    || (filing != null && books.now().isAfter(filing.at().plusMillis(29_900)))) {
+            if (day.has(Fault.ALREADY_FILED)
+                    || (filing != null && log.now().isAfter(filing.at().plusMillis(29_900)))) {
                 long amount = owed(day) + (filing == null ? 100 : 0); // a colleague's can be off
                 data.add(Message.object("day", month + day.number(), "amount", amount));
             }
@@ -223,72 +222,71 @@ final class ReconcilePayouts implements Rules {
     private Response file(Exchange exchange) {
         String date = exchange.request().field("day");
         JsonNode amount = exchange.request().json().path("amount");
-        Optional<Thing<Integer>> found = books.thing(month, date).filter(day -> owed(day) > 0);
+        Optional<ScenarioItem<Integer>> found = log.item(month, date).filter(day -> owed(day) > 0);
         exchange.showRequest(date + " " + amount);
         if (!date.matches("\\d{4}-\\d\\d-\\d\\d") || !amount.isIntegralNumber()) {
             return Response.error(400, "bad_request", "Send a day, and an amount in cents without quotes.");
         } else if (found.isEmpty()) {
-            books.fail("not-short", "You disputed " + date + ", but the bank owes you nothing for that day.", exchange);
+            log.fail("not-short", "You disputed " + date + ", but the bank owes you nothing for that day.", exchange);
             return Response.of(201, "day", date, "amount", amount);
         }
-        Thing<Integer> day = found.get();
-        Optional<Response> failure = interrupt(day, Mishap.ERROR_BEFORE, Mishap.CLOSED_BEFORE, Mishap.KILLED_BEFORE);
+        ScenarioItem<Integer> day = found.get();
+        Optional<Response> failure = interrupt(day, Fault.ERROR_BEFORE, Fault.CLOSED_BEFORE, Fault.KILLED_BEFORE);
         if (failure.isPresent()) {
             exchange.note("nothing was filed");
             return failure.get();
         }
         Exchange before = filed.put(day, exchange.note("filed"));
-        if (before != null || day.has(Mishap.ALREADY_FILED)) {
+        if (before != null || day.has(Fault.ALREADY_FILED)) {
             String message = "You disputed " + date + ", although that day already had a dispute.";
-            books.fail("filed-twice", day, message, before == null ? exchange : before, exchange);
+            log.fail("filed-twice", day, message, before == null ? exchange : before, exchange);
         } else if (amount.asLong() != owed(day)) {
-            books.fail("wrong-amount", day, debt(day) + ", but you asked for " + amount + ".", exchange);
+            log.fail("wrong-amount", day, debt(day) + ", but you asked for " + amount + ".", exchange);
         }
-        return interrupt(day, Mishap.ERROR_AFTER, Mishap.CLOSED_AFTER, Mishap.KILLED)
+        return interrupt(day, Fault.ERROR_AFTER, Fault.CLOSED_AFTER, Fault.KILLED)
                 .orElse(Response.of(201, "day", date, "amount", amount));
     }
 
-    private Optional<Response> interrupt(Thing<Integer> day, Mishap error, Mishap closed, Mishap killed) {
-        if (books.strikes(day, error)) {
+    private Optional<Response> interrupt(ScenarioItem<Integer> day, Fault error, Fault closed, Fault killed) {
+        if (log.strikes(day, error)) {
             return Optional.of(Response.SERVER_ERROR);
-        } else if (books.strikes(day, closed)) {
+        } else if (log.strikes(day, closed)) {
             return Optional.of(Response.CLOSED);
         }
-        return books.strikes(day, killed) ? Optional.of(Response.KILL) : Optional.empty();
+        return log.strikes(day, killed) ? Optional.of(Response.KILL) : Optional.empty();
     }
 
     @Override
     public void play(Program program) throws IOException, InterruptedException {
         program.folder().write("orders.csv", csv().getBytes(UTF_8));
-        if (books.part() == 1) {
-            long ordered = books.things().stream().mapToLong(this::expected).sum();
+        if (log.part() == 1) {
+            long ordered = log.items().stream().mapToLong(this::expected).sum();
             String line = "total " + ordered + " "
-                    + books.things().stream().mapToLong(this::paid).sum();
+                    + log.items().stream().mapToLong(this::paid).sum();
             if (!program.run("totals").contains(line)) {
-                String reason = books.things().size() == 1
-                        ? "." + explain(books.things().getFirst())
-                        : "";
-                books.fail("wrong-total", "Your output is missing this line: " + line + reason);
+                String reason =
+                        log.items().size() == 1 ? "." + explain(log.items().getFirst()) : "";
+                log.fail("wrong-total", "Your output is missing this line: " + line + reason);
             }
-        } else if (books.part() < 4) {
-            new PrintedLines<>(books, month, Map.of()).check(program.run("match"), this::line, this::explain);
+        } else if (log.part() < 4) {
+            new PrintedLines<>(log, month, Map.of()).check(program.run("match"), this::line, this::explain);
         } else {
             program.run("dispute");
-            for (Thing<Integer> day : books.things()) {
-                if (owed(day) > 0 && !filed.containsKey(day) && !day.has(Mishap.ALREADY_FILED)) {
-                    books.fail("not-filed", day, debt(day) + ", but it has no dispute for that day.");
+            for (ScenarioItem<Integer> day : log.items()) {
+                if (owed(day) > 0 && !filed.containsKey(day) && !day.has(Fault.ALREADY_FILED)) {
+                    log.fail("not-filed", day, debt(day) + ", but it has no dispute for that day.");
                 }
             }
         }
     }
 
-    private Optional<String> line(Thing<Integer> day) {
-        return day.has(Mishap.NO_PAID_ORDER) ? Optional.empty() : Optional.of(expected(day) + " " + paid(day));
+    private Optional<String> line(ScenarioItem<Integer> day) {
+        return day.has(Fault.NO_PAID_ORDER) ? Optional.empty() : Optional.of(expected(day) + " " + paid(day));
     }
 
     private String csv() {
         var lines = new ArrayList<>(List.of("id,created_at,amount,currency,status"));
-        for (Thing<Integer> day : books.things()) {
+        for (ScenarioItem<Integer> day : log.items()) {
             for (Order order : orders(day)) {
                 Instant time = Instant.parse(month + day.number() + "T" + order.time + "-07:00");
                 String utc = time.toString().replace("Z", "+00:00");

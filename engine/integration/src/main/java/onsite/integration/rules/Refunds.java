@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Expectation;
 import onsite.integration.scenario.Message;
@@ -18,10 +17,11 @@ import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Request;
 import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
-import onsite.integration.scenario.Thing;
-import onsite.integration.scenario.Trouble;
+import onsite.integration.scenario.ScenarioFault;
+import onsite.integration.scenario.ScenarioItem;
+import onsite.integration.scenario.ScenarioLog;
 
-/// Refunds: the program serves the API, and Onsite is both its client and its bank. A thing is the amount of two
+/// Refunds: the program serves the API, and Onsite is both its client and its bank. An item is the amount of two
 /// payments, such as `pay_3a` and `pay_3b`.
 final class Refunds implements Rules {
     private static final String ROUTE = "POST /refunds";
@@ -36,13 +36,13 @@ final class Refunds implements Rules {
     private static final Expectation TOO_LARGE = Expectation.error("A refund beyond the balance", 422, "too_much");
     private static final Expectation REUSED = Expectation.error("Another refund with a used key", 422, "key_reused");
 
-    private final Books<Long> books;
+    private final ScenarioLog<Long> log;
     private final Map<String, Long> paidOut = new HashMap<>();
     private final Map<String, Long> refunded = new HashMap<>();
     private final Map<String, Exchange> refunds = new LinkedHashMap<>();
 
     /// Two each for parts 2 and 3, and the rest for part 4.
-    private enum Trial implements Trouble {
+    private enum Trial implements ScenarioFault {
         INVALID,
         TOO_MUCH,
         RETRY,
@@ -57,91 +57,91 @@ final class Refunds implements Rules {
         SLOW_WITH_RETRY
     }
 
-    Refunds(Books<Long> books) {
-        this.books = books;
+    Refunds(ScenarioLog<Long> log) {
+        this.log = log;
     }
 
-    static List<Thing<Long>> things(int part, int seed, Random random) {
+    static List<ScenarioItem<Long>> items(int part, int seed, Random random) {
         List<Trial> all = List.of(Trial.values());
         List<Trial> own = all.subList(Math.max(0, 2 * part - 4), part == 4 ? all.size() : 2 * part - 2);
-        var trials = new ArrayList<>(Trouble.spread(own, List.of(), 0, random));
+        var trials = new ArrayList<>(ScenarioFault.spread(own, List.of(), 0, random));
         trials.add(part == 4 ? List.of(Trial.RACE_FITS, Trial.REFUSED) : List.of());
         trials.add(part == 4 ? List.of(Trial.RACE_RETRY, Trial.REFUSED) : List.of());
-        List<Thing<Long>> things = Thing.numbered(1, trials, _ -> 1000L * random.nextInt(1, 5 + seed));
-        things.add(new Thing<>(things.size() + 1, PAYMENT_MAX, List.of()));
-        return things;
+        List<ScenarioItem<Long>> items = ScenarioItem.numbered(1, trials, _ -> 1000L * random.nextInt(1, 5 + seed));
+        items.add(new ScenarioItem<>(items.size() + 1, PAYMENT_MAX, List.of()));
+        return items;
     }
 
     @Override
     public Response answer(Exchange exchange) {
         Request request = exchange.request();
         String payment = request.field("payment");
-        Thing<Long> thing =
-                books.thing("pay_", payment.replaceFirst("[ab]$", "")).orElse(null);
+        ScenarioItem<Long> item =
+                log.item("pay_", payment.replaceFirst("[ab]$", "")).orElse(null);
         if (!request.route().equals("POST /payouts")) {
             return Response.error(404, "not_found", "The bank has only POST /payouts.");
-        } else if (thing == null || !request.json().path("amount").toString().matches("[1-9]\\d{0,17}")) {
-            books.fail("bad-payout", "A payout needs a known payment, and a whole amount above 0.", exchange);
+        } else if (item == null || !request.json().path("amount").toString().matches("[1-9]\\d{0,17}")) {
+            log.fail("bad-payout", "A payout needs a known payment, and a whole amount above 0.", exchange);
             return Response.error(400, "invalid_request", "Send a payment and an amount.");
-        } else if (books.strikes(thing, Trial.REFUSED)) {
+        } else if (log.strikes(item, Trial.REFUSED)) {
             return Response.error(402, "refused", "Nothing was paid out.");
         }
         long total = paidOut.merge(payment, request.json().path("amount").asLong(), Long::sum);
-        exchange.note("the bank has paid out %s of %s".formatted(total, thing.data()));
-        if (total > thing.data()) {
+        exchange.note("the bank has paid out %s of %s".formatted(total, item.data()));
+        if (total > item.data()) {
             String message =
-                    "You paid out %s for %s, but the customer paid only %s.".formatted(total, payment, thing.data());
-            books.fail("overpaid", thing, message, exchange);
+                    "You paid out %s for %s, but the customer paid only %s.".formatted(total, payment, item.data());
+            log.fail("overpaid", item, message, exchange);
         }
         return Response.of(201, "status", "paid");
     }
 
     @Override
     public void play(Program program) throws IOException, InterruptedException {
-        var payments = books.things().stream()
+        var payments = log.items().stream()
                 .flatMap(it -> Stream.of("a", "b").map(end -> Message.object("id", id(it, end), "amount", it.data())));
         program.folder().write("payments.json", payments.toList().toString().getBytes(UTF_8));
         program.listen("serve");
-        for (Thing<Long> thing : books.things()) {
-            var client = new Client(program, thing);
+        for (ScenarioItem<Long> item : log.items()) {
+            var client = new Client(program, item);
             client.runTrial();
-            client.audit(id(thing, "a"));
-            client.audit(id(thing, "b"));
+            client.audit(id(item, "a"));
+            client.audit(id(item, "b"));
         }
     }
 
-    private static String id(Thing<Long> thing, String letter) {
-        return "pay_" + thing.number() + letter;
+    private static String id(ScenarioItem<Long> item, String letter) {
+        return "pay_" + item.number() + letter;
     }
 
     private static Request refund(String payment, Object amountJson) {
         return Request.withText(ROUTE, "{\"payment\":\"%s\",\"amount\":%s}".formatted(payment, amountJson));
     }
 
-    /// Sends the requests about one thing.
+    /// Sends the requests about one item.
     private final class Client {
         private final Program program;
-        private final Thing<Long> thing;
+        private final ScenarioItem<Long> item;
 
-        Client(Program program, Thing<Long> thing) {
+        Client(Program program, ScenarioItem<Long> item) {
             this.program = program;
-            this.thing = thing;
+            this.item = item;
         }
 
         void runTrial() throws IOException, InterruptedException {
-            String payment = id(thing, "a");
-            String key = "key-" + thing.number();
-            long quarter = thing.data() / 4;
+            String payment = id(item, "a");
+            String key = "key-" + item.number();
+            long quarter = item.data() / 4;
             Request small = refund(payment, quarter);
             Request large = refund(payment, 3 * quarter);
             Request rest = Request.of(ROUTE, "payment", payment);
             Request keyed = small.withHeader(KEY, key);
-            Request elsewhere = refund(id(thing, "b"), quarter);
-            switch (thing.troubles().isEmpty() ? null : (Trial) thing.troubles().getFirst()) {
+            Request elsewhere = refund(id(item, "b"), quarter);
+            switch (item.faults().isEmpty() ? null : (Trial) item.faults().getFirst()) {
                 case null -> {
                     created(send(small));
                     created(send(large));
-                    created(send(refund(id(thing, "b"), 1)));
+                    created(send(refund(id(item, "b"), 1)));
                     check(UNKNOWN, get("/refunds/none"));
                     check(UNKNOWN, get("/payments/none"));
                 }
@@ -177,7 +177,7 @@ final class Refunds implements Rules {
                     Exchange whole = created(send(rest.withHeader(KEY, key + "b")));
                     replayed(whole, send(rest.withHeader(KEY, key + "b")));
                     check(REUSED, whole, send(large.withHeader(KEY, key + "b")));
-                    Request restElsewhere = Request.of(ROUTE, "payment", id(thing, "b"));
+                    Request restElsewhere = Request.of(ROUTE, "payment", id(item, "b"));
                     check(REUSED, whole, send(restElsewhere.withHeader(KEY, key + "b")));
                     Request reordered = Request.of(ROUTE, "amount", quarter, "payment", payment);
                     replayed(first, send(reordered.withHeader(KEY, key)));
@@ -196,7 +196,7 @@ final class Refunds implements Rules {
                 }
                 case RACE_RETRY -> {
                     Exchange[] both = race(keyed, keyed);
-                    boolean refused = thing.has(Trial.REFUSED);
+                    boolean refused = item.has(Trial.REFUSED);
                     replayed(refused ? created(both[1]) : both[0], refused ? send(keyed) : both[1]);
                 }
                 case RACE_KEY -> check(REUSED, race(keyed, elsewhere.withHeader(KEY, key)));
@@ -214,19 +214,19 @@ final class Refunds implements Rules {
 
         /// Sends the other requests while the first waits for the bank, and checks the first.
         private Exchange[] race(Request first, Request... others) throws IOException, InterruptedException {
-            program.hold(payout -> payout.field("payment").equals(id(thing, "a")));
+            program.hold(payout -> payout.field("payment").equals(id(item, "a")));
             var calls = new Exchange[others.length + 1];
             calls[0] = sendOnce(first);
             for (int i = 1; i < calls.length; i++) {
                 calls[i] = sendOnce(others[i - 1]).note("sent while the bank's answer was on its way");
             }
             Exchange last = calls[others.length];
-            if ((thing.has(Trial.SLOW) || thing.has(Trial.SLOW_WITH_RETRY))
+            if ((item.has(Trial.SLOW) || item.has(Trial.SLOW_WITH_RETRY))
                     && (program.isStuck(last) || last.response().status() == 409)) {
-                books.fail("blocked", thing, "A refund had to wait for another payment's payout.", calls);
+                log.fail("blocked", item, "A refund had to wait for another payment's payout.", calls);
             }
             program.release();
-            calls[0] = thing.has(Trial.REFUSED) ? check(BANK_REFUSED, calls[0]) : created(calls[0]);
+            calls[0] = item.has(Trial.REFUSED) ? check(BANK_REFUSED, calls[0]) : created(calls[0]);
             for (int i = 1; i < calls.length; i++) {
                 calls[i] = calls[i].response().status() == 409 ? send(others[i - 1]) : calls[i];
             }
@@ -253,14 +253,13 @@ final class Refunds implements Rules {
 
         private Exchange created(Exchange call) throws IOException, InterruptedException {
             String payment = call.request().field("payment");
-            long amount =
-                    call.request().json().path("amount").asLong(thing.data() - refunded.getOrDefault(payment, 0L));
+            long amount = call.request().json().path("amount").asLong(item.data() - refunded.getOrDefault(payment, 0L));
             String id = call.response().field("id");
             check(Expectation.of("create", "A valid, new refund", 201, "payment", payment, "amount", amount), call);
             refunded.merge(payment, amount, Long::sum);
             boolean isString = call.response().json().path("id").isTextual();
             if (refunds.put(id, call) != null || !isString || !id.matches(Expectation.ID)) {
-                books.fail("id", thing, "Each refund needs its own ID: a string of letters, digits, _ and -.", call);
+                log.fail("id", item, "Each refund needs its own ID: a string of letters, digits, _ and -.", call);
             }
             return call;
         }
@@ -276,9 +275,9 @@ final class Refunds implements Rules {
             if (paid != sum) {
                 String message = "The refunds of %s add up to %s, but you had the bank pay out %s."
                         .formatted(payment, sum, paid);
-                books.fail("payouts", thing, message);
+                log.fail("payouts", item, message);
             }
-            var balance = Message.object("id", payment, "amount", thing.data(), "refunded", sum);
+            var balance = Message.object("id", payment, "amount", item.data(), "refunded", sum);
             check(new Expectation("balance", "Reading " + payment, 200, balance), get("/payments/" + payment));
             for (Exchange call : refunds.values()) {
                 if (call.request().field("payment").equals(payment)) {
@@ -290,7 +289,7 @@ final class Refunds implements Rules {
         }
 
         private Exchange check(Expectation expected, Exchange... proof) {
-            return expected.check(books, thing, proof);
+            return expected.check(log, item, proof);
         }
     }
 }

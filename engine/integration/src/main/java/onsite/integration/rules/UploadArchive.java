@@ -14,29 +14,29 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import onsite.catalog.file.Sha256Builder;
-import onsite.integration.scenario.Books;
 import onsite.integration.scenario.Exchange;
 import onsite.integration.scenario.Program;
 import onsite.integration.scenario.Request;
 import onsite.integration.scenario.Response;
 import onsite.integration.scenario.Rules;
-import onsite.integration.scenario.Thing;
-import onsite.integration.scenario.Trouble;
+import onsite.integration.scenario.ScenarioFault;
+import onsite.integration.scenario.ScenarioItem;
+import onsite.integration.scenario.ScenarioLog;
 
-/// Upload the archive: the Tamarack API. A thing is a backup, and its data is its size in bytes.
+/// Upload the archive: the Tamarack API. An item is a backup, and its data is its size in bytes.
 final class UploadArchive implements Rules {
     private static final String PREFIX = "backup_";
     private static final int BODY_BYTES_MAX = 4_096;
 
-    private final Books<Integer> books;
+    private final ScenarioLog<Integer> log;
     private final Map<String, Upload> uploads = new HashMap<>();
-    private final Map<Thing<Integer>, Archived> files = new HashMap<>();
-    private final Map<Thing<Integer>, Exchange> latest = new HashMap<>();
-    private final Map<Thing<Integer>, Exchange> polls = new HashMap<>();
-    private final Map<Thing<Integer>, Integer> bytesAllowed = new HashMap<>();
-    private final Map<Thing<Integer>, Integer> bytesSent = new HashMap<>();
+    private final Map<ScenarioItem<Integer>, Archived> files = new HashMap<>();
+    private final Map<ScenarioItem<Integer>, Exchange> latest = new HashMap<>();
+    private final Map<ScenarioItem<Integer>, Exchange> polls = new HashMap<>();
+    private final Map<ScenarioItem<Integer>, Integer> bytesAllowed = new HashMap<>();
+    private final Map<ScenarioItem<Integer>, Integer> bytesSent = new HashMap<>();
 
-    enum Mishap implements Trouble {
+    enum Fault implements ScenarioFault {
         DAMAGED,
         ERROR,
         CUT_OFF,
@@ -46,8 +46,8 @@ final class UploadArchive implements Rules {
         REJECTED
     }
 
-    private record Upload(Thing<Integer> backup, int size, ByteArrayOutputStream received) {
-        Upload(Thing<Integer> backup, int size) {
+    private record Upload(ScenarioItem<Integer> backup, int size, ByteArrayOutputStream received) {
+        Upload(ScenarioItem<Integer> backup, int size) {
             this(backup, size, new ByteArrayOutputStream());
         }
     }
@@ -55,48 +55,48 @@ final class UploadArchive implements Rules {
     /// @param outcome the status from `processedAt` on
     private record Archived(String sha256, Instant processedAt, String outcome, Exchange finishedBy) {}
 
-    UploadArchive(Books<Integer> books) {
-        this.books = books;
-        books.things().forEach(backup -> bytesAllowed.put(backup, backup.data()));
+    UploadArchive(ScenarioLog<Integer> log) {
+        this.log = log;
+        log.items().forEach(backup -> bytesAllowed.put(backup, backup.data()));
     }
 
-    static List<Thing<Integer>> things(int part, int seed, Random random) {
-        var all = new ArrayList<>(part == 1 ? List.<Mishap>of() : List.of(Mishap.DAMAGED));
-        all.addAll(part >= 3 ? List.of(Mishap.ERROR, Mishap.CUT_OFF, Mishap.LAST_RESPONSE_LOST) : List.of());
-        var backups = new ArrayList<Thing<Integer>>();
-        BiConsumer<Integer, List<? extends Trouble>> add = (size, listed) -> {
-            var troubles = new ArrayList<Trouble>(listed);
+    static List<ScenarioItem<Integer>> items(int part, int seed, Random random) {
+        var all = new ArrayList<>(part == 1 ? List.<Fault>of() : List.of(Fault.DAMAGED));
+        all.addAll(part >= 3 ? List.of(Fault.ERROR, Fault.CUT_OFF, Fault.LAST_RESPONSE_LOST) : List.of());
+        var backups = new ArrayList<ScenarioItem<Integer>>();
+        BiConsumer<Integer, List<? extends ScenarioFault>> add = (size, listed) -> {
+            var faults = new ArrayList<ScenarioFault>(listed);
             // Too many to send again and wait for one after another.
-            if (part == 4 && seed % 2 == 0 && backups.size() < 7 && !troubles.contains(Mishap.PROCESSING_FAILS)) {
-                troubles.add(Mishap.PROCESSING_FAILS);
+            if (part == 4 && seed % 2 == 0 && backups.size() < 7 && !faults.contains(Fault.PROCESSING_FAILS)) {
+                faults.add(Fault.PROCESSING_FAILS);
             }
-            backups.add(new Thing<>(backups.size() + 1, size, troubles));
+            backups.add(new ScenarioItem<>(backups.size() + 1, size, faults));
         };
-        List<Trouble> worst =
-                List.of(Mishap.DAMAGED, Mishap.ERROR, seed % 2 == 0 ? Mishap.LAST_RESPONSE_LOST : Mishap.CUT_OFF);
+        List<ScenarioFault> worst =
+                List.of(Fault.DAMAGED, Fault.ERROR, seed % 2 == 0 ? Fault.LAST_RESPONSE_LOST : Fault.CUT_OFF);
         add.accept(1_500, worst.stream().filter(all::contains).toList());
         add.accept(0, List.of());
-        add.accept(part == 1 ? BODY_BYTES_MAX : 2 * BODY_BYTES_MAX, part == 4 ? List.of(Mishap.REJECTED) : List.of());
-        all.addAll(part == 4 ? List.of(Mishap.PROCESSING_FAILS, Mishap.REJECTED) : List.of());
-        for (List<Trouble> troubles : Trouble.spread(all, all, part < 3 ? 0 : 2, random)) {
-            add.accept(21_000 + random.nextInt(3_000), troubles);
+        add.accept(part == 1 ? BODY_BYTES_MAX : 2 * BODY_BYTES_MAX, part == 4 ? List.of(Fault.REJECTED) : List.of());
+        all.addAll(part == 4 ? List.of(Fault.PROCESSING_FAILS, Fault.REJECTED) : List.of());
+        for (List<ScenarioFault> faults : ScenarioFault.spread(all, all, part < 3 ? 0 : 2, random)) {
+            add.accept(21_000 + random.nextInt(3_000), faults);
         }
         if (part > 1) {
-            add.accept(25_000, part == 2 ? List.of() : List.of(Mishap.ERROR, Mishap.DAMAGED, Mishap.CUT_OFF));
+            add.accept(25_000, part == 2 ? List.of() : List.of(Fault.ERROR, Fault.DAMAGED, Fault.CUT_OFF));
         }
         // The most failures of one kind: in a small file, in a first piece, and in a last one.
-        for (Mishap mishap : part < 4 ? all : List.<Mishap>of()) {
+        for (Fault fault : part < 4 ? all : List.<Fault>of()) {
             List.of(BODY_BYTES_MAX, BODY_BYTES_MAX + 1, 5_500)
-                    .forEach(size -> add.accept(size, Collections.nCopies(3, mishap)));
+                    .forEach(size -> add.accept(size, Collections.nCopies(3, fault)));
         }
         if (part == 3 && seed % 2 == 0) {
             add.accept(1_000, List.of()); // it has no failures, whose allowance would cover sending it again
-            List.of(22_000, 1_500).forEach(size -> add.accept(size, List.of(Mishap.KILLED)));
+            List.of(22_000, 1_500).forEach(size -> add.accept(size, List.of(Fault.KILLED)));
         }
         return backups;
     }
 
-    private static byte[] content(Thing<Integer> backup) {
+    private static byte[] content(ScenarioItem<Integer> backup) {
         var bytes = new byte[backup.data()];
         new Random(backup.number()).nextBytes(bytes);
         return bytes;
@@ -111,7 +111,7 @@ final class UploadArchive implements Rules {
         Request request = exchange.request();
         String route = request.route();
         String name = route.substring(route.lastIndexOf('/') + 1);
-        Optional<Thing<Integer>> backup = books.thing(PREFIX, name);
+        Optional<ScenarioItem<Integer>> backup = log.item(PREFIX, name);
         Optional<Upload> upload = Optional.ofNullable(uploads.get(name));
         int length = request.bytes().length;
         String offset = request.query("offset").orElse("");
@@ -127,7 +127,7 @@ final class UploadArchive implements Rules {
 
     private Response open(Exchange exchange) {
         Request request = exchange.request();
-        Optional<Thing<Integer>> backup = books.thing(PREFIX, request.field("name"));
+        Optional<ScenarioItem<Integer>> backup = log.item(PREFIX, request.field("name"));
         if (backup.isEmpty() || !request.field("size").matches("\\d{1,9}")) {
             return Response.error(400, "bad_request", "Send the name of one of your backups, and its size in bytes.");
         }
@@ -148,13 +148,13 @@ final class UploadArchive implements Rules {
         if (length > BODY_BYTES_MAX) {
             return Response.error(413, "too_large", "A request carries at most 4,096 bytes.");
         }
-        Thing<Integer> backup = upload.backup;
+        ScenarioItem<Integer> backup = upload.backup;
         int sent = bytesSent.merge(backup, length, Integer::sum);
         int allowed = bytesAllowed.getOrDefault(backup, 0);
         if (sent > allowed) {
             String message = "You sent %s bytes of %s, but its size of %s and its failures allow only %s."
                     .formatted(sent, PREFIX + backup.number(), backup.data(), allowed);
-            books.fail("sent-again", backup, message, exchange);
+            log.fail("sent-again", backup, message, exchange);
         }
         if (!offset.equals(Integer.toString(upload.received.size()))) {
             exchange.note("the offset is " + upload.received.size());
@@ -165,9 +165,9 @@ final class UploadArchive implements Rules {
         return store(exchange, upload);
     }
 
-    /// Trouble comes late in a file, where starting over is expensive.
-    private boolean strikes(Upload upload, int end, Mishap mishap) {
-        boolean struck = end >= upload.size * 3L / 4 && books.strikes(upload.backup, mishap);
+    /// Faults come late in a file, where starting over is expensive.
+    private boolean strikes(Upload upload, int end, Fault fault) {
+        boolean struck = end >= upload.size * 3L / 4 && log.strikes(upload.backup, fault);
         if (struck) {
             bytesAllowed.merge(upload.backup, 2 * BODY_BYTES_MAX, Integer::sum);
         }
@@ -178,17 +178,17 @@ final class UploadArchive implements Rules {
         byte[] bytes = exchange.request().bytes();
         int end = upload.received.size() + bytes.length;
         String checksum = exchange.request().header("Content-SHA256");
-        if (strikes(upload, end, Mishap.ERROR)) {
+        if (strikes(upload, end, Fault.ERROR)) {
             return Response.SERVER_ERROR;
-        } else if (bytes.length > 0 && strikes(upload, end, Mishap.DAMAGED)) {
+        } else if (bytes.length > 0 && strikes(upload, end, Fault.DAMAGED)) {
             bytes[bytes.length / 2] ^= 1;
             exchange.note("damaged on the way");
         }
         if (!checksum.isEmpty() && !checksum.equalsIgnoreCase(sha256(bytes))) {
             return Response.error(422, "wrong_checksum", "The bytes that arrived have another SHA-256.");
         }
-        boolean killed = strikes(upload, end, Mishap.KILLED);
-        if (killed || strikes(upload, end, Mishap.CUT_OFF)) {
+        boolean killed = strikes(upload, end, Fault.KILLED);
+        if (killed || strikes(upload, end, Fault.CUT_OFF)) {
             int kept = uploads.containsValue(upload) ? bytes.length / 3 : 0;
             upload.received.write(bytes, 0, kept);
             exchange.note(kept + " bytes were kept");
@@ -196,7 +196,7 @@ final class UploadArchive implements Rules {
         }
         upload.received.writeBytes(bytes);
         finishIfWhole(exchange, upload);
-        if (end == upload.size && strikes(upload, end, Mishap.LAST_RESPONSE_LOST)) {
+        if (end == upload.size && strikes(upload, end, Fault.LAST_RESPONSE_LOST)) {
             exchange.note("all bytes were kept");
             return Response.CLOSED;
         }
@@ -204,24 +204,24 @@ final class UploadArchive implements Rules {
     }
 
     private void finishIfWhole(Exchange exchange, Upload upload) {
-        Thing<Integer> backup = upload.backup;
+        ScenarioItem<Integer> backup = upload.backup;
         if (upload.received.size() == upload.size) {
-            String outcome = backup.has(Mishap.REJECTED) ? "rejected" : "stored";
-            if (books.strikes(backup, Mishap.PROCESSING_FAILS)) {
+            String outcome = backup.has(Fault.REJECTED) ? "rejected" : "stored";
+            if (log.strikes(backup, Fault.PROCESSING_FAILS)) {
                 outcome = "failed";
                 bytesAllowed.merge(backup, backup.data(), Integer::sum);
             }
-            Instant processedAt = books.now().plusSeconds(books.part() < 4 ? 0 : 300 - backup.number() % 3 * 20L);
+            Instant processedAt = log.now().plusSeconds(log.part() < 4 ? 0 : 300 - backup.number() % 3 * 20L);
             files.put(backup, new Archived(sha256(upload.received.toByteArray()), processedAt, outcome, exchange));
             polls.remove(backup);
         }
     }
 
     private String status(Archived file) {
-        return books.now().isBefore(file.processedAt) ? "processing" : file.outcome;
+        return log.now().isBefore(file.processedAt) ? "processing" : file.outcome;
     }
 
-    private Optional<Response> poll(Exchange exchange, Thing<Integer> backup) {
+    private Optional<Response> poll(Exchange exchange, ScenarioItem<Integer> backup) {
         Archived file = files.get(backup);
         if (file == null) {
             return Optional.empty();
@@ -236,7 +236,7 @@ final class UploadArchive implements Rules {
         if (before != null && Duration.between(before.at(), exchange.at()).toMillis() < told * 1_000 - 500) {
             String message = "You were told to wait %s seconds, but asked about %s sooner."
                     .formatted(told, PREFIX + backup.number());
-            books.fail("too-early", backup, message, before, exchange);
+            log.fail("too-early", backup, message, before, exchange);
         }
         return Optional.of(Response.of(200, "status", "processing", "check_after", seconds));
     }
@@ -244,29 +244,29 @@ final class UploadArchive implements Rules {
     @Override
     public void play(Program program) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of("upload"));
-        for (Thing<Integer> backup : books.things()) {
+        for (ScenarioItem<Integer> backup : log.items()) {
             arguments.add(PREFIX + backup.number());
             program.folder().write(arguments.getLast(), content(backup));
         }
         List<String> printed = program.run(arguments.toArray(String[]::new));
-        books.things().forEach(this::checkArchived);
-        new PrintedLines<>(books, PREFIX, latest)
+        log.items().forEach(this::checkArchived);
+        new PrintedLines<>(log, PREFIX, latest)
                 .check(printed, backup -> Optional.ofNullable(files.get(backup)).map(Archived::outcome), _ -> "");
-        if (books.part() == 4 && books.elapsed().toSeconds() > 1_800) {
-            books.fail("too-slow", "Your program took more than 30 minutes.");
+        if (log.part() == 4 && log.elapsed().toSeconds() > 1_800) {
+            log.fail("too-slow", "Your program took more than 30 minutes.");
         }
     }
 
-    private void checkArchived(Thing<Integer> backup) {
+    private void checkArchived(ScenarioItem<Integer> backup) {
         String name = PREFIX + backup.number();
         Archived file = files.get(backup);
         if (file == null) {
-            books.fail("not-uploaded", backup, "Tamarack never got all of " + name + ".");
+            log.fail("not-uploaded", backup, "Tamarack never got all of " + name + ".");
         } else if (!file.sha256.equals(sha256(content(backup)))) {
-            books.fail("corrupt", backup, "Tamarack's copy of " + name + " differs from yours.", file.finishedBy);
+            log.fail("corrupt", backup, "Tamarack's copy of " + name + " differs from yours.", file.finishedBy);
         } else if (status(file).matches("processing|failed")) {
             String message = "Your program ended while the status of %s was %s.".formatted(name, status(file));
-            books.fail("not-stored", backup, message, latest.getOrDefault(backup, file.finishedBy));
+            log.fail("not-stored", backup, message, latest.getOrDefault(backup, file.finishedBy));
         }
     }
 }

@@ -22,14 +22,14 @@ public record Expectation(String rule, String subject, int status, JsonNode fiel
     }
 
     /// Checks the last exchange of the proof, and returns it.
-    public <T> Exchange check(Books<T> books, Thing<T> blamed, Exchange... proof) {
+    public <T> Exchange check(ScenarioLog<T> log, ScenarioItem<T> blamed, Exchange... proof) {
         Response response = proof[proof.length - 1].response();
         if (response.status() != status) {
             String got = response.status() == 0 ? "the connection closed" : "got " + response.status();
-            books.fail(rule, blamed, "%s has to get status %s, but %s.".formatted(subject, status, got), proof);
+            log.fail(rule, blamed, "%s has to get status %s, but %s.".formatted(subject, status, got), proof);
         }
         difference(fields, response.json())
-                .ifPresent(it -> books.fail(rule, blamed, subject + " has to get " + it + ".", proof));
+                .ifPresent(it -> log.fail(rule, blamed, subject + " has to get " + it + ".", proof));
         return proof[proof.length - 1];
     }
 

@@ -52,7 +52,7 @@ public final class Program {
 
     private final NetworkJob job;
     private final Codebase code;
-    private final Books<?> books;
+    private final ScenarioLog<?> log;
     private final Rules rules;
     private final long began = System.currentTimeMillis();
     private final Map<String, String> variables = new HashMap<>();
@@ -80,26 +80,27 @@ public final class Program {
 
     /// @param printed the end of the output and the errors of the program's last launch
     /// @param doubtful whether a busy machine may have caused the failure, or hidden a race
-    public record Outcome<T>(Books<T> books, String printed, Optional<CompilerMessage> crashedAt, boolean doubtful) {}
+    public record Outcome<T>(
+            ScenarioLog<T> log, String printed, Optional<CompilerMessage> crashedAt, boolean doubtful) {}
 
-    private Program(NetworkJob job, Codebase code, Books<?> books, Rules rules) {
+    private Program(NetworkJob job, Codebase code, ScenarioLog<?> log, Rules rules) {
         this.job = job;
         this.code = code;
-        this.books = books;
+        this.log = log;
         this.rules = rules;
     }
 
     /// Plays one scenario with the job's program.
     public static <T> Outcome<T> play(NetworkJob job, Codebase code, RulesFactory<T> factory, Scenario<T> scenario)
             throws IOException, InterruptedException {
-        var books = new Books<>(scenario);
-        var program = new Program(job, code, books, factory.rules().apply(books));
+        var log = new ScenarioLog<>(scenario);
+        var program = new Program(job, code, log, factory.rules().apply(log));
         job.folder().clear();
         boolean paused;
         try {
             program.rules.play(program);
         } catch (RuntimeException e) {
-            if (books.fault().isEmpty()) {
+            if (log.violation().isEmpty()) {
                 throw e;
             }
         } finally {
@@ -110,10 +111,10 @@ public final class Program {
                 .map(run -> run.output().text() + run.errors().text())
                 .orElse("");
         return new Outcome<>(
-                books,
+                log,
                 printed.substring(Math.max(0, printed.length() - PRINTED_CHARACTERS_MAX)),
                 program.crashedAt,
-                books.fault().isPresent() ? paused : program.raceUnsettled);
+                log.violation().isPresent() ? paused : program.raceUnsettled);
     }
 
     /// Sets an environment variable for the next launches.
@@ -153,7 +154,7 @@ public final class Program {
         if (losesFiles) {
             job.folder().clear();
         }
-        books.clock.advance(RESTART_MILLIS);
+        log.clock.advance(RESTART_MILLIS);
         launch(arguments, listens);
     }
 
@@ -166,11 +167,11 @@ public final class Program {
     /// @param describe gets the exchange before it's sent, so that it reads well even if the run ends during it
     public Exchange send(Request request, Consumer<Exchange> describe) throws IOException, InterruptedException {
         requireUnbroken();
-        Exchange call = books.enter(request, true);
+        Exchange call = log.enter(request, true);
         describe.accept(call);
-        calls.put(books.exchanges().size(), call);
+        calls.put(log.exchanges().size(), call);
         renew();
-        job.send(Frame.Kind.CALL, books.exchanges().size(), request.http.wire());
+        job.send(Frame.Kind.CALL, log.exchanges().size(), request.http.wire());
         await(_ -> call.isAnswered() || !held.isEmpty());
         awaitIdle(call, IDLE_LOOKS, HOLD_MILLIS_MAX);
         return call;
@@ -197,7 +198,7 @@ public final class Program {
         return settled.getAsBoolean();
     }
 
-    /// Forces a race: the program's requests that match are still answered in the books, but it gets their
+    /// Forces a race: the program's requests that match are still answered in the log, but it gets their
     /// responses only at [#release]. Send at most four requests in between, or it may time out.
     public void hold(Predicate<Request> matches) {
         holds = matches;
@@ -217,8 +218,8 @@ public final class Program {
         stop();
         arguments = commandLine;
         listens = server;
-        books.clock.setRunning(server);
-        variables.put("ONSITE_CLOCK", books.clock.setting());
+        log.clock.setRunning(server);
+        variables.put("ONSITE_CLOCK", log.clock.setting());
         process = Optional.of(job.launch(commandLine, variables));
         exit = process.get().ended();
     }
@@ -274,7 +275,7 @@ public final class Program {
                 finish();
             }
         }
-        if (books.exchanges().size() > REQUESTS_MAX || bytes > BYTES_MAX || (sleeps > SLEEPS_MAX && !listens)) {
+        if (log.exchanges().size() > REQUESTS_MAX || bytes > BYTES_MAX || (sleeps > SLEEPS_MAX && !listens)) {
             fail(Verdict.WRONG_ANSWER, "endless", "Your program doesn't stop sending requests or waiting.");
         }
     }
@@ -282,14 +283,14 @@ public final class Program {
     private void serve(Frame frame, Request request) throws IOException, InterruptedException {
         if (request.route().equals("POST /_clock")) {
             sleeps++;
-            boolean skipped = books.clock.skips(millis(request, "for"), millis(request, "until"));
+            boolean skipped = log.clock.skips(millis(request, "for"), millis(request, "until"));
             job.send(frame.reply(Response.of(skipped ? 204 : 409).wire()));
             return;
         }
         renew();
-        Exchange exchange = books.enter(request, false);
+        Exchange exchange = log.enter(request, false);
         var answered = new Held(frame, exchange, rules.answer(exchange));
-        if (books.fault().isPresent()) {
+        if (log.violation().isPresent()) {
             exchange.answer(answered.response());
             held.add(answered);
         } else if (holds.test(request)) {
@@ -309,7 +310,7 @@ public final class Program {
     private void deliver(Held answered) throws IOException, InterruptedException {
         Response response = answered.response();
         answered.exchange().answer(response);
-        books.clock.answered(!response.succeeded());
+        log.clock.answered(!response.succeeded());
         if (response.equals(Response.KILL)) {
             answered.exchange().note("your program was killed and restarted");
             restart();
@@ -342,12 +343,12 @@ public final class Program {
     }
 
     private void fail(Verdict verdict, String rule, String message) {
-        List<Exchange> last = books.exchanges().reversed().stream().limit(1).toList();
-        books.fail(new Books.Fault(verdict, rule, message, 0, last));
+        List<Exchange> last = log.exchanges().reversed().stream().limit(1).toList();
+        log.fail(new ScenarioLog.Violation(verdict, rule, message, 0, last));
     }
 
     private void requireUnbroken() {
-        if (books.fault().isPresent()) {
+        if (log.violation().isPresent()) {
             throw new ScenarioOver();
         }
     }

@@ -33,9 +33,9 @@ public record Transcript(String rule, int exchanges, List<Row> rows, String prin
     /// A long run keeps its proof with the exchanges just before it, its beginning and its end.
     ///
     /// @param whole whether to keep more rows, each with headers and bodies
-    public static Transcript of(Books<?> books, String printed, boolean whole) {
-        List<Exchange> all = books.exchanges();
-        List<Exchange> proof = books.fault().map(Books.Fault::proof).orElse(List.of());
+    public static Transcript of(ScenarioLog<?> log, String printed, boolean whole) {
+        List<Exchange> all = log.exchanges();
+        List<Exchange> proof = log.violation().map(ScenarioLog.Violation::proof).orElse(List.of());
         int ends = all.size() <= ROWS_MAX || whole ? WHOLE_ROWS_MAX / 2 : 3;
         List<Row> rows = IntStream.range(0, all.size())
                 .filter(i -> i < ends
@@ -45,7 +45,7 @@ public record Transcript(String rule, int exchanges, List<Row> rows, String prin
                 .mapToObj(all::get)
                 .map(each -> each.row(all.getFirst().at(), proof.contains(each), whole || proof.contains(each)))
                 .toList();
-        return new Transcript(books.fault().map(Books.Fault::rule).orElse(""), all.size(), rows, printed);
+        return new Transcript(log.violation().map(ScenarioLog.Violation::rule).orElse(""), all.size(), rows, printed);
     }
 
     static String cell(String text) {

@@ -1,7 +1,9 @@
 /// The toolkit that an exercise's [Rules] are written with.
 ///
-/// A [Scenario] lists the API's records, such as invoices ([Thing]), and the faults to inject for each ([Trouble]).
-/// The rules run the [Program], answer its requests, and log the first violation in the [Books], all on one thread.
+/// A [Scenario] lists the API's records, such as invoices ([ScenarioItem]), and the faults to inject for each
+/// ([ScenarioFault]).
+/// The rules run the [Program], answer its requests, and log the first violation in the [ScenarioLog], all on one
+/// thread.
 /// `content/integration/README.md` is the guide for authors.
 @NullMarked
 package onsite.integration.scenario;

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 /// The record of one run of a scenario: its clock, every exchange, and the first rule that was broken.
 ///
 /// The clock is the real one, unless a [Program] stops it. So rules can be served without a program, too.
-public final class Books<T> {
+public final class ScenarioLog<T> {
     private final Scenario<T> scenario;
     private final List<Exchange> exchanges = new ArrayList<>();
     private final Map<List<Object>, Integer> struck = new HashMap<>();
     final ScenarioClock clock = new ScenarioClock();
-    private Optional<Fault> fault = Optional.empty();
+    private Optional<Violation> violation = Optional.empty();
 
     /// A broken rule.
     ///
     /// @param rule such as `charged-twice`; it stays the same while a scenario shrinks
-    /// @param thing the number of the thing to blame, or 0
-    public record Fault(Verdict verdict, String rule, String message, int thing, List<Exchange> proof) {}
+    /// @param item the number of the item to blame, or 0
+    public record Violation(Verdict verdict, String rule, String message, int item, List<Exchange> proof) {}
 
-    public Books(Scenario<T> scenario) {
+    public ScenarioLog(Scenario<T> scenario) {
         this.scenario = scenario;
     }
 
@@ -40,26 +40,26 @@ public final class Books<T> {
         return scenario.part();
     }
 
-    public List<Thing<T>> things() {
-        return scenario.things();
+    public List<ScenarioItem<T>> items() {
+        return scenario.items();
     }
 
-    /// Finds the thing whose id is a prefix and its number, such as `in_3`.
-    public Optional<Thing<T>> thing(String prefix, String id) {
-        return things().stream()
-                .filter(thing -> id.equals(prefix + thing.number()))
+    /// Finds the item whose id is a prefix and its number, such as `in_3`.
+    public Optional<ScenarioItem<T>> item(String prefix, String id) {
+        return items().stream()
+                .filter(item -> id.equals(prefix + item.number()))
                 .findFirst();
     }
 
-    /// Whether the trouble strikes now. It does so once for each time that the thing lists it.
-    public boolean strikes(Thing<T> thing, Trouble trouble) {
-        return struck.merge(List.of(thing.number(), trouble), 1, Integer::sum)
-                <= Collections.frequency(thing.troubles(), trouble);
+    /// Whether the fault strikes now. It does so once for each time that the item lists it.
+    public boolean strikes(ScenarioItem<T> item, ScenarioFault fault) {
+        return struck.merge(List.of(item.number(), fault), 1, Integer::sum)
+                <= Collections.frequency(item.faults(), fault);
     }
 
-    /// Whether the trouble of one of these things strikes now.
-    public boolean strikes(List<Thing<T>> things, Trouble trouble) {
-        return things.stream().anyMatch(thing -> strikes(thing, trouble));
+    /// Whether the fault of one of these items strikes now.
+    public boolean strikes(List<ScenarioItem<T>> items, ScenarioFault fault) {
+        return items.stream().anyMatch(item -> strikes(item, fault));
     }
 
     public Instant now() {
@@ -73,7 +73,7 @@ public final class Books<T> {
                 : Duration.between(exchanges.getFirst().at(), now());
     }
 
-    /// Adds a request to the books.
+    /// Adds a request to the log.
     ///
     /// @param incoming whether it goes to the program
     public Exchange enter(Request request, boolean incoming) {
@@ -89,21 +89,21 @@ public final class Books<T> {
     ///
     /// @param message a sentence for the candidate
     /// @param proof the exchanges to point at; null for one that never happened
-    public void fail(String rule, Thing<T> blamed, String message, @Nullable Exchange... proof) {
+    public void fail(String rule, ScenarioItem<T> blamed, String message, @Nullable Exchange... proof) {
         List<Exchange> shown = Stream.of(proof).flatMap(Stream::ofNullable).toList();
-        fail(new Fault(Verdict.WRONG_ANSWER, rule, message, blamed.number(), shown));
+        fail(new Violation(Verdict.WRONG_ANSWER, rule, message, blamed.number(), shown));
     }
 
-    /// Notes a broken rule for which no single thing is to blame.
+    /// Notes a broken rule for which no single item is to blame.
     public void fail(String rule, String message, Exchange... proof) {
-        fail(new Fault(Verdict.WRONG_ANSWER, rule, message, 0, List.of(proof)));
+        fail(new Violation(Verdict.WRONG_ANSWER, rule, message, 0, List.of(proof)));
     }
 
-    void fail(Fault found) {
-        fault = fault.or(() -> Optional.of(found));
+    void fail(Violation found) {
+        violation = violation.or(() -> Optional.of(found));
     }
 
-    public Optional<Fault> fault() {
-        return fault;
+    public Optional<Violation> violation() {
+        return violation;
     }
 }
