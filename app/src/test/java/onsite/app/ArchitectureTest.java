@@ -2,7 +2,6 @@ package onsite.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,7 +10,6 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -19,17 +17,23 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.runner.ProgramRunner;
@@ -39,73 +43,51 @@ import onsite.runner.sandbox.SandboxSelector;
 import onsite.runner.sandbox.SandboxSpec;
 import org.junit.jupiter.api.Test;
 
-/// The arrows between the rooms.
+/// The dependency rules of ARCHITECTURE.md.
 class ArchitectureTest {
-    private static final String[] ENGINE = {
-        "onsite.exercise..",
-        "onsite.tests..",
-        "onsite.harness..",
-        "onsite.catalog..",
-        "onsite.runner..",
-        "onsite.judge..",
-        "onsite.kattis..",
-        "onsite.coach..",
-        "onsite.career..",
-        "onsite.linearizability..",
-        "onsite.objectdesign..",
-        "onsite.simulation..",
-        "onsite.concurrency..",
-        "onsite.labs..",
-        "onsite.incident..",
-        "onsite.codebase..",
-        "onsite.integration..",
-        "onsite.sql..",
-        "onsite.localmodels..",
-        "onsite.rubrics..",
-        "onsite.systemdesign.."
-    };
+    private static final Path APP = Path.of("src/main/java/onsite/app");
+
+    /// A class or a template that a template uses. The first group is its package.
+    private static final Pattern REFERENCE = Pattern.compile("(?:onsite\\.app|@template)\\.([a-z]+\\.[a-z]+)\\.");
+
+    private static final String[] ENGINE = folders(Path.of("../engine"))
+            .flatMap(module -> folders(module.resolve("src/main/java/onsite")))
+            .map(folder -> "onsite." + folder.getFileName() + "..")
+            .toArray(String[]::new);
 
     private static final Set<String> EXCEPTIONS = Set.of(
+            // A review of a concurrent class shows the interleaving that breaks it.
             "exercises.codereview uses exercises.concurrency",
+            // An assistant works the design interview's own forms.
             "interview.mcp uses exercises.systemdesign",
-            "interview.mock uses exercises.coding",
+            // `content check` also runs the claims of lessons, which aren't exercises.
             "platform.authoring uses study.lessons",
-            "study.imports uses career.applications",
-            "study.progress uses study.plan",
-            "study.cards uses study.anki",
-            "study.imports uses study.anki",
-            "study.imports uses study.historyimport",
-            "interview.mcp uses interview.mock",
-            "interview.mcp uses interview.reading");
+            // The one Import page takes job trackers, too.
+            "study.imports uses career.applications");
 
     private static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("onsite");
 
+    private static Stream<Path> folders(Path parent) {
+        return Stream.ofNullable(parent.toFile().listFiles(File::isDirectory))
+                .flatMap(Stream::of)
+                .map(File::toPath);
+    }
+
     @Test
-    void everyRoomIsLookedAt() {
-        for (String room : new String[] {
-            "onsite.exercise",
-            "onsite.harness",
-            "onsite.catalog",
-            "onsite.runner",
-            "onsite.judge",
-            "onsite.kattis",
-            "onsite.coach",
-            "onsite.career",
-            "onsite.linearizability",
-            "onsite.objectdesign",
-            "onsite.simulation",
-            "onsite.concurrency",
-            "onsite.labs",
-            "onsite.integration",
-            "onsite.sql",
-            "onsite.systemdesign",
-            "onsite.systems",
-            "onsite.app"
-        }) {
-            assertThat(ALL.that(resideInAnyPackage(room + ".."))).as(room).isNotEmpty();
-        }
+    void everyModuleIsChecked() {
+        assertThat(ENGINE).contains("onsite.judge..");
+        Stream.concat(Stream.of(ENGINE), Stream.of("onsite.systems..", "onsite.app.."))
+                .forEach(module -> assertThat(ALL.that(resideInAPackage(module)))
+                        .as(module)
+                        .isNotEmpty());
+    }
+
+    @Test
+    void theAppHasSixGroups() {
+        assertThat(folders(APP).map(folder -> folder.getFileName().toString()))
+                .containsExactlyInAnyOrder("platform", "exercises", "interview", "study", "career", "group");
     }
 
     @Test
@@ -230,7 +212,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void noEngineRoomKnowsHttpOrSql() {
+    void noEngineModuleKnowsHttpOrSql() {
         noClasses()
                 .that()
                 .resideInAnyPackage(ENGINE)
@@ -269,20 +251,51 @@ class ArchitectureTest {
                 .check(ALL);
     }
 
-    /// Features use the shared packages and not each other. The list of exceptions may only shrink.
     @Test
-    void featuresUseOnlySharedPackages() {
-        Set<String> uses = new TreeSet<>();
-        for (JavaClass user : ALL) {
-            for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
-                String from = feature(user);
-                String to = feature(dependency.getTargetClass());
-                if (!from.isEmpty() && !to.isEmpty() && !from.equals(to) && !to.startsWith("platform.")) {
-                    uses.add(from + " uses " + to);
-                }
+    void aPackageUsesOnlyThePlatformAndItsOwnGroup() throws IOException {
+        Set<String> forbidden = Stream.concat(usesInClasses().stream(), usesInTemplates().stream())
+                .filter(use -> !use.isAllowed())
+                .map(use -> use.from() + " uses " + use.to())
+                .collect(Collectors.toSet());
+
+        assertThat(forbidden).containsExactlyInAnyOrderElementsOf(EXCEPTIONS).hasSizeLessThanOrEqualTo(5);
+    }
+
+    /// Between two packages below `onsite.app`, such as `study.plan`. The wiring has the empty name.
+    private record Use(String from, String to) {
+        boolean isAllowed() {
+            if (from.isEmpty() || from.equals(to) || group(to).equals("platform")) {
+                return true;
+            }
+            return group(from).equals(group(to)) && !group(to).equals("exercises");
+        }
+
+        private static String group(String name) {
+            return name.split("\\.", 2)[0];
+        }
+    }
+
+    private static List<Use> usesInClasses() {
+        return ALL.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(each -> each.getTargetClass().getPackageName().startsWith("onsite.app"))
+                .map(each -> new Use(feature(each.getOriginClass()), feature(each.getTargetClass())))
+                .toList();
+    }
+
+    private static List<Use> usesInTemplates() throws IOException {
+        List<Use> uses = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(APP)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".jte")).toList()) {
+                String from = APP.relativize(file).subpath(0, 2).toString().replace('/', '.');
+                REFERENCE
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(found -> uses.add(new Use(from, found.group(1))));
             }
         }
-        assertThat(uses).isEqualTo(new TreeSet<>(EXCEPTIONS));
+        return uses;
     }
 
     @Test
@@ -309,9 +322,9 @@ class ArchitectureTest {
         return file.substring(0, file.lastIndexOf(type.getName().replace('.', '/')));
     }
 
-    /// The workshop runs programs, whoever asks.
+    /// The runner runs programs, whoever asks.
     @Test
-    void workshopKnowsNoGrader() {
+    void runnerKnowsNoGrader() {
         noClasses()
                 .that()
                 .resideInAPackage("onsite.runner..")
@@ -327,7 +340,7 @@ class ArchitectureTest {
                 .check(ALL);
     }
 
-    /// Each of them needs only the workshop and the exercises.
+    /// Each of them needs only the runner and the exercises.
     @Test
     void gradersDontKnowEachOther() {
         slices().assignedFrom(GRADERS).should().notDependOnEachOther().check(ALL);
@@ -364,7 +377,7 @@ class ArchitectureTest {
 
     /// Otherwise, programs would run beside others that are being measured.
     @Test
-    void whoeverRunsAProgramAsksTheWorkshop() {
+    void whoeverRunsAProgramAsksTheRunner() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("onsite.runner..")
@@ -381,7 +394,7 @@ class ArchitectureTest {
                 .doNotHaveFullyQualifiedName(CommandContext.class.getName())
                 .should()
                 .callMethod(ProgramRunner.class, "open", ProgramRunnerSettings.class)
-                .because("everybody shares one workshop")
+                .because("everybody shares one runner")
                 .check(ALL);
     }
 
