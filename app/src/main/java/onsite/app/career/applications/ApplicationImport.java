@@ -85,12 +85,11 @@ public final class ApplicationImport {
                 .filter(i -> columns.get(i).isDate())
                 .flatMap(sheet::cells)
                 .toList();
-        this.dates = new ImportDateParser(
-                overrides
-                        .order()
-                        .or(() -> ImportDateParser.order(dateCells))
-                        .or(() -> Optional.of(ImportDateParser.Order.MDY).filter(_ -> sheet.isFromLinkedIn())),
-                today);
+        Optional<ImportDateParser.Order> order = overrides.order().or(() -> ImportDateParser.order(dateCells));
+        if (order.isEmpty() && sheet.isFromLinkedIn()) {
+            order = Optional.of(ImportDateParser.Order.MDY);
+        }
+        this.dates = new ImportDateParser(order, today);
         this.refusal = unfit.or(this::unfitColumns);
         if (refusal.isEmpty()) {
             readRows();
@@ -106,8 +105,10 @@ public final class ApplicationImport {
         if (text.getBytes(StandardCharsets.UTF_8).length > SIZE.bytes()) {
             return Optional.of(SIZE.refusal("This text"));
         }
-        return Optional.of("This isn't text. Save the spreadsheet as CSV first.")
-                .filter(_ -> text.indexOf(0) >= 0);
+        if (text.indexOf(0) < 0) {
+            return Optional.empty();
+        }
+        return Optional.of("This isn't text. Save the spreadsheet as CSV first.");
     }
 
     private static Optional<String> unfit(ImportedSpreadsheet sheet) {
@@ -121,8 +122,10 @@ public final class ApplicationImport {
                     COLUMNS_MAX,
                     SIZE.advice()));
         }
-        return Optional.of("There are no applications in this text. Put one on each line.")
-                .filter(_ -> sheet.rows().isEmpty());
+        if (!sheet.rows().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("There are no applications in this text. Put one on each line.");
     }
 
     private Optional<String> unfitColumns() {

@@ -129,8 +129,10 @@ record ImportedSpreadsheet(
 
     /// A status that is alone in the first cell of its row, as in `## Rejected`.
     static Optional<String> statusHeading(Row row) {
+        if (filled(row).count() != 1) {
+            return Optional.empty();
+        }
         return Optional.of(cell(row, 0))
-                .filter(_ -> filled(row).count() == 1)
                 .map(cell -> cell.replaceFirst("^#+ *", ""))
                 .filter(cell -> ApplicationStatus.read(cell).isPresent());
     }
@@ -167,9 +169,11 @@ record ImportedSpreadsheet(
     Optional<String> stage(int column) {
         String name =
                 names.get(column).replaceAll("(?i)\\?|\\bdate\\b|\\(y/n\\)", "").strip();
+        if (!all(column, CHECKBOX.asMatchPredicate().or(DATA.asPredicate()))) {
+            return Optional.empty();
+        }
         return ApplicationStatus.read(name)
                 .filter(status -> !status.equals(ApplicationStatus.APPLIED) && !status.equals(ApplicationStatus.SAVED))
-                .filter(_ -> all(column, CHECKBOX.asMatchPredicate().or(DATA.asPredicate())))
                 .map(_ -> name);
     }
 

@@ -160,8 +160,10 @@ public final class NegotiationOfferForm extends Form {
         if (bonus().orElse(null) instanceof ParsedBonus.Percent each) {
             return each.percent();
         }
+        if (base.cents() <= 0) {
+            return BigDecimal.ZERO;
+        }
         return fixedBonus()
-                .filter(_ -> base.cents() > 0)
                 .map(fixed -> fixed.amount().movePointRight(2).divide(base.amount(), 2, RoundingMode.HALF_UP))
                 .orElse(BigDecimal.ZERO);
     }

@@ -196,11 +196,12 @@ public record NegotiationPages(AppContext app) implements Routes {
     /// Only the first guess counts.
     private void guess(UserContext user, Context context) {
         Stored stored = find(user, context);
-        KebabCaseEnum.of(NegotiatedRaiseGuess.class, FormParams.field(context, "guess"))
-                .filter(_ -> stored.needsGuess())
-                .map(guess -> event(new NegotiationEvent.Guess(guess)))
-                .ifPresent(said -> log(user)
-                        .appendAt(stored.row().id(), stored.row().events().size(), said));
+        if (stored.needsGuess()) {
+            KebabCaseEnum.of(NegotiatedRaiseGuess.class, FormParams.field(context, "guess"))
+                    .map(guess -> event(new NegotiationEvent.Guess(guess)))
+                    .ifPresent(said -> log(user)
+                            .appendAt(stored.row().id(), stored.row().events().size(), said));
+        }
         context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
     }
 

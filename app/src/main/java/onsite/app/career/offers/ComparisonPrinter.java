@@ -30,7 +30,9 @@ record ComparisonPrinter(OfferComparison comparison, ComparisonSummary summary, 
                 paragraph(summary.name(pay) + ": " + notes);
             }
         }
-        comparison.next().filter(_ -> comparison.isComparable()).ifPresent(this::asks);
+        if (comparison.isComparable()) {
+            comparison.next().ifPresent(this::asks);
+        }
         for (Compensation pay : comparison.pays()) {
             pay.offer().options().ifPresent(options -> payouts(pay, options));
         }

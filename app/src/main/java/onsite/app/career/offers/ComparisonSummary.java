@@ -169,10 +169,9 @@ final class ComparisonSummary {
         OfferShortfall gap = comparison.gap(less);
         List<Ask> asks = new ArrayList<>();
         // Startup stock may never be worth anything, just like the options.
-        gap.stock()
-                .filter(_ -> less.offer().options().isEmpty()
-                        || !less.offer().grants().isEmpty())
-                .ifPresent(stock -> asks.add(new Ask(more(less, stock), "in stock")));
+        if (less.offer().options().isEmpty() || !less.offer().grants().isEmpty()) {
+            gap.stock().ifPresent(stock -> asks.add(new Ask(more(less, stock), "in stock")));
+        }
         asks.add(new Ask(more(less, gap.base()), "in base pay per year"));
         asks.add(new Ask(more(less, gap.signOn()), "in sign-on"));
         return asks;

@@ -130,8 +130,8 @@ public record ExchangeRateForm(Currency base, List<Currency> others, Form form, 
             // If the rate changed but its date didn't, use today's date.
             boolean isNew = !form.value(price).equals(saved.get(price))
                     && form.value(on).equals(saved.get(on));
-            LocalDate day =
-                    form.read(on, text -> day(text, today)).filter(_ -> !isNew).orElse(today);
+            Optional<LocalDate> typedDay = form.read(on, text -> day(text, today));
+            LocalDate day = isNew ? today : typedDay.orElse(today);
             wishes.put(on, day.toString());
             if (!form.has(price)) {
                 wishes.remove(on);

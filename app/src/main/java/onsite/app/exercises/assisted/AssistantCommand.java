@@ -225,7 +225,7 @@ public final class AssistantCommand implements Callable<Integer> {
 
     private void reply(AssistedRound round) {
         AssistedStep last = round.steps().getLast();
-        Optional<PresentedProposal> offer = round.open().filter(_ -> last.is(AssistedEvent.Proposed.class));
+        Optional<PresentedProposal> offer = last.is(AssistedEvent.Proposed.class) ? round.open() : Optional.empty();
         print(offer.map(AssistedRoundFormatter::offer).orElseGet(() -> List.of(last.text())));
         print(new ScriptedAssistant(round)
                 .choices().stream().map(request -> "  " + request).toList());

@@ -73,19 +73,21 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
     private Judgement judgement(Submission submission, Verdict verdict, TestRun run, long began) {
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         Optional<String> none = Optional.empty();
+        int passed = (int) run.results().stream().filter(Result::passed).count();
+        Optional<Failure> failure = run.trouble()
+                .or(() -> firstFailed(run).map(it -> "“%s” fails: %s".formatted(it.name(), it.message())))
+                .map(message -> Failure.of(message, Optional.empty()));
+        List<Result> shown = run.trouble().isEmpty() ? run.results() : List.of();
+        List<CaseResult> cases = shown.stream()
+                .map(it -> new CaseResult(it.name(), verdict(it), 0, none, none, none, it.printed(), it.message()))
+                .toList();
         return Judgement.of(
                 submission,
                 verdict,
-                (int) run.results().stream().filter(Result::passed).count(),
+                passed,
                 run.results().size(),
-                run.trouble()
-                        .or(() -> firstFailed(run).map(it -> "“%s” fails: %s".formatted(it.name(), it.message())))
-                        .map(message -> Failure.of(message, Optional.empty())),
-                run.results().stream()
-                        .filter(_ -> run.trouble().isEmpty())
-                        .map(it ->
-                                new CaseResult(it.name(), verdict(it), 0, none, none, none, it.printed(), it.message()))
-                        .toList(),
+                failure,
+                cases,
                 run.messages(),
                 new Judgement.Timings(Duration.ZERO, took, took),
                 workshop.get().sandbox(submission.language()));

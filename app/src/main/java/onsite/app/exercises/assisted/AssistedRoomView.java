@@ -83,7 +83,7 @@ public record AssistedRoomView(String address, AssistedRound round, Optional<Llm
         return round.lastTested()
                 .filter(step -> step.number() > since)
                 .flatMap(AssistedStep::testRun)
-                .or(() -> round.replay().filter(_ -> isRepair()).map(HiddenTestReplay::last));
+                .or(() -> isRepair() ? round.replay().map(HiddenTestReplay::last) : Optional.empty());
     }
 
     public boolean areTestsOld() {

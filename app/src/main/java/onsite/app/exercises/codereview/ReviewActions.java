@@ -52,15 +52,17 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
             Session<ReviewEvent, ReviewRound> session = runner.load(request);
             ReviewRound round = session.state();
             try {
-                String open = round.current()
-                        .filter(_ -> FormParams.field(request, "number").equals(String.valueOf(round.number())))
-                        .map(it -> new Turn(
-                                request,
-                                session,
-                                it,
-                                app.catalog().problem(it.program().exercise())))
-                        .map(action::act)
-                        .orElse("");
+                boolean isCurrent = FormParams.field(request, "number").equals(String.valueOf(round.number()));
+                String open = !isCurrent
+                        ? ""
+                        : round.current()
+                                .map(it -> new Turn(
+                                        request,
+                                        session,
+                                        it,
+                                        app.catalog().problem(it.program().exercise())))
+                                .map(action::act)
+                                .orElse("");
                 request.redirect(session.address() + (open.isEmpty() ? "" : "?open=" + open), HttpStatus.SEE_OTHER);
             } catch (HttpErrorException refusal) {
                 pages.showRoom(

@@ -110,10 +110,11 @@ final class ReviewProgramFilter {
 
     private static Optional<Flaw> flaw(ExampleSubmission each, Path file) {
         return switch (each.expected()) {
-            case ACCEPTED ->
-                Optional.of(Flaw.NONE)
-                        .filter(_ -> each.solvesEverything())
-                        .filter(_ -> file.endsWith(each.language().fileName()));
+            case ACCEPTED -> {
+                boolean isReference =
+                        each.solvesEverything() && file.endsWith(each.language().fileName());
+                yield isReference ? Optional.of(Flaw.NONE) : Optional.empty();
+            }
             case WRONG_ANSWER -> Optional.of(Flaw.WRONG);
             case TIME_LIMIT_EXCEEDED -> Optional.of(Flaw.SLOW);
             default -> Optional.empty();
@@ -157,15 +158,20 @@ final class ReviewProgramFilter {
         }
         Judgement all = judge.judge(problem, code, new TestScope.All(), JudgingListener.NONE);
         if (program.flaw() == Flaw.SLOW) {
+            if (all.verdict() != Verdict.TIME_LIMIT_EXCEEDED
+                    && all.followUp().filter(Judgement.FollowUp::slow).isEmpty()) {
+                return Optional.empty();
+            }
             return all.complexity()
-                    .filter(_ -> all.verdict() == Verdict.TIME_LIMIT_EXCEEDED
-                            || all.followUp().filter(Judgement.FollowUp::slow).isPresent())
                     .flatMap(MeasuredComplexity::measured)
                     .filter(growth -> ProgramReview.degree(growth)
                             > ProgramReview.degree(problem.complexity().time()))
                     .map(ComplexityClass::notation);
         }
-        return all.failure().filter(_ -> all.verdict() == Verdict.WRONG_ANSWER).stream()
+        if (all.verdict() != Verdict.WRONG_ANSWER) {
+            return Optional.empty();
+        }
+        return all.failure().stream()
                 .flatMap(it -> Stream.concat(it.smallest().map(Counterexample::input).stream(), it.input().stream()))
                 .filter(input -> input.length() <= INPUT_MAX)
                 .findFirst();

@@ -88,15 +88,17 @@ record ReviewProgramPool(List<ProgramUnderReview> programs) {
 
     private static Optional<ProgramUnderReview> version(Kata kata, Kata.Version version, Flaw flaw) {
         CommentStrippedSource code = CommentStrippedSource.of(version.source(), kata.language());
+        if (code.lines() > KATA_LINES_MAX) {
+            return Optional.empty();
+        }
         return Optional.of(new ProgramUnderReview(
-                        new ExerciseId(ExerciseRegistry.KATA, kata.slug()),
-                        Integer.toHexString(code.source().hashCode()),
-                        kata.language(),
-                        code.source(),
-                        flaw,
-                        flaw == Flaw.NONE ? "" : version.about(),
-                        ""))
-                .filter(_ -> code.lines() <= KATA_LINES_MAX);
+                new ExerciseId(ExerciseRegistry.KATA, kata.slug()),
+                Integer.toHexString(code.source().hashCode()),
+                kata.language(),
+                code.source(),
+                flaw,
+                flaw == Flaw.NONE ? "" : version.about(),
+                ""));
     }
 
     /// Draws five programs from five different exercises, or fewer if there aren't that many. Each is correct with

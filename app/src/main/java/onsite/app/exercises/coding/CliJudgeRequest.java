@@ -80,9 +80,10 @@ record CliJudgeRequest(
             lines(judgement, reports, terminal.paint()).stream()
                     .skip(printed.get())
                     .forEach(terminal.out()::println);
-            text.filter(_ -> judgement.verdict() == Verdict.WRONG_ANSWER)
-                    .flatMap(it -> it.afterFailure(judgement, home))
-                    .ifPresent(advice -> terminal.out().println("\n  " + advice));
+            if (judgement.verdict() == Verdict.WRONG_ANSWER) {
+                text.flatMap(it -> it.afterFailure(judgement, home))
+                        .ifPresent(advice -> terminal.out().println("\n  " + advice));
+            }
         }
         terminal.out().flush();
         saved.ifPresent(terminal.err()::println);
@@ -99,9 +100,11 @@ record CliJudgeRequest(
         String title = text.map(it -> it.title(graded.stage(it.stages())))
                 .orElse(submission.exercise().text());
         var lines = new ArrayList<>(TerminalReport.lines(reports.apply(graded), title, graded, paint));
-        text.filter(_ -> judgement.verdict() == Verdict.ACCEPTED)
-                .flatMap(it -> it.next(graded.stage(it.stages()), submission.language()))
-                .ifPresent(next -> lines.addAll(("\n" + next.indent(2)).lines().toList()));
+        if (judgement.verdict() == Verdict.ACCEPTED) {
+            text.flatMap(it -> it.next(graded.stage(it.stages()), submission.language()))
+                    .ifPresent(
+                            next -> lines.addAll(("\n" + next.indent(2)).lines().toList()));
+        }
         return lines;
     }
 }

@@ -84,6 +84,6 @@ final class CliSubmissionSaver {
                                 .takeWhile(test -> test.verdict() == Verdict.ACCEPTED)
                                 .count()
                         < request.problem().get().examples().size();
-        return Optional.of("a save only counts once it passes the examples").filter(_ -> failsEarly);
+        return failsEarly ? Optional.of("a save only counts once it passes the examples") : Optional.empty();
     }
 }

@@ -66,13 +66,15 @@ record ExerciseIdArgument(ExerciseId id, Optional<CliAdapter> text) {
     /// Infers the exercise from the name of the file's folder, which `start` names after it.
     private static Optional<ExerciseIdArgument> around(CommandContext context, Path file) {
         Path path = file.toAbsolutePath().normalize();
+        if (!ProblemFinder.packageOf(file).isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(Files.isDirectory(path) ? path : path.getParent())
                 .map(Path::getFileName)
                 .map(Path::toString)
                 .filter(Slug::isSlug)
                 .filter(slug ->
                         !Files.isDirectory(context.content().resolve("problems").resolve(slug)))
-                .filter(_ -> ProblemFinder.packageOf(file).isEmpty())
                 .flatMap(slug -> text(context, new Slug(slug)))
                 .map(text -> at(text, 1));
     }

@@ -51,8 +51,9 @@ final class IntegrationEditorAdapter implements EditorAdapter<IntegrationExercis
 
     @Override
     public Optional<String> starter(IntegrationExercise exercise, int stage, Language language) {
-        return Optional.of(InitialEditorCode.join(exercise.starter(language).files()))
-                .filter(_ -> stage == 1);
+        return stage == 1
+                ? Optional.of(InitialEditorCode.join(exercise.starter(language).files()))
+                : Optional.empty();
     }
 
     @Override

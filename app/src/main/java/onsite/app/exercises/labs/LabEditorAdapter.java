@@ -43,7 +43,7 @@ final class LabEditorAdapter implements EditorAdapter<Lab> {
 
     @Override
     public Optional<String> starter(Lab lab, int stage, Language language) {
-        return Optional.ofNullable(lab.starters().get(language)).filter(_ -> stage == 1);
+        return stage == 1 ? Optional.ofNullable(lab.starters().get(language)) : Optional.empty();
     }
 
     @Override

@@ -28,8 +28,10 @@ final class NarrativeLine {
             String brief = text.length() <= NOTE_MAX
                     ? text
                     : text.substring(0, half) + "…" + text.substring(text.length() - half);
-            return Optional.of(DisplaySanitizer.of(server + "." + field + " = " + brief))
-                    .filter(_ -> !field.isEmpty());
+            if (field.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(DisplaySanitizer.of(server + "." + field + " = " + brief));
         }
     }
 

@@ -30,7 +30,7 @@ record ObjectDesignCliAdapter(ExerciseId id, String name, List<String> stageTitl
 
     @Override
     public Optional<Language> language() {
-        return Optional.of(Language.JAVA).filter(_ -> design.languages().size() == 1);
+        return design.languages().size() == 1 ? Optional.of(Language.JAVA) : Optional.empty();
     }
 
     @Override

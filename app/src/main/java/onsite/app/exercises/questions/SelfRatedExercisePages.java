@@ -39,11 +39,12 @@ record SelfRatedExercisePages(AppContext app) implements Routes {
     }
 
     private void show(UserContext user, Context context, ExerciseInfo exercise) {
-        Optional<Question> question = Optional.ofNullable(app.interview()
+        Optional<Question> question = exercise.id().is(ExerciseId.QUESTION)
+                ? Optional.ofNullable(app.interview()
                         .questions()
                         .questions()
                         .get(exercise.id().slug()))
-                .filter(_ -> exercise.id().is(ExerciseId.QUESTION));
+                : Optional.empty();
         String about = question.map(asked -> asked.round().label() + " · " + exercise.group())
                 .orElse("");
         var view = new SelfRatedExerciseView(

@@ -71,20 +71,17 @@ public record SimulationResultView(DeepDiveQuestion dive, DiveRun run, DesignSes
                         || run.outcome().freshness() > 0);
         boolean isRepeated =
                 measure == DeepDiveQuestion.Measure.TWICE && run.outcome().twice() > 0;
-        return Optional.of(MetricFormat.measured(run.outcome(), measure))
-                .filter(measured -> !measured.isEmpty())
-                .filter(_ -> prediction.isPresent() || goal.isPresent() || isRepeated)
-                .map(measured -> new Row(
-                        measure.label(),
-                        prediction
-                                .map(each -> PredictionComparison.typed(each, run))
-                                .orElse(""),
-                        measured,
-                        goal.flatMap(goals::of)
-                                .map(each -> "Under " + each.under().replaceFirst("(?<=\\d)(?=m?s$)", " "))
-                                .orElse(measure == DeepDiveQuestion.Measure.TWICE ? "Never" : ""),
-                        isRepeated
-                                || goal.filter(each -> !run.outcome().meets(goals, each, now.scale()))
-                                        .isPresent()));
+        String measured = MetricFormat.measured(run.outcome(), measure);
+        boolean matters = prediction.isPresent() || goal.isPresent() || isRepeated;
+        if (measured.isEmpty() || !matters) {
+            return Optional.empty();
+        }
+        String predicted =
+                prediction.map(each -> PredictionComparison.typed(each, run)).orElse("");
+        String required = goal.flatMap(goals::of)
+                .map(each -> "Under " + each.under().replaceFirst("(?<=\\d)(?=m?s$)", " "))
+                .orElse(measure == DeepDiveQuestion.Measure.TWICE ? "Never" : "");
+        boolean missed = goal.isPresent() && !run.outcome().meets(goals, goal.get(), now.scale());
+        return Optional.of(new Row(measure.label(), predicted, measured, required, isRepeated || missed));
     }
 }

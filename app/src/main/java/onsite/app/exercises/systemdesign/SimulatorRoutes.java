@@ -95,9 +95,10 @@ record SimulatorRoutes(AppContext app, SerialTaskRunner simulations) implements 
                     "This run is too long for the browser, whose limit is " + Math.round(VISITS_MAX / 1e6)
                             + " million calls. Shorten it, as in run: {warmup: 5s, duration: 30s}, or use onsite design simulate.");
         }
-        Optional<SimulatorView.Result> result = runnable.filter(_ ->
-                        mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action))
-                .map(it -> simulations.inTurn(() -> result(text, it, action.equals("advise"))));
+        Optional<SimulatorView.Result> result =
+                mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action)
+                        ? runnable.map(it -> simulations.inTurn(() -> result(text, it, action.equals("advise"))))
+                        : Optional.empty();
         var view = new SimulatorView(
                 text,
                 mistakes,

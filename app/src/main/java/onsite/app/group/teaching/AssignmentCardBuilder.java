@@ -120,11 +120,9 @@ final class AssignmentCardBuilder {
             return new Next("", Optional.empty(), "You use this plan.");
         }
         String address = AssignmentPages.PATH + "/" + assignment.n() + "/plan";
-        return new Next(
-                "",
-                Optional.of(new Action("Use this plan", address, Map.of("seen", "")))
-                        .filter(_ -> assignment.due().isAfter(course.today())),
-                "You don't use this plan.");
+        var use = new Action("Use this plan", address, Map.of("seen", ""));
+        boolean isOpen = assignment.due().isAfter(course.today());
+        return new Next("", isOpen ? Optional.of(use) : Optional.empty(), "You don't use this plan.");
     }
 
     private Next loop(Assignment.Loop loop) {

@@ -149,7 +149,7 @@ public final class AssignmentForm extends Form {
         } else if (due.filter(day -> day.isAfter(today.plusDays(DAYS_MAX))).isPresent()) {
             form.complain("due", due.get() + " is more than a year away. Choose an earlier date.");
         }
-        return due.filter(_ -> form.complaint("due").isEmpty());
+        return form.complaint("due").isEmpty() ? due : Optional.empty();
     }
 
     /// The typed title, or else a default.
@@ -163,9 +163,7 @@ public final class AssignmentForm extends Form {
                 ? value("title")
                 : switch (type) {
                     case LIST ->
-                        list().filter(_ -> checked.isEmpty())
-                                .map(CuratedProblemList::name)
-                                .orElse("Exercises");
+                        checked.isEmpty() ? list().map(CuratedProblemList::name).orElse("Exercises") : "Exercises";
                     case PLAN -> "Study plan";
                     case LOOP -> "Mock interview";
                 };

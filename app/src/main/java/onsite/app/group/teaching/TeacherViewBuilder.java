@@ -149,15 +149,17 @@ final class TeacherViewBuilder {
 
     private Block block(Assignment assignment, List<Row> rows) {
         boolean folds = rows.size() > ROWS_UNFOLDED;
+        String about = course.about(assignment.task());
+        if (chosen.isEmpty()) {
+            about += enrollment
+                    .classroom(assignment)
+                    .map(it -> ", for " + it.name())
+                    .orElse("");
+        }
         return new Block(
                 assignment.n(),
                 assignment.title(),
-                course.about(assignment.task())
-                        + enrollment
-                                .classroom(assignment)
-                                .filter(_ -> chosen.isEmpty())
-                                .map(it -> ", for " + it.name())
-                                .orElse(""),
+                about,
                 course.due(assignment),
                 (summary(assignment) + " " + leftOut(assignment)).strip(),
                 rows.stream().filter(row -> !folds || !row.stuck().isEmpty()).toList(),

@@ -44,7 +44,7 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             Save a drawing with `run`. You may turn the candidate's description into YAML, but add nothing to it.""";
 
     RoundBriefing briefing() {
-        Optional<RoundExerciseState> current = round.current().filter(_ -> !round.ended());
+        Optional<RoundExerciseState> current = !round.ended() ? round.current() : Optional.empty();
         if (current.isEmpty()) {
             String result = round.plan()
                     .loop()

@@ -55,7 +55,9 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
                         .judgement(sent.id())
                         .flatMap(judgement -> verdict(sent, judgement))
                         .ifPresent(lines::add));
-        stage().filter(_ -> coding).ifPresent(lines::add);
+        if (coding) {
+            stage().ifPresent(lines::add);
+        }
         item.complexity().ifPresent(costs -> lines.addAll(complexity(costs)));
         return lines;
     }

@@ -49,12 +49,14 @@ final class InterviewerBriefBuilder {
     }
 
     Optional<Brief> find(ExerciseId id) {
-        return id.is(ExerciseId.PROBLEM)
-                ? app.catalog().problem(id.slug()).map(InterviewerBriefBuilder::of)
-                : Optional.of(id)
-                        .filter(_ -> id.is(ExerciseRegistry.SYSTEM_DESIGN))
-                        .map(_ -> designs.of(app.content()).interviews().get(id.slug()))
-                        .map(InterviewerBriefBuilder::of);
+        if (id.is(ExerciseId.PROBLEM)) {
+            return app.catalog().problem(id.slug()).map(InterviewerBriefBuilder::of);
+        }
+        if (id.is(ExerciseRegistry.SYSTEM_DESIGN)) {
+            return Optional.ofNullable(designs.of(app.content()).interviews().get(id.slug()))
+                    .map(InterviewerBriefBuilder::of);
+        }
+        return Optional.empty();
     }
 
     private static Brief of(Problem problem) {

@@ -104,7 +104,7 @@ public record MockPages(MockContext mocks) implements Routes {
         ExerciseInfo exercise = mock.user()
                 .exercises()
                 .find(id)
-                .filter(_ -> mock.sessions().scores().timing(id).isPresent())
+                .filter(found -> mock.sessions().scores().timing(found.id()).isPresent())
                 .orElseThrow(() -> HttpErrors.unprocessable("No clock", "This exercise has no clock to start."));
         if (mock.user().lock().round(id).isEmpty()) {
             mock.sessions().begin(RoundPlan.single(exercise.rounds().getFirst(), id, exercise.minutes()));

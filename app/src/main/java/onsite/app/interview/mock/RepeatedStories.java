@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.career.story.Story;
@@ -20,40 +19,54 @@ record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {
     private static final int OPENING_MAX = 60;
 
     HiringDecision applyTo(HiringDecision decision) {
-        Map<String, List<Integer>> roundsByStory = new LinkedHashMap<>();
-        for (RoundState round : rounds) {
-            round.items().stream().flatMap(item -> story(round, item).stream()).forEach(story -> {
-                roundsByStory.keySet().stream()
-                        .filter(first -> Retelling.repeats(story, List.of(first)))
-                        .findFirst()
-                        .map(roundsByStory::get)
-                        .ifPresentOrElse(
-                                told -> told.add(round.plan().number()),
-                                () -> roundsByStory.put(
-                                        story,
-                                        new ArrayList<>(List.of(round.plan().number()))));
-            });
-        }
         HiringDecision result = decision;
-        for (var story : roundsByStory.entrySet()) {
+        for (var story : roundsByStory().entrySet()) {
             String opening = HumanFormat.truncate(story.getKey(), OPENING_MAX).replaceFirst("\\s+\\S*…$", "…");
             result = LoopDecision.withStory(result, opening, story.getValue());
         }
         return result;
     }
 
+    /// The numbers of the rounds that heard each story, by the words of its first telling.
+    private Map<String, List<Integer>> roundsByStory() {
+        Map<String, List<Integer>> told = new LinkedHashMap<>();
+        for (RoundState round : rounds) {
+            for (RoundExerciseState item : round.items()) {
+                Optional<String> story = story(round, item);
+                if (story.isPresent()) {
+                    note(story.get(), round.plan().number(), told);
+                }
+            }
+        }
+        return told;
+    }
+
+    private static void note(String story, int round, Map<String, List<Integer>> told) {
+        for (var earlier : told.entrySet()) {
+            if (Retelling.repeats(story, List.of(earlier.getKey()))) {
+                earlier.getValue().add(round);
+                return;
+            }
+        }
+        told.put(story, new ArrayList<>(List.of(round)));
+    }
+
     /// The longest message about a question that asks for a story, whether typed, spoken or added after the round.
     private Optional<String> story(RoundState round, RoundExerciseState item) {
         return mock.question(item)
                 .filter(question -> round.plan().rubrics() && Story.isAskedFor(question))
-                .flatMap(question -> Stream.of(
-                                Stream.of(item.notes()),
-                                item.answers().stream().map(RoundExerciseState.Asked::text),
-                                mock.sessions().scores().reading(round).stream()
-                                        .flatMap(reading -> reading.parts().stream())
-                                        .filter(part -> part.answer().title().startsWith(question.name()))
-                                        .flatMap(part -> part.whole().words().stream()))
-                        .flatMap(messages -> messages)
-                        .max(Comparator.comparingInt(String::length)));
+                .flatMap(question ->
+                        messages(round, item, question.name()).stream().max(Comparator.comparingInt(String::length)));
+    }
+
+    private List<String> messages(RoundState round, RoundExerciseState item, String question) {
+        List<String> messages = new ArrayList<>();
+        messages.add(item.notes());
+        item.answers().forEach(answer -> messages.add(answer.text()));
+        mock.sessions().scores().reading(round).stream()
+                .flatMap(reading -> reading.parts().stream())
+                .filter(part -> part.answer().title().startsWith(question))
+                .forEach(part -> messages.addAll(part.whole().words()));
+        return messages;
     }
 }

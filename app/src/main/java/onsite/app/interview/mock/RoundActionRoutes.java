@@ -55,7 +55,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         return onRound((context, round) -> {
             boolean undone = event instanceof MockEvent.Resumed
                     && !mocks.user(context).sessions().undoEndWithin(round).isZero();
-            return Optional.of(event).filter(_ -> !round.ended() || undone);
+            return !round.ended() || undone ? Optional.of(event) : Optional.empty();
         });
     }
 

@@ -120,7 +120,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
                 .filter(each -> TargetComplexity.of(each).perCall())
                 .isPresent();
         Optional<ComplexityClass> stated =
-                item.stated().filter(_ -> !perCall).flatMap(costs -> ComplexityClass.of(costs.time()));
+                !perCall ? item.stated().flatMap(costs -> ComplexityClass.of(costs.time())) : Optional.empty();
         Submission code = MockFormFields.submission(item, language, source).withStatedTime(stated);
         SubmissionId id = mocks.app().submissions().submit(mock.user().person(), code, scope);
         mocks.app().submissions().keepMeasuring(id); // the score depends on it

@@ -24,11 +24,11 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
 
     /// Empty for other exercises, and for a problem without an approach.
     Optional<Answer> answer() {
+        if (item.isProblem() && item.approach().isPresent()) {
+            return mock.problem(item).map(this::approach);
+        }
         return mock.question(item)
-                .map(question -> QuestionAnswers.of(mock.app().interview(), question, conversation(item.notes())))
-                .or(() -> mock.problem(item)
-                        .filter(_ -> item.approach().isPresent())
-                        .map(this::approach));
+                .map(question -> QuestionAnswers.of(mock.app().interview(), question, conversation(item.notes())));
     }
 
     private Answer approach(Problem problem) {

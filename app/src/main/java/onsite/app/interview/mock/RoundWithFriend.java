@@ -1,6 +1,7 @@
 package onsite.app.interview.mock;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,8 +83,14 @@ record RoundWithFriend(
     /// The names of the shared texts that this side may read and write.
     List<String> texts() {
         Stream<String> both = isCoding() ? Language.PROGRAMMING.stream().map(Language::id) : Stream.of(DRAWING);
-        return Stream.concat(both.filter(_ -> events > 0), Stream.of(NOTES).filter(_ -> interviews()))
-                .toList();
+        List<String> visible = new ArrayList<>();
+        if (events > 0) {
+            both.forEach(visible::add);
+        }
+        if (interviews()) {
+            visible.add(NOTES);
+        }
+        return visible;
     }
 
     /// A version stamp that changes whenever the round's page would, ignoring typed text.

@@ -73,8 +73,10 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
         if (total.compareTo(expected) < 0) {
             return Optional.of("Are you sure that's " + BigO.of(stated) + "? Count the steps again." + size());
         }
-        return Optional.of("That's " + goal().words(total) + ". Can you do better?" + size())
-                .filter(_ -> total.compareTo(expected) > 0);
+        if (total.compareTo(expected) <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of("That's " + goal().words(total) + ". Can you do better?" + size());
     }
 
     /// Feedback on a failed submission. Empty if it was accepted, or on a judge error.
@@ -116,15 +118,16 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
     /// The interviewer's challenge to the stated complexity of accepted code; empty if there's none.
     Optional<String> doubt(RoundExerciseState.Costs costs, Attempt accepted) {
         ComplexityClass expected = problem.complexity().time();
-        return ComplexityClass.of(costs.time())
-                .filter(stated -> !goal().isRight(stated, accepted))
-                .map(stated -> "Are you sure it's " + BigO.of(stated) + "? Go through your loops again." + size())
-                .or(() -> Optional.of("Right. Can you do better?")
-                        .filter(_ ->
-                                accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0))
-                .or(() -> ComplexityClass.of(costs.space())
-                        .filter(stated -> item.rubrics() && accepted.needsMoreSpaceThan(stated))
-                        .map(stated -> "Are you sure it's " + BigO.of(stated) + " space? Look at what you store."));
+        Optional<ComplexityClass> time = ComplexityClass.of(costs.time());
+        if (time.isPresent() && !goal().isRight(time.get(), accepted)) {
+            return Optional.of("Are you sure it's " + BigO.of(time.get()) + "? Go through your loops again." + size());
+        }
+        if (accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0) {
+            return Optional.of("Right. Can you do better?");
+        }
+        return ComplexityClass.of(costs.space())
+                .filter(stated -> item.rubrics() && accepted.needsMoreSpaceThan(stated))
+                .map(stated -> "Are you sure it's " + BigO.of(stated) + " space? Look at what you store.");
     }
 
     TargetComplexity goal() {

@@ -177,10 +177,11 @@ record SharedRoundActions(
     }
 
     private static Language language(Context context, RoundWithFriend shared) {
-        return Language.of(FormParams.field(context, "language"))
-                .filter(_ -> shared.isCoding())
-                .orElseThrow(() ->
-                        HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + ", in a coding round."));
+        Optional<Language> language = Language.of(FormParams.field(context, "language"));
+        if (language.isEmpty() || !shared.isCoding()) {
+            throw HttpErrors.unprocessable("Unknown language", "Use " + Language.IDS + ", in a coding round.");
+        }
+        return language.get();
     }
 
     /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.

@@ -55,17 +55,16 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
 
     SharedRoundView room(RoundWithFriend shared, SharedRoundView.Access access) {
         Brief brief = briefs.of(shared);
+        boolean seesTask = shared.interviews() || shared.events() > 0;
         return new SharedRoundView(
                 seat(shared),
                 shared.round().paused(),
-                Optional.of(brief)
-                        .filter(_ -> shared.interviews() || shared.events() > 0)
-                        .map(SharedRoundViewBuilder::task),
-                Language.PROGRAMMING.stream().filter(_ -> shared.isCoding()).toList(),
+                seesTask ? Optional.of(task(brief)) : Optional.empty(),
+                shared.isCoding() ? Language.PROGRAMMING : List.of(),
                 shared.link().language(),
                 shown(shared.item(), brief.secrets()),
                 shared.run().map(run -> rounds.app().results().view(run, brief.problem())),
-                Optional.of(brief).filter(_ -> shared.interviews()).map(it -> guide(shared, it)),
+                shared.interviews() ? Optional.of(guide(shared, brief)) : Optional.empty(),
                 access);
     }
 
@@ -155,7 +154,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
                         ? rounds.text(shared.id(), RoundWithFriend.NOTES).now()
                         : "",
                 shared.link().notesShared(),
-                rounds.mocks().rubric(round).filter(_ -> shared.interviews()),
+                shared.interviews() ? rounds.mocks().rubric(round) : Optional.empty(),
                 round.interviewer(),
                 access);
     }

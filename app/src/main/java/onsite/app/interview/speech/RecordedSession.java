@@ -2,7 +2,7 @@ package onsite.app.interview.speech;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.localmodels.hearing.TimeRange;
 
 /// A recorded session: a mock round, or one answer to a question. Times are milliseconds on its own clock, which stops
@@ -57,10 +57,9 @@ record RecordedSession(
                     long shift = recordingBegan.toEpochMilli() - leg.began().toEpochMilli();
                     long from = Math.max(0, time.from() + shift);
                     long to = Math.min(leg.time().length(), time.to() + shift);
-                    return Optional.of(leg)
-                            .filter(_ -> from <= to)
-                            .map(_ -> new TimeRange(from, to).plus(leg.time().from()))
-                            .stream();
+                    return from <= to
+                            ? Stream.of(new TimeRange(from, to).plus(leg.time().from()))
+                            : Stream.empty();
                 })
                 .toList();
     }

@@ -43,8 +43,10 @@ public record RehearsalSubjects(AppContext app) implements SubjectSource {
     Optional<Subject> of(UserContext user, String subject, Transcript told) {
         var loader = new RecordedSessionLoader(app, user);
         String said = told.speech().sentences().stream().map(Utterance::text).collect(Collectors.joining(" "));
+        if (said.isBlank()) {
+            return Optional.empty();
+        }
         return RecordedSessionLoader.exercise(subject)
-                .filter(_ -> !said.isBlank())
                 .flatMap(id -> id.is(ExerciseId.QUESTION)
                         ? question(id)
                         : loader.story(id).map(story -> StoryAnswers.of(app.interview(), story, "")))

@@ -133,7 +133,7 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
             return Optional.empty();
         }
         Transcript latest = chosen.getLast();
-        Optional<Integer> progress = running.filter(_ -> has(chosen, Transcript.State.OPEN));
+        Optional<Integer> progress = has(chosen, Transcript.State.OPEN) ? running : Optional.empty();
         return round.map(loader::of)
                 .or(() -> RecordedSessionLoader.exercise(subject).map(id -> loader.of(id, latest)))
                 .map(session -> AlignedTranscript.of(session, chosen))

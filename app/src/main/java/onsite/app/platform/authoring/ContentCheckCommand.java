@@ -147,8 +147,9 @@ public final class ContentCheckCommand implements Callable<Integer> {
                 key.ifPresent(proofs::forget);
             } else if (depth == CheckDepth.PROOF && !lacksMutants && checked.isDecided()) {
                 // The author may have edited a file while the check ran.
-                key.filter(_ -> key.equals(target.inputs().flatMap(proofs::key)))
-                        .ifPresent(same -> proofs.remember(same, checked));
+                if (key.equals(target.inputs().flatMap(proofs::key))) {
+                    key.ifPresent(same -> proofs.remember(same, checked));
+                }
             }
             return checked;
         });

@@ -83,7 +83,7 @@ public record CommandContext(
 
     /// Standard input, if it's an interactive terminal.
     public Optional<InputStream> keyboard() {
-        return Optional.of(System.in).filter(_ -> "terminal".equals(System.getProperty("onsite.in")));
+        return "terminal".equals(System.getProperty("onsite.in")) ? Optional.of(System.in) : Optional.empty();
     }
 
     public ServerClient server() {

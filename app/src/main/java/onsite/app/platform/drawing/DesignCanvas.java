@@ -157,9 +157,10 @@ public record DesignCanvas(String width, String height, List<Component> componen
     }
 
     private static Component component(Box box, Optional<Shape> shape, String selected, Map<String, Double> all) {
-        Optional<Double> busy = Optional.ofNullable(all.get(box.id()))
-                .filter(_ -> shape.filter(it -> !FREE.containsKey(it.setting("kind")))
-                        .isPresent());
+        Optional<Double> busy =
+                shape.filter(it -> !FREE.containsKey(it.setting("kind"))).isPresent()
+                        ? Optional.ofNullable(all.get(box.id()))
+                        : Optional.empty();
         boolean isFull = shape.isPresent() && busy.filter(share -> share > 0.97).isPresent();
         return new Component(
                 shape.map(Shape::name).orElse(""),

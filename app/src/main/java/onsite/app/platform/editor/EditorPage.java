@@ -52,19 +52,23 @@ public record EditorPage(
                 .toInstant();
         LessonProgress lessons = app.lessons(user);
         Optional<Lesson> afterFailures = lessons.afterFailures(exercise.id());
+        Optional<RoundState> round = user.lock().round(editor.id());
+        boolean isFromEarlierDay =
+                last.filter(run -> run.at().isBefore(midnight)).isPresent();
+        List<SubmissionHistoryView.Row> history =
+                user.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
+                        .map(stored -> SubmissionHistoryView.Row.of(stored, named, user.results()))
+                        .toList();
+        var lesson = afterFailures.or(() -> lessons.before(exercise.id()));
         var page = new EditorPage(
                 editor,
                 exercise,
-                user.lock().round(editor.id()),
+                round,
                 app.now(),
                 last,
-                last.filter(run -> run.at().isBefore(midnight)).isPresent(),
-                user.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
-                        .map(stored -> SubmissionHistoryView.Row.of(stored, named, user.results()))
-                        .toList(),
-                afterFailures
-                        .or(() -> lessons.before(exercise.id()))
-                        .filter(_ -> user.lock().round(editor.id()).isEmpty()),
+                isFromEarlierDay,
+                history,
+                round.isEmpty() ? lesson : Optional.empty(),
                 afterFailures.isPresent());
         app.show(context, "platform/editor/editor", exercise.name(), Section.PRACTICE, page);
     }

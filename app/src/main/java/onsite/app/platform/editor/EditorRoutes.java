@@ -222,10 +222,11 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         StoredSubmission stored = user.lookup().submission(context);
         ExerciseId submitted = stored.submission().exercise();
         StagedAttempt attempt = attempt(user, id, task.stages(exercise).size());
-        int stage = ExerciseStage.number(submitted, attempt.stages())
-                .filter(_ -> ExerciseStage.whole(submitted).equals(id))
-                .orElseThrow(() ->
-                        HttpErrors.notFound("No such submission", "This exercise has no submission at this address."));
+        Optional<Integer> number = ExerciseStage.number(submitted, attempt.stages());
+        if (number.isEmpty() || !ExerciseStage.whole(submitted).equals(id)) {
+            throw HttpErrors.notFound("No such submission", "This exercise has no submission at this address.");
+        }
+        int stage = number.get();
         Language language = stored.submission().language();
         var request = new EditorRequest<>(
                 app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());

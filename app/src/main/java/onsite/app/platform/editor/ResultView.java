@@ -64,7 +64,7 @@ public record ResultView<E>(EditorRequest<E> request, StoredSubmission stored, O
 
     /// The stage that this submission unlocked.
     public Optional<Integer> nextStage() {
-        return Optional.of(request.stage() + 1).filter(_ -> passed() && !finished());
+        return passed() && !finished() ? Optional.of(request.stage() + 1) : Optional.empty();
     }
 
     public String title(int stage) {
@@ -73,7 +73,7 @@ public record ResultView<E>(EditorRequest<E> request, StoredSubmission stored, O
 
     /// The mock round whose exercise this submission finished.
     public Optional<RoundState> finishedRound() {
-        return request.attempt().round().filter(_ -> finished());
+        return finished() ? request.attempt().round() : Optional.empty();
     }
 
     public Optional<Recommendation> next() {

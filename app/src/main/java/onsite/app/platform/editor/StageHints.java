@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.store.HintLog.Revealed;
+import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.exercise.InterviewerNotes;
 
@@ -48,23 +49,20 @@ public record StageHints(
     /// @param address maps an action such as `hints/0` to its form's URL
     InterviewTabView view(Revealed revealed, UnaryOperator<String> address) {
         int shown = shown(revealed);
-        return new InterviewTabView(
-                questions.stream()
-                        .map(each -> new InterviewTabView.Question(
-                                each.question(),
-                                address.apply("clarifications/" + each.number()),
-                                Optional.of(each.answer())
-                                        .filter(_ -> revealed.asked().contains(each.number()))
-                                        .map(Markdown::render)))
-                        .toList(),
-                hints.stream()
-                        .limit(shown)
-                        .map(Hint::text)
-                        .map(Markdown::render)
-                        .toList(),
-                hints.size(),
-                hints.stream().skip(shown).findFirst().map(next -> address.apply("hints/" + next.number())),
-                followUps,
-                mock);
+        List<InterviewTabView.Question> questionViews = new ArrayList<>();
+        for (var each : questions) {
+            boolean wasAsked = revealed.asked().contains(each.number());
+            Optional<Html> answer = wasAsked ? Optional.of(Markdown.render(each.answer())) : Optional.empty();
+            questionViews.add(new InterviewTabView.Question(
+                    each.question(), address.apply("clarifications/" + each.number()), answer));
+        }
+        List<Html> shownHints = hints.stream()
+                .limit(shown)
+                .map(Hint::text)
+                .map(Markdown::render)
+                .toList();
+        Optional<String> nextHint =
+                hints.stream().skip(shown).findFirst().map(next -> address.apply("hints/" + next.number()));
+        return new InterviewTabView(questionViews, shownHints, hints.size(), nextHint, followUps, mock);
     }
 }

@@ -26,8 +26,10 @@ public record BackgroundAotTraining(String launcher, BooleanSupplier judging) im
 
     /// Empty unless the launcher asked for it.
     public static Optional<BackgroundAotTraining> ifDue(BooleanSupplier judging) {
+        if (!Boolean.getBoolean("onsite.untrained")) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(System.getProperty("onsite.launcher"))
-                .filter(_ -> Boolean.getBoolean("onsite.untrained"))
                 .map(launcher -> new BackgroundAotTraining(launcher, judging));
     }
 

@@ -107,16 +107,20 @@ public final class ExerciseTypeFeature<E> implements Feature {
     @Override
     public Optional<Report> report(GradedSubmission graded, LoadedContent content) {
         ExerciseId id = ExerciseStage.whole(graded.submission().exercise());
+        if (!id.is(names.kind())) {
+            return Optional.empty();
+        }
         return type.code()
-                .filter(_ -> id.is(names.kind()))
                 .map(task ->
                         task.report(Objects.requireNonNull(loaded.of(content).get(id.slug())), graded));
     }
 
     @Override
     public Optional<TimedStages> timing(ExerciseId id, LoadedContent content) {
+        if (!id.is(names.kind())) {
+            return Optional.empty();
+        }
         return type.code()
-                .filter(_ -> id.is(names.kind()))
                 .flatMap(task ->
                         Optional.ofNullable(loaded.of(content).get(id.slug())).flatMap(task::timing));
     }

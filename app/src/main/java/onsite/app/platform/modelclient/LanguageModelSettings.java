@@ -47,8 +47,10 @@ public final class LanguageModelSettings {
         String key = saved.getProperty("key", "");
         Duration patience = Duration.ofSeconds(number(saved, "seconds", SECONDS, SECONDS_MAX));
         int tokens = number(saved, "tokens", TOKENS, TOKENS_MAX);
+        if (model.isBlank() || !LlmEndpoint.isKey(key)) {
+            return Optional.empty();
+        }
         return LlmEndpoint.address(saved.getProperty("address", ""))
-                .filter(_ -> !model.isBlank() && LlmEndpoint.isKey(key))
                 .map(address -> new LanguageModelClient(new LlmEndpoint(address, model, key), patience, tokens));
     }
 

@@ -29,7 +29,9 @@ public record LlmEndpoint(URI address, String model, String key) {
                     && OutboundHttp.credentials(uri).isEmpty()
                     && uri.getQuery() == null
                     && uri.getFragment() == null;
-            return Optional.of(uri).filter(_ -> plain).map(it -> it.getPath().isEmpty() ? it.resolve("/v1") : it);
+            return plain
+                    ? Optional.of(uri).map(it -> it.getPath().isEmpty() ? it.resolve("/v1") : it)
+                    : Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.empty();
         }

@@ -47,8 +47,10 @@ public final class EnvironmentProxySelector extends ProxySelector {
     }
 
     Optional<String> explain(URI address) {
+        if (isExempt(address)) {
+            return Optional.empty();
+        }
         return variable(address)
-                .filter(_ -> !isExempt(address))
                 .map(name -> proxy(name)
                         .map(proxy -> "Onsite can't reach %s through the proxy %s:%d, so check %s and NO_PROXY."
                                 .formatted(

@@ -104,7 +104,7 @@ public final class SubmissionRater {
 
     private PracticeEntry imported(Attempt attempt) {
         Optional<Rating> rating =
-                Optional.of(Rating.GOOD).filter(_ -> attempt.verdict().equals(Verdict.ACCEPTED.code()));
+                attempt.verdict().equals(Verdict.ACCEPTED.code()) ? Optional.of(Rating.GOOD) : Optional.empty();
         String reason = rating.isEmpty()
                 ? attempt.verdict()
                 : "You solved this on another site, so Onsite doesn't know about hints or time.";

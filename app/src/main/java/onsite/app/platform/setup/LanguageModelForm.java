@@ -42,10 +42,10 @@ public record LanguageModelForm(Optional<LlmEndpoint> server, Form form, String 
                 .map(LlmEndpoint::key)
                 .orElse("");
         String key = typed.isEmpty() ? kept : typed;
-        return new LanguageModelForm(
-                address.filter(_ -> !form.hasComplaints()).map(it -> new LlmEndpoint(it, form.value("model"), key)),
-                form,
-                "");
+        if (form.hasComplaints()) {
+            return new LanguageModelForm(Optional.empty(), form, "");
+        }
+        return new LanguageModelForm(address.map(it -> new LlmEndpoint(it, form.value("model"), key)), form, "");
     }
 
     public static String exampleAddress() {

@@ -77,10 +77,11 @@ public record ModelDownloader(String address) implements ModelStore.Source {
 
     private static HttpURLConnection request(URI url, URI first) throws IOException {
         HttpURLConnection connection = OutboundHttp.open(url, SILENCE_MAX);
-        OutboundHttp.credentials(first)
-                .filter(_ -> OutboundHttp.isSameOrigin(url, first))
-                .map(pair -> Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)))
-                .ifPresent(encoded -> connection.setRequestProperty("Authorization", "Basic " + encoded));
+        if (OutboundHttp.isSameOrigin(url, first)) {
+            OutboundHttp.credentials(first)
+                    .map(pair -> Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)))
+                    .ifPresent(encoded -> connection.setRequestProperty("Authorization", "Basic " + encoded));
+        }
         return connection;
     }
 

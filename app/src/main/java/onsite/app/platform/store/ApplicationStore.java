@@ -238,8 +238,10 @@ public final class ApplicationStore {
 
     /// Empty unless the row is a change of an application.
     private static Optional<Application> after(Row row) {
+        if (!row.kind().equals(JournalEntryKind.APPLICATION.word())) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(row.body())
-                .filter(_ -> row.kind().equals(JournalEntryKind.APPLICATION.word()))
                 .map(body -> JournalEntryKind.APPLICATION.read(body).after());
     }
 

@@ -68,7 +68,9 @@ final class ArchiveReader implements AutoCloseable {
                     "%s has version %s, but this Onsite reads versions up to %s. Update Onsite, and import it again."
                             .formatted(name, version, MigrationRunner.NEWEST));
         }
-        spans = spans.filter(_ -> version >= ExportJudgementIndex.SINCE);
+        if (version < ExportJudgementIndex.SINCE) {
+            spans = Optional.empty();
+        }
         if (!MigrationRunner.run(source, tables)) {
             throw damaged(": no Onsite exports version " + version);
         }

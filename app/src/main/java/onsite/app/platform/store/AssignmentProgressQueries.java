@@ -97,9 +97,9 @@ public final class AssignmentProgressQueries {
                     return new Run(
                             new SubmissionId(row.getString(1)),
                             work(row.getLong(2), row.getString(3), ids),
-                            Optional.ofNullable(row.getString(6))
-                                    .filter(_ -> !scope.equals("custom"))
-                                    .flatMap(Verdict::ofCode),
+                            scope.equals("custom")
+                                    ? Optional.empty()
+                                    : Optional.ofNullable(row.getString(6)).flatMap(Verdict::ofCode),
                             scope.equals("all"),
                             RecordJson.time(row.getLong(5)));
                 });

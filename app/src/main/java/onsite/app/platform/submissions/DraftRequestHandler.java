@@ -88,9 +88,9 @@ public final class DraftRequestHandler {
             return;
         }
         ObjectNode json = JsonResponses.object().put("version", saved.version());
-        saved.unseen()
-                .filter(_ -> lock.shows(editor, exercise))
-                .ifPresent(unseen -> json.set("replaced", json(unseen.text(), unseen.at())));
+        if (lock.shows(editor, exercise)) {
+            saved.unseen().ifPresent(unseen -> json.set("replaced", json(unseen.text(), unseen.at())));
+        }
         JsonResponses.send(context, json);
     }
 

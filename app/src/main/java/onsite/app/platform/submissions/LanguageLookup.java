@@ -58,7 +58,7 @@ public final class LanguageLookup {
 
     public static Language named(String id, Function<String, RuntimeException> refusal) {
         return Language.of(id)
-                .or(() -> ofFileName("." + id).filter(_ -> !id.contains(".")))
+                .or(() -> id.contains(".") ? Optional.empty() : ofFileName("." + id))
                 .orElseThrow(() -> refusal.apply(
                         ErrorText.quoted(id) + " isn't a language that Onsite supports. Use " + Language.IDS + "."));
     }

@@ -66,7 +66,7 @@ public record ImportDateParser(Optional<Order> order, LocalDate today) {
         List<MatchResult> dates = numeric(cells);
         boolean dayFirst = dates.stream().anyMatch(date -> number(date, 1) > 12);
         boolean monthFirst = dates.stream().anyMatch(date -> number(date, 2) > 12);
-        return Optional.of(dayFirst ? Order.DMY : Order.MDY).filter(_ -> dayFirst != monthFirst);
+        return dayFirst != monthFirst ? Optional.of(dayFirst ? Order.DMY : Order.MDY) : Optional.empty();
     }
 
     /// The first date whose meaning depends on the order.

@@ -90,7 +90,7 @@ public class Form {
     ///
     /// @param sentence the error if the reader returns nothing
     public final <T> Optional<T> read(String field, Function<String, Optional<T>> reader, String sentence) {
-        Optional<T> read = Optional.of(value(field)).filter(_ -> has(field)).flatMap(reader);
+        Optional<T> read = has(field) ? reader.apply(value(field)) : Optional.empty();
         if (read.isEmpty() && has(field)) {
             complain(field, sentence);
         }

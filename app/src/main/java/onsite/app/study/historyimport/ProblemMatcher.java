@@ -66,8 +66,10 @@ final class ProblemMatcher {
     }
 
     private Mention withBestName(Mention mention) {
+        if (mention.origin() != Origin.USER) {
+            return mention;
+        }
         return mention.file()
-                .filter(_ -> mention.origin() == Origin.USER)
                 .map(file -> Mention.of(file, evidence(mention).bestName(), Origin.USER))
                 .orElse(mention);
     }
@@ -119,7 +121,9 @@ final class ProblemMatcher {
         }
         List<Entry> candidates = new ArrayList<>(byName);
         commented.ifPresent(candidates::addFirst);
-        index.numbered(name.number()).filter(_ -> hasOtherNumber).ifPresent(candidates::add);
+        if (hasOtherNumber) {
+            index.numbered(name.number()).ifPresent(candidates::add);
+        }
         return ask(mention, candidates);
     }
 

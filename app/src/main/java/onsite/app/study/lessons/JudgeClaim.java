@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -75,80 +76,106 @@ public record JudgeClaim(
     private static JudgeClaim of(Written written, int line, List<Editorial.Solution> above, LoadedContent content)
             throws UnreadableFileException {
         ExerciseId id = ExerciseId.of(written.exercise);
-        String type = Optional.ofNullable(FOLDERS.get(id.kind()))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "a lesson can judge a problem, a lab, a kata, an object design or SQL"));
-        UntrustedFolder folder = UntrustedFolder.open(content.root())
-                .folder(type)
-                .folder(id.slug().text());
-        List<Submission> versions = new ArrayList<>();
-        TestScope scope = new TestScope.All();
-        if (written.file.isPresent()) {
-            String file = written.file.get();
-            versions.add(submission(id, folder, file));
-            String story = file.replaceFirst("\\.py$", ".json");
-            scope = !story.equals(file) && folder.has(story)
-                    ? new TestScope.Custom(List.of(folder.read(story)))
-                    : scope;
-        } else if (above.isEmpty()) {
-            throw new IllegalArgumentException("there's no code to judge: write some above this block, or name a file");
-        } else {
-            for (Editorial.Solution each : above) {
-                Language language = Language.of(each.language()).orElseThrow();
-                versions.add(new Submission(
-                        id,
-                        language,
-                        new TreeMap<>(Map.of(language.fileName(), each.source() + "\n")),
-                        Optional.empty()));
-            }
-        }
+        UntrustedFolder folder = folder(id, content);
+        List<Submission> versions =
+                written.file.isPresent() ? List.of(submission(id, folder, written.file.get())) : submissions(id, above);
+        TestScope scope = scope(folder, written.file.orElse(""));
         Optional<Problem> problem = content.catalog().problem(id);
-        List<String> keys = problem.isEmpty()
-                ? List.of("verdict", "says")
-                : written.input.isEmpty()
-                        ? List.of("verdict", "says", "time", "smallest")
-                        : List.of("verdict", "says", "time", "smallest", "returns");
-        var expected = new LinkedHashMap<String, String>();
-        written.expect
-                .entries(keys)
-                .orElse(Map.of())
-                .forEach((key, value) -> value.text().ifPresent(text -> expected.put(key, text)));
-        Optional<String> input = written.input.flatMap(text -> problem.map(it -> InputNotation.parseInputs(
-                        it.signature(), it.examples().getFirst().input(), text)
-                .getFirst()));
+        SequencedMap<String, String> expected = expected(written, problem.isPresent());
+        Optional<String> input = written.input.flatMap(text -> problem.map(it -> canonicalInput(it, text)));
         return new JudgeClaim(line, written.ask, folder.path(), versions, scope, input, expected);
     }
 
-    /// Reads a file or a folder of an exercise. A broken lab comes with the solution that it extends.
+    private static UntrustedFolder folder(ExerciseId id, LoadedContent content) throws UnreadableFileException {
+        String type = FOLDERS.get(id.kind());
+        if (type == null) {
+            throw new IllegalArgumentException("a lesson can judge a problem, a lab, a kata, an object design or SQL");
+        }
+        return UntrustedFolder.open(content.root())
+                .folder(type)
+                .folder(id.slug().text());
+    }
+
+    /// A broken lab has the story that breaks it in a JSON file of the same name.
+    private static TestScope scope(UntrustedFolder folder, String file) throws UnreadableFileException {
+        String story = file.replaceFirst("\\.py$", ".json");
+        if (file.endsWith(".py") && folder.has(story)) {
+            return new TestScope.Custom(List.of(folder.read(story)));
+        }
+        return new TestScope.All();
+    }
+
+    private static SequencedMap<String, String> expected(Written written, boolean isProblem) {
+        List<String> keys = new ArrayList<>(List.of("verdict", "says"));
+        if (isProblem) {
+            keys.addAll(List.of("time", "smallest"));
+        }
+        if (isProblem && written.input.isPresent()) {
+            keys.add("returns");
+        }
+        var expected = new LinkedHashMap<String, String>();
+        Map<String, YamlValue> entries = written.expect.entries(keys).orElse(Map.of());
+        entries.forEach((key, value) -> value.text().ifPresent(text -> expected.put(key, text)));
+        return expected;
+    }
+
+    private static String canonicalInput(Problem problem, String text) {
+        String example = problem.examples().getFirst().input();
+        return InputNotation.parseInputs(problem.signature(), example, text).getFirst();
+    }
+
+    private static List<Submission> submissions(ExerciseId id, List<Editorial.Solution> above) {
+        if (above.isEmpty()) {
+            throw new IllegalArgumentException("there's no code to judge: write some above this block, or name a file");
+        }
+        List<Submission> versions = new ArrayList<>();
+        for (Editorial.Solution each : above) {
+            Language language = Language.of(each.language()).orElseThrow();
+            var files = new TreeMap<>(Map.of(language.fileName(), each.source() + "\n"));
+            versions.add(new Submission(id, language, files, Optional.empty()));
+        }
+        return versions;
+    }
+
+    /// Reads a file or a folder of an exercise.
     private static Submission submission(ExerciseId id, UntrustedFolder folder, String file)
             throws UnreadableFileException {
         SortedMap<String, String> files = folder.isFolder(file)
                 ? folder.readAll(file)
                 : new TreeMap<>(Map.of(file.replaceFirst(".*/", ""), folder.read(file)));
-        Language language = files.keySet().stream()
-                .flatMap(name -> Language.ofFileName(name).stream())
-                .findFirst()
-                .or(() -> Optional.of(Language.SQL).filter(_ -> id.is(ExerciseRegistry.SQL)))
-                .orElseThrow(() -> new IllegalArgumentException(file + " is in no language that Onsite supports"));
+        Language language = language(id, files.keySet(), file);
         Matcher stage = STAGE.matcher(file);
         if (!stage.find()) {
             return new Submission(id, language, files, Optional.empty());
         }
         if (id.is(ExerciseRegistry.LAB) && language == Language.PYTHON) {
-            String code = files.firstEntry().getValue();
-            files.clear();
-            folder.readAll(stage.group() + "/solution").forEach((name, solution) -> {
-                if (name.endsWith(".py")) {
-                    files.putAll(Map.of(name, code, "solution.py", solution));
-                }
-            });
+            files = withSolution(files.firstEntry().getValue(), folder.readAll(stage.group() + "/solution"));
         }
         int stages =
                 (int) folder.names().stream().filter(STAGE.asMatchPredicate()).count();
-        return new Submission(
-                new ExerciseStage(id, Integer.parseInt(stage.group(1))).idAmong(stages),
-                language,
-                files,
-                Optional.empty());
+        ExerciseId stageId = new ExerciseStage(id, Integer.parseInt(stage.group(1))).idAmong(stages);
+        return new Submission(stageId, language, files, Optional.empty());
+    }
+
+    private static Language language(ExerciseId id, Set<String> names, String file) {
+        Optional<Language> byName = names.stream()
+                .flatMap(name -> Language.ofFileName(name).stream())
+                .findFirst();
+        if (byName.isEmpty() && id.is(ExerciseRegistry.SQL)) {
+            return Language.SQL;
+        }
+        return byName.orElseThrow(() -> new IllegalArgumentException(file + " is in no language that Onsite supports"));
+    }
+
+    /// A broken lab takes the name of the solution's file, and extends the solution, which it imports as `solution`.
+    private static SortedMap<String, String> withSolution(String broken, Map<String, String> solutionFiles) {
+        var files = new TreeMap<String, String>();
+        solutionFiles.forEach((name, solution) -> {
+            if (name.endsWith(".py")) {
+                files.put(name, broken);
+                files.put("solution.py", solution);
+            }
+        });
+        return files;
     }
 }

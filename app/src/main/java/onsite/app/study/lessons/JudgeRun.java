@@ -139,10 +139,11 @@ record JudgeRun(
             String input = claim.input().orElseThrow();
             facts.addAll(compared("Input", input, returned(run), run.expected()));
         });
-        Optional.ofNullable(found().get("time"))
-                .filter(_ -> claim.expected().containsKey("time"))
-                .ifPresent(time -> facts.add(
-                        new Fact("Measured time", "O(" + time.replace("^2", "²").replace("^3", "³") + ")")));
+        if (claim.expected().containsKey("time")) {
+            Optional.ofNullable(found().get("time"))
+                    .ifPresent(time -> facts.add(new Fact(
+                            "Measured time", "O(" + time.replace("^2", "²").replace("^3", "³") + ")")));
+        }
         if (isUndecided()) {
             facts.add(new Fact("Measured time", "Unclear, because this computer was busy"));
         }
@@ -166,7 +167,7 @@ record JudgeRun(
     }
 
     private Optional<Counterexample> smallest() {
-        return judgement.failure().flatMap(Failure::smallest).filter(_ -> signature.isPresent());
+        return signature.isPresent() ? judgement.failure().flatMap(Failure::smallest) : Optional.empty();
     }
 
     private String returned(CaseResult run) {

@@ -89,7 +89,7 @@ public final class ListPages implements Routes {
             context.redirect(area.address(), HttpStatus.SEE_OTHER);
             return;
         }
-        Optional<ProblemQuery> query = Optional.of(query(context)).filter(_ -> kind.equals(ExerciseId.PROBLEM));
+        Optional<ProblemQuery> query = kind.equals(ExerciseId.PROBLEM) ? Optional.of(query(context)) : Optional.empty();
         if (query.filter(ProblemQuery::onlySearches).isPresent()) {
             context.redirect(SearchPages.address(query.orElseThrow().text()), HttpStatus.SEE_OTHER);
             return;

@@ -66,7 +66,7 @@ public record ListView(
         Predicate<ExerciseInfo> fits = each -> only.map(slugs -> each.id().is(ExerciseId.PROBLEM)
                         && slugs.contains(each.id().slug().text()))
                 .orElse(true);
-        Optional<Recommendation> panel = next.filter(_ -> only.isEmpty());
+        Optional<Recommendation> panel = only.isEmpty() ? next : Optional.empty();
         Predicate<ExerciseInfo> isNext = each ->
                 !each.isBrief() && panel.filter(step -> step.is(each.id())).isPresent();
         List<Chapter> chapters = new ArrayList<>();
@@ -78,7 +78,7 @@ public record ListView(
                     : Optional.empty();
             List<ExerciseListItem> items = listed.stream()
                     .filter(each -> !(pictures && isNext.test(each)))
-                    .map(each -> standings.item(each, panel.filter(_ -> isNext.test(each))))
+                    .map(each -> standings.item(each, isNext.test(each) ? panel : Optional.empty()))
                     .toList();
             boolean open = only.isPresent()
                     || (pictures

@@ -49,8 +49,10 @@ final class CustomExerciseForm extends Form {
         if (minutes < 1 || minutes > CustomExercise.MINUTES_MAX) {
             complain("minutes", "Enter 1 to " + CustomExercise.MINUTES_MAX + " minutes.");
         }
-        return difficulty
-                .filter(_ -> !hasComplaints())
-                .map(it -> new CustomExercise(id, value("name"), value("link"), value("topic"), it, minutes, now));
+        if (hasComplaints()) {
+            return Optional.empty();
+        }
+        return difficulty.map(
+                it -> new CustomExercise(id, value("name"), value("link"), value("topic"), it, minutes, now));
     }
 }

@@ -3,11 +3,11 @@ package onsite.app.study.plan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.practice.CuratedProblemList;
@@ -47,57 +47,66 @@ record ExerciseSelection(PracticeHistory practice, InterviewContent interviews, 
             Optional<CuratedProblemList> list,
             boolean proved) {
         List<Roadmap.Topic> roadmap = prominence.roadmap();
-        Set<String> others = interviews.questions().themes().stream()
-                .filter(theme -> theme.frequency(target.level()) == QuestionFrequency.NONE)
-                .map(QuestionTheme::id)
-                .filter(theme -> !typical.themes().contains(theme))
-                .collect(Collectors.toSet());
+        Set<String> unaskedThemes = unaskedThemes(target.level(), typical);
         boolean hasTimeForAll = target.startedOn().plusWeeks(6).isBefore(target.date());
         Set<Integer> covered = covered();
-        Set<ExerciseId> listed = new HashSet<>();
-        Set<ExerciseId> seldom = new HashSet<>();
+        Predicate<ExerciseInfo> isListed =
+                exercise -> list.isPresent() && list.get().has(exercise);
 
-        Map<ExerciseId, Integer> places = new HashMap<>();
         List<ExerciseInfo> exercises = new ArrayList<>();
-        List<ExerciseInfo> cards = new ArrayList<>();
+        Map<ExerciseId, Integer> places = new HashMap<>();
         for (ExerciseInfo exercise : all) {
-            if (exercise.isBrief()) {
-                cards.add(exercise);
+            if (exercise.isBrief() || exercise.rounds().isEmpty()) {
                 continue;
             }
             int place = prominence.place(exercise);
-            boolean known =
+            boolean isKnown =
                     place >= 0 && target.known().contains(roadmap.get(place).id());
-            boolean foreign = (exercise.id().is(ExerciseId.QUESTION)
-                            || exercise.rounds().contains(RoundType.DESIGN)
-                                    && !exercise.topics().isEmpty())
-                    && !typical.questions().contains(exercise.id().slug())
-                    && others.containsAll(exercise.topics());
-            boolean named = typical.problems().contains(exercise.id().slug());
-            boolean wanted = list.filter(each -> each.has(exercise)).isPresent();
-            boolean rare = !hasTimeForAll
-                    && (prominence.isSeldomAsked(exercise) || prominence.isAbout(exercise, "bits"))
-                    && !named
-                    && !wanted
-                    && exercise.topics().stream().filter(SPECIAL::contains).noneMatch(typical.topics()::contains);
-            if (!known
-                    && !foreign
-                    && !rare
-                    && (wanted || !isOutgrown(exercise, covered, proved))
-                    && !exercise.rounds().isEmpty()) {
-                exercises.add(exercise);
-                // Gaps come before the topics that an imported history covers.
-                places.put(exercise.id(), covered.contains(place) ? roadmap.size() + place : place);
-
-                if (wanted) {
-                    listed.add(exercise.id());
-                }
-                if (prominence.isAside(exercise)) {
-                    seldom.add(exercise.id());
-                }
+            if (isKnown || isOnlyAskedElsewhere(exercise, typical, unaskedThemes)) {
+                continue;
             }
+            boolean isDispensable =
+                    (!hasTimeForAll && isRare(exercise, typical)) || isOutgrown(exercise, covered, proved);
+            if (isDispensable && !isListed.test(exercise)) {
+                continue;
+            }
+            exercises.add(exercise);
+            // Gaps come before the topics that an imported history covers.
+            places.put(exercise.id(), covered.contains(place) ? roadmap.size() + place : place);
         }
+
+        List<ExerciseInfo> cards = all.stream().filter(ExerciseInfo::isBrief).toList();
+        Set<ExerciseId> listed = ids(exercises, isListed);
+        Set<ExerciseId> seldom = ids(exercises, prominence::isAside);
         return new PlannableExercises(prominence.bestKnownFirst(exercises, seldom), cards, places, listed, seldom);
+    }
+
+    private static Set<ExerciseId> ids(List<ExerciseInfo> exercises, Predicate<ExerciseInfo> condition) {
+        return exercises.stream().filter(condition).map(ExerciseInfo::id).collect(Collectors.toSet());
+    }
+
+    /// The themes that are neither usual at this level nor typical of the target's companies.
+    private Set<String> unaskedThemes(Level level, Favorites typical) {
+        return interviews.questions().themes().stream()
+                .filter(theme -> theme.frequency(level) == QuestionFrequency.NONE)
+                .map(QuestionTheme::id)
+                .filter(theme -> !typical.themes().contains(theme))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isOnlyAskedElsewhere(ExerciseInfo exercise, Favorites typical, Set<String> unaskedThemes) {
+        boolean isThemedDesign = exercise.rounds().contains(RoundType.DESIGN)
+                && !exercise.topics().isEmpty();
+        if (!exercise.id().is(ExerciseId.QUESTION) && !isThemedDesign) {
+            return false;
+        }
+        return !typical.questions().contains(exercise.id().slug()) && unaskedThemes.containsAll(exercise.topics());
+    }
+
+    private boolean isRare(ExerciseInfo exercise, Favorites typical) {
+        boolean isTypical = typical.problems().contains(exercise.id().slug())
+                || exercise.topics().stream().filter(SPECIAL::contains).anyMatch(typical.topics()::contains);
+        return !isTypical && (prominence.isSeldomAsked(exercise) || prominence.isAbout(exercise, "bits"));
     }
     /// Whether the candidate solved several medium or hard problems here, in time and without help, and fewer than
     /// half as many went worse. Juniors get easy problems in their interviews, so they never outgrow them.

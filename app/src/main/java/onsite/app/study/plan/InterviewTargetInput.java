@@ -126,7 +126,7 @@ public record InterviewTargetInput(
     private Optional<String> list(Optional<StoredInterviewTarget> before, List<CuratedProblemList> lists) {
         String word = list.toLowerCase(Locale.ROOT).replaceAll("[\\s-]", "");
         if (word.isEmpty() || word.equals("none")) {
-            return before.filter(_ -> word.isEmpty()).flatMap(StoredInterviewTarget::list);
+            return word.isEmpty() ? before.flatMap(StoredInterviewTarget::list) : Optional.empty();
         }
         List<String> ids = lists.stream().map(CuratedProblemList::id).toList();
         return Optional.of(ids.stream()

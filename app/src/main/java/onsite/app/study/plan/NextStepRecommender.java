@@ -78,7 +78,7 @@ public final class NextStepRecommender {
         UpcomingDates dates = list.fixed();
         dates.next(LocalDateTime.ofInstant(planning.now(), practice.zone()))
                 .map(each -> fixed(each, dates.today()))
-                .or(() -> Optional.of(GOOD_LUCK).filter(_ -> list.isInterviewDay()))
+                .or(() -> list.isInterviewDay() ? Optional.of(GOOD_LUCK) : Optional.empty())
                 .ifPresent(first::add);
         first.addAll(assigned(homework, remembered));
         first.addAll(described(listed.stream(), remembered, true));
@@ -112,12 +112,15 @@ public final class NextStepRecommender {
         Optional<Company> company = list.suggestions().company();
         Function<ExerciseId, Optional<ExerciseInfo>> exercises =
                 practice.exercises().finder();
-        return steps.map(step -> step.ids().stream()
-                        .findFirst()
-                        .filter(_ -> !step.kind().equals(PracticeSuggester.CARDS))
-                        .flatMap(exercises)
-                        .map(each -> exercise(step, each, remembered, typical(company, each), listed))
-                        .orElseGet(() -> other(step, remembered, listed)))
+        return steps.map(step -> {
+                    if (step.ids().isEmpty() || step.kind().equals(PracticeSuggester.CARDS)) {
+                        return other(step, remembered, listed);
+                    }
+                    return exercises
+                            .apply(step.ids().getFirst())
+                            .map(each -> exercise(step, each, remembered, typical(company, each), listed))
+                            .orElseGet(() -> other(step, remembered, listed));
+                })
                 .toList();
     }
 
@@ -143,14 +146,12 @@ public final class NextStepRecommender {
 
     private Recommendation exercise(
             Step step, ExerciseInfo exercise, PracticeSnapshot remembered, String note, boolean listed) {
+        var earlier = remembered.of(exercise.id());
+        boolean isReview = earlier.isPresent() && step.kind().equals(StudySession.Kind.REVIEW.id());
         return new Recommendation(
                 Optional.of(exercise.id()),
                 TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
-                remembered
-                        .of(exercise.id())
-                        .filter(_ -> step.kind().equals(StudySession.Kind.REVIEW.id()))
-                        .map(this::again)
-                        .orElseGet(() -> about(exercise)),
+                isReview ? again(earlier.get()) : about(exercise),
                 ExerciseThumbnail.of(exercise),
                 step.minutes(),
                 note,

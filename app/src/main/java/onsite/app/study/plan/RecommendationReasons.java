@@ -43,9 +43,11 @@ public final class RecommendationReasons {
     /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; empty unless the step
     /// is a new exercise.
     public String of(DailyTodoList.Step step) {
+        if (!step.kind().equals(StudySession.Kind.NEW.id())) {
+            return "";
+        }
         return step.ids().stream()
                 .findFirst()
-                .filter(_ -> step.kind().equals(StudySession.Kind.NEW.id()))
                 .flatMap(planning.exercises()::find)
                 .map(this::of)
                 .orElse("");
