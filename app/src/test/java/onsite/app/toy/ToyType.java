@@ -9,12 +9,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
+import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundRule;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.YamlBinder;
@@ -22,6 +28,7 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.Timings;
@@ -32,6 +39,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
+import onsite.rubrics.AnswerType;
 
 /// Describes and grades toys.
 public final class ToyType implements ExerciseType<Toy> {
@@ -100,6 +108,23 @@ public final class ToyType implements ExerciseType<Toy> {
     @Override
     public Verifier<Toy> verifier(Path content, SharedProgramRunner shared) {
         return (_, _) -> new Found(List.of(), List.of());
+    }
+
+    @Override
+    public List<RoundFormat> formats() {
+        var facts = new TreeMap<>(
+                Map.of(0, new InterviewerNotes.Question("Which language do you speak?", "English.", List.of())));
+        var brief = new InterviewScript.Brief(
+                "Greet the interviewer.",
+                facts,
+                List.of("Think of a phone call.", "It has five letters.", "Say hello."),
+                AnswerType.APPROACH.rubric());
+        return List.of(RoundFormat.builder("manners", names().kind(), RoundType.CODING, RoundLength.fixed(7))
+                .menu(15, "Manners")
+                .script((_, _) -> Optional.of(brief))
+                .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                .overMcp()
+                .build());
     }
 
     @Override
