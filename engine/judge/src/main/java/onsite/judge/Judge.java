@@ -13,8 +13,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import onsite.catalog.LevelTask;
-import onsite.exercise.CheckDepth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.JudgingListener;
@@ -32,9 +30,6 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuitePool;
-import onsite.judge.verify.LevelTaskCheck;
-import onsite.judge.verify.PackageCheck;
-import onsite.judge.verify.PackageReport;
 import onsite.runner.ExecutionSlot;
 import onsite.runner.ProgramRunner;
 import onsite.runner.language.Compilation;
@@ -47,7 +42,7 @@ import onsite.runner.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Judges submissions for coding problems, and validates inputs and problem packages. Thread-safe.
+/// Judges submissions for coding problems, and validates inputs. Thread-safe.
 public final class Judge implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Judge.class);
 
@@ -68,8 +63,7 @@ public final class Judge implements AutoCloseable {
     private final ReferenceSolutionRunner reference;
     private final JudgingPipeline pipeline;
     private final ProblemWarmup warmup;
-    private final PackageCheck packages;
-    private final LevelTaskCheck levelTasks;
+    private final Components components;
     private final Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
     private final CompilationCache compilations = new CompilationCache();
 
@@ -120,9 +114,8 @@ public final class Judge implements AutoCloseable {
                 new UnoptimizedJavaRunner(runner, limits),
                 compilations,
                 programRunner::sandbox);
-        this.packages =
-                new PackageCheck(this, tests, reference, limits, checker, programRunner.support(Language.JAVA), runner);
-        this.levelTasks = new LevelTaskCheck(this, tests, packages);
+        this.components =
+                new Components(tests, reference, limits, checker, programRunner.support(Language.JAVA), runner);
         long seconds = UNUSED_MAX.toSeconds() / 4;
         var _ = background.scheduleWithFixedDelay(this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
     }
@@ -269,22 +262,17 @@ public final class Judge implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Verifies a whole package: its tests and every one of its submissions.
-    ///
-    /// @param mutants whether the tests also have to kill mutants of the reference solution
-    public PackageReport check(Problem problem, boolean mutants, PackageCheck.Listener listener)
-            throws InterruptedException {
-        return packages.check(problem, mutants, listener);
-    }
+    /// The parts of a judge that verifying a problem package uses, too. They're valid until the judge is closed.
+    public record Components(
+            TestCaseCache tests,
+            ReferenceSolutionRunner solutions,
+            CpuLimitCalibrator limits,
+            AnswerChecker checker,
+            LanguageSupport java,
+            FunctionSubmissionRunner runner) {}
 
-    /// Judges a package's accepted solutions, and nothing else.
-    public PackageReport checkSolutions(Problem problem, PackageCheck.Listener listener) throws InterruptedException {
-        return packages.checkSolutions(problem, listener);
-    }
-
-    /// Verifies a task with levels.
-    public PackageReport check(LevelTask task, CheckDepth depth) throws IOException, InterruptedException {
-        return levelTasks.check(task, depth);
+    public Components components() {
+        return components;
     }
 
     public Toolchain toolchain(Language language) {

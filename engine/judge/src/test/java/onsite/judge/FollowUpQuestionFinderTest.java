@@ -18,6 +18,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.judge.verify.PackageCheck;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,7 +165,9 @@ final class FollowUpQuestionFinderTest {
     @Tag("long")
     @Test
     void proofFindsProgramsInTheWrongFolder() throws InterruptedException {
-        List<String> faults = Fixture.judge().check(problem(), false, _ -> {}).faults();
+        List<String> faults = new PackageCheck(Fixture.judge())
+                .check(problem(), false, _ -> {})
+                .faults();
 
         assertThat(faults)
                 .contains(

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import onsite.catalog.ProblemPackage;
 import onsite.judge.verify.MutationReport;
+import onsite.judge.verify.PackageCheck;
 import onsite.judge.verify.PackageReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +43,8 @@ class MutationTestingTest {
     }
 
     private PackageReport checked() throws InterruptedException {
-        return Fixture.judge().check(ProblemPackage.read(pack).problem().orElseThrow(), true, step -> {});
+        return new PackageCheck(Fixture.judge())
+                .check(ProblemPackage.read(pack).problem().orElseThrow(), true, step -> {});
     }
 
     private PackageReport checkedWith(String declarations) throws IOException, InterruptedException {
@@ -133,8 +135,8 @@ class MutationTestingTest {
     @Tag("long")
     @Test
     void withoutMutantsNoneAreMade() throws InterruptedException {
-        PackageReport report =
-                Fixture.judge().check(ProblemPackage.read(pack).problem().orElseThrow(), false, step -> {});
+        PackageReport report = new PackageCheck(Fixture.judge())
+                .check(ProblemPackage.read(pack).problem().orElseThrow(), false, step -> {});
 
         assertThat(report.mutants()).isEmpty();
         assertThat(faults(report)).isEmpty();

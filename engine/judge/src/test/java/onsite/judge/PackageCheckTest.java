@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.catalog.ProblemPackage;
+import onsite.judge.verify.PackageCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,7 @@ class PackageCheckTest {
 
     @Test
     void packageIsProved() throws InterruptedException {
-        var report = Fixture.judge().check(Fixture.problem("two-sum"), true, step -> {});
+        var report = new PackageCheck(Fixture.judge()).check(Fixture.problem("two-sum"), true, step -> {});
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.submissions()).isGreaterThan(6);
@@ -33,7 +34,9 @@ class PackageCheckTest {
                 "class Solution { int[] twoSum(int[] nums, int target) { return new int[] {0, 1}; } }");
 
         var problem = ProblemPackage.read(copy).problem().orElseThrow();
-        List<String> faults = Fixture.judge().check(problem, false, step -> {}).faults();
+        List<String> faults = new PackageCheck(Fixture.judge())
+                .check(problem, false, step -> {})
+                .faults();
 
         assertThat(faults)
                 .anySatisfy(fault -> assertThat(fault).contains("right.py earned Accepted", "Wrong Answer"))

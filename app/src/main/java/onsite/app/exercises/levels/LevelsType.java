@@ -29,6 +29,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.judge.ProblemGrader;
+import onsite.judge.verify.LevelTaskCheck;
 import onsite.judge.verify.PackageReport;
 
 /// Tasks in which one class gains methods from level to level.
@@ -92,7 +93,7 @@ public final class LevelsType implements ExerciseType<LevelTask> {
             } catch (IllegalArgumentException e) {
                 return new Found(List.of("editorial.md: " + e.getMessage()), List.of());
             }
-            PackageReport report = shared.judge().check(task, depth);
+            PackageReport report = new LevelTaskCheck(shared.judge()).check(task, depth);
             var facts = new ArrayList<>(List.of(report.tests() + " tests", report.submissions() + " submissions"));
             report.mutants().ifPresent(it -> facts.add(it.killed() + " of " + it.made() + " mutants killed"));
             return new Found(report.faults(), facts);

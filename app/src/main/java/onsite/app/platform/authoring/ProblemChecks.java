@@ -80,8 +80,8 @@ record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean
             throws InterruptedException {
         return ContentCheckResult.of(
                 switch (depth) {
-                    case SOLUTIONS -> shared.judge().checkSolutions(problem, listener);
-                    case PROOF -> shared.judge().check(problem, mutants, listener);
+                    case SOLUTIONS -> new PackageCheck(shared.judge()).checkSolutions(problem, listener);
+                    case PROOF -> new PackageCheck(shared.judge()).check(problem, mutants, listener);
                 });
     }
 

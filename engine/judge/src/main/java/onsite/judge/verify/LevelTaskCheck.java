@@ -18,7 +18,17 @@ import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 
 /// Verifies a task with levels. Speed doesn't matter there, so it needs no large tests, slow solution or brute force.
-public record LevelTaskCheck(Judge judge, TestCaseCache tests, PackageCheck packages) {
+public final class LevelTaskCheck {
+    private final Judge judge;
+    private final TestCaseCache tests;
+    private final PackageCheck packages;
+
+    public LevelTaskCheck(Judge judge) {
+        this.judge = judge;
+        this.tests = judge.components().tests();
+        this.packages = new PackageCheck(judge);
+    }
+
     public PackageReport check(LevelTask task, CheckDepth depth) throws IOException, InterruptedException {
         var faults = new ArrayList<String>();
         Problem whole = task.whole();

@@ -32,7 +32,6 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.runner.language.LanguageSupport;
 import onsite.runner.language.Program;
 import onsite.runner.run.FunctionSubmissionRunner;
 
@@ -55,21 +54,15 @@ public final class PackageCheck {
         void step(String what);
     }
 
-    public PackageCheck(
-            Judge judge,
-            TestCaseCache tests,
-            ReferenceSolutionRunner solutions,
-            CpuLimitCalibrator limits,
-            AnswerChecker checker,
-            LanguageSupport java,
-            FunctionSubmissionRunner runner) {
+    public PackageCheck(Judge judge) {
+        Judge.Components components = judge.components();
         this.judge = judge;
-        this.tests = tests;
-        this.solutions = solutions;
-        this.checker = checker;
-        this.limits = limits;
-        this.runner = runner;
-        this.mutation = new MutationTesting(judge, java, runner, checker);
+        this.tests = components.tests();
+        this.solutions = components.solutions();
+        this.checker = components.checker();
+        this.limits = components.limits();
+        this.runner = components.runner();
+        this.mutation = new MutationTesting(judge, components.java(), runner, checker);
         this.complexityCheck = new DeclaredComplexityCheck(judge, solutions);
     }
 
@@ -165,10 +158,12 @@ public final class PackageCheck {
         for (ExampleSubmission submission : submissions) {
             if (!ReferenceSolutionRunner.isBruteForce(submission)) {
                 listener.step(problem.directory().relativize(submission.file()).toString());
-                verdict(problem, submission, Optional.ofNullable(judged.get(submission)), costs, faults)
-                        .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
-                        .filter(_ -> submission.solvesEverything())
-                        .ifPresent(judgement -> accepted.put(submission, judgement));
+                Optional<Judgement> judgement =
+                        verdict(problem, submission, Optional.ofNullable(judged.get(submission)), costs, faults);
+                boolean isAccepted = judgement.isPresent() && judgement.get().verdict() == Verdict.ACCEPTED;
+                if (isAccepted && submission.solvesEverything()) {
+                    accepted.put(submission, judgement.get());
+                }
             }
         }
         return accepted;
