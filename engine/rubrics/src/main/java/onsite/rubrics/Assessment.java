@@ -15,11 +15,22 @@ import onsite.rubrics.Rubric.RedFlag;
 ///
 /// @param findings by question; a missing one is a no
 public record Assessment(Answer answer, Map<String, Finding> findings, Level level) {
-    /// A whole reply that only declines to answer.
-    private static final Pattern DECLINED = Pattern.compile(
-            "(?:(?:sorry|well|hm+|um+|honestly|pass|skip|no idea|nothing (?:else|more|to add)|that(?:.s| is) (?:all|it)"
-                    + "|(?:I.m |I am )?not sure|I (?:don.t|do not|can.t) (?:know|remember|say)(?: how(?: I.d| I would| to) do \\w+)?)\\W*+)++",
-            Pattern.CASE_INSENSITIVE);
+    private static final String FILLER = "sorry|well|hm+|um+|honestly";
+    private static final String PASSING = "pass|skip|no idea";
+    private static final String NOTHING_TO_ADD = "nothing (?:else|more|to add)|that(?:.s| is) (?:all|it)";
+    private static final String NOT_SURE = "(?:I.m |I am )?not sure";
+    private static final String DONT_KNOW =
+            "I (?:don.t|do not|can.t) (?:know|remember|say)(?: how(?: I.d| I would| to) do \\w+)?";
+    private static final String DECLINING_PHRASE =
+            String.join("|", FILLER, PASSING, NOTHING_TO_ADD, NOT_SURE, DONT_KNOW);
+
+    /// A whole reply that only declines to answer, such as "Hmm, sorry, no idea."
+    private static final Pattern DECLINED =
+            Pattern.compile("(?:(?:" + DECLINING_PHRASE + ")\\W*+)++", Pattern.CASE_INSENSITIVE);
+
+    /// In these answers, every further question of the interviewer is a follow-up.
+    private static final Set<AnswerType> CONVERSATIONAL =
+            Set.of(AnswerType.STORY, AnswerType.PROJECT, AnswerType.ANSWER);
 
     public Finding finding(String question) {
         return findings.getOrDefault(question, Finding.NO);
@@ -31,35 +42,45 @@ public record Assessment(Answer answer, Map<String, Finding> findings, Level lev
         if (!flags().isEmpty()) {
             return Grade.STRONG_NO;
         }
-        if (needed().stream().anyMatch(each -> !each.scope())) {
+        // Too small a scope lowers the level that the answer fits, and isn't a no.
+        boolean missesNeededCriterion = needed().stream().anyMatch(criterion -> !criterion.scope());
+        if (missesNeededCriterion) {
             return Grade.NO;
         }
-        return met().size() == counted().size() && declined().isEmpty() ? Grade.STRONG_YES : Grade.YES;
+        boolean meetsEveryCriterion = met().size() == counted().size();
+        return meetsEveryCriterion && declined().isEmpty() ? Grade.STRONG_YES : Grade.YES;
     }
 
     /// The follow-up questions that the candidate declined to answer. While they work on a problem or a design, not
     /// knowing yet is normal.
     public List<String> declined() {
-        boolean isTalk =
-                Set.of(AnswerType.STORY, AnswerType.PROJECT, AnswerType.ANSWER).contains(answer.type());
         return answer.conversation().stream()
-                .skip(1)
-                .filter(each -> isTalk
-                        ? each.interviewer().endsWith("?")
-                                && !each.interviewer().equals(Retelling.OBJECTION)
-                        : each.interviewer().startsWith(Answer.FOLLOW_UP))
+                .skip(1) // the opening question
+                .filter(each -> isFollowUp(each.interviewer()))
                 .filter(each -> DECLINED.matcher(each.candidate().strip()).matches())
                 .map(each -> each.interviewer().replace(Answer.FOLLOW_UP, ""))
                 .toList();
+    }
+
+    private boolean isFollowUp(String question) {
+        if (CONVERSATIONAL.contains(answer.type())) {
+            return question.endsWith("?") && !question.equals(Retelling.OBJECTION);
+        }
+        return question.startsWith(Answer.FOLLOW_UP);
     }
 
     /// The highest level whose scope the answer has, up to the candidate's own.
     public Level fits() {
         return needed().stream()
                 .filter(Criterion::scope)
-                .map(each -> each.needed().orElseThrow() == Level.STAFF ? Level.SENIOR : Level.JUNIOR)
+                .map(Assessment::highestLevelWithout)
                 .min(Comparator.naturalOrder())
                 .orElse(level);
+    }
+
+    private static Level highestLevelWithout(Criterion scope) {
+        Level neededFrom = scope.needed().orElseThrow();
+        return neededFrom == Level.STAFF ? Level.SENIOR : Level.JUNIOR;
     }
 
     /// Whether the answer tells the reader how to grade it.
@@ -119,7 +140,9 @@ public record Assessment(Answer answer, Map<String, Finding> findings, Level lev
         List<String> asked =
                 answer.conversation().stream().map(Exchange::interviewer).toList();
         if (answer.isBlank()) {
-            return asked.lastIndexOf(asked.getFirst()) > 0 ? List.of() : List.of(asked.getFirst());
+            String opening = asked.getFirst();
+            boolean wasRepeated = asked.lastIndexOf(opening) > 0;
+            return wasRepeated ? List.of() : List.of(opening);
         }
         return needed().stream()
                 .map(each -> withNote(each.followUp(), each))

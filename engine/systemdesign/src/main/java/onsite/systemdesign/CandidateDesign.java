@@ -105,12 +105,14 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
         Architecture design = need.before()
                 .map(kinds -> StalledCalls.before(RequestPathRequirement.kinds(kinds), whole))
                 .orElse(whole);
+        if (need.timing() != RequestPathRequirement.Timing.LATER) {
+            return design;
+        }
         return need.costs()
-                .filter(_ -> need.timing() == RequestPathRequirement.Timing.LATER)
                 .flatMap(interview::dive)
                 .flatMap(DeepDiveQuestion::event)
                 .filter(event -> event.lasts().isEmpty())
-                .map(event -> InjectedFault.of(event, design, interview, scale))
+                .map(event -> FaultFactory.of(event, design, interview, scale))
                 .filter(InjectedFault::hangs)
                 .map(StalledCalls::during)
                 .orElse(design);
@@ -119,16 +121,8 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
     private static Component standard(Component drawn, Architecture sketch, ComponentServiceTimes speeds) {
         ComponentKind kind = kind(drawn, sketch);
         boolean isCache = ComponentServiceTimes.isCache(kind);
-        // A cache's outgoing calls happen only on a miss.
-        Component part = isCache && drawn.misses().isEmpty()
-                ? drawn.withSteps(List.of(), drawn.calls())
-                : isCache
-                        ? drawn
-                        : drawn.withSteps(
-                                Stream.concat(drawn.calls().stream(), drawn.misses().stream())
-                                        .toList(),
-                                List.of());
-        part = part.withCalls(call -> standard(call, sketch));
+        Component part = withStandardSteps(drawn, isCache).withCalls(call -> standard(call, sketch));
+        boolean hasBackingStore = isCache && drawn.allCalls().findAny().isPresent();
         int servers = kind == ComponentKind.MEMORY || kind == ComponentKind.EXTERNAL ? PLENTY : part.servers();
         return new Component(
                 part.name(),
@@ -140,12 +134,21 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
                 part.blocking(),
                 Double.POSITIVE_INFINITY,
                 0,
-                Optional.<CacheModel>of(new CacheModel.Hits(speeds.hits(kind)))
-                        .filter(_ -> isCache && drawn.allCalls().findAny().isPresent()),
+                hasBackingStore ? Optional.of(new CacheModel.Hits(speeds.hits(kind))) : Optional.empty(),
                 part.calls(),
                 part.misses(),
                 speeds.effect(kind).map(_ -> drawn.name()),
                 Optional.of(kind.dollars()));
+    }
+
+    /// A cache's outgoing calls happen only on a miss. Other components have no misses.
+    private static Component withStandardSteps(Component drawn, boolean isCache) {
+        if (isCache) {
+            return drawn.misses().isEmpty() ? drawn.withSteps(List.of(), drawn.calls()) : drawn;
+        }
+        var allSteps =
+                Stream.concat(drawn.calls().stream(), drawn.misses().stream()).toList();
+        return drawn.withSteps(allSteps, List.of());
     }
 
     /// Keeps only the calls whose failure fails a request or loses background work.
@@ -229,10 +232,11 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
         double all = part.servers() / part.service().mean();
         double calls = OfferedLoad.of(architecture).rate(part.name()) / DesignSimulator.load(architecture);
         if (Math.abs(all / calls / run.capacity() - 1) > 0.02) {
-            return Optional.of(
-                            name
-                                    + " blocks while it waits for other parts, so it serves fewer requests than its speed suggests.")
-                    .filter(_ -> part.blocking());
+            if (!part.blocking()) {
+                return Optional.empty();
+            }
+            return Optional.of(name
+                    + " blocks while it waits for other parts, so it serves fewer requests than its speed suggests.");
         }
         String gets = Math.abs(calls - 1) < 0.005
                 ? "every request reaches it once"

@@ -58,7 +58,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             return peak();
         }
         Event event = dive.event().get();
-        InjectedFault fault = InjectedFault.of(event, drawing.architecture(), interview, scale);
+        InjectedFault fault = FaultFactory.of(event, drawing.architecture(), interview, scale);
         InjectedFault retried = event.retries().map(fault::retried).orElse(fault);
         return event.lasts().isPresent()
                 ? runUntilRecovered(retried, event)
@@ -72,7 +72,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
         for (InjectedFault.Hit hit : fault.hit()) {
             events.add(new ScheduledChange.Setting(at, event.duration(), hit.component(), hit.settings(), ""));
         }
-        InjectedFault.crowd(event, fault.design(), interview, scale, at).ifPresent(events::add);
+        TrafficBursts.sustained(event, fault.design(), interview, scale, at).ifPresent(events::add);
         SimulationResult run =
                 Simulation.run(fault.withRoomToCatchUp().during(events, at, at + event.duration() + event.recovery()));
         PhaseReport after = run.timeline().getLast().from() < at ? run.whole() : run.between(at, FOREVER);
@@ -103,7 +103,7 @@ public record DesignSimulator(DesignInterview interview, ScaleParameters scale, 
             int machines = part.machines();
             boolean isSafe = machines > 1 && busy * machines / (machines - 1) < SAFE;
             if (part.cost().orElse(0.0) > 0 && !isSafe) {
-                SimulationOutcome outcome = run(InjectedFault.machineLost(design, part), 1);
+                SimulationOutcome outcome = run(FaultFactory.machineLost(design, part), 1);
                 if (outcome.errors() > MACHINE_ERRORS
                         || !outcome.meets(interview.objectives(), ServiceObjective.Measure.LATENCY, scale)
                         || !outcome.meets(interview.objectives(), ServiceObjective.Measure.FRESHNESS, scale)) {

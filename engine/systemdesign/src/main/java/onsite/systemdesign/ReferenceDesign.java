@@ -24,10 +24,10 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
         for (DeepDiveQuestion dive : interview.faults()) {
             dive.event()
                     .filter(event -> event.lasts().isEmpty() || event.done().isEmpty())
-                    .map(event -> InjectedFault.of(event, design, interview, scale))
+                    .map(event -> FaultFactory.of(event, design, interview, scale))
                     .ifPresent(fault -> states.add(fault.afterward()));
             dive.event()
-                    .flatMap(event -> InjectedFault.crowd(event, design, interview, scale, 0))
+                    .flatMap(event -> TrafficBursts.sustained(event, design, interview, scale, 0))
                     .ifPresent(crowd -> states.add(design.withRequests(
                             kind -> kind.times(crowd.kinds().contains(kind.name()) ? crowd.factor() : 1))));
         }

@@ -37,7 +37,7 @@ class InjectedFaultTest {
             """;
 
     private static InjectedFault inject(Event event) {
-        return InjectedFault.of(
+        return FaultFactory.of(
                 event, ReferenceDesign.read(DESIGN, PAYMENTS, SCALE).architecture(), PAYMENTS, SCALE);
     }
 

@@ -15,6 +15,11 @@ import onsite.incident.shift.OnCallShift.CompletedAction;
 /// Determines each action's outcome. Measurements come first: the author's explanation is added only where the shop
 /// behaved as it says.
 final class ActionEvaluator {
+    /// In place of an action's index.
+    private static final int NONE = -1;
+
+    /// From this many failed or slow requests on, customers are still affected.
+    private static final int AFFECTED_MIN = 2;
 
     private final OnCallShift shift;
     private final Drill drill;
@@ -23,7 +28,7 @@ final class ActionEvaluator {
     private final List<OperatorAction> actions;
     private final boolean fixed;
 
-    private final ActionErrorRates measures;
+    private final ActionErrorRates rates;
     private final ActionHarm harms;
     private final int repair;
 
@@ -35,8 +40,8 @@ final class ActionEvaluator {
         impact = shift.impact();
         completed = shift.completedActions();
         actions = completed.stream().map(CompletedAction::action).toList();
-        measures = new ActionErrorRates(shift);
-        harms = new ActionHarm(shift, actions, measures);
+        rates = new ActionErrorRates(shift);
+        harms = new ActionHarm(shift, actions, rates);
         repair = repair();
     }
 
@@ -48,7 +53,7 @@ final class ActionEvaluator {
         return drill.isFixedBy(actions.subList(0, index));
     }
 
-    /// Repeating an action once the cause is gone isn't.
+    /// Whether the drill's author says that the action fixes or helps. A repeat after the cause is gone doesn't count.
     private boolean isRecommended(int index) {
         OperatorAction action = actions.get(index);
         return (drill.has(action, ActionEffect.FIXES) || drill.has(action, ActionEffect.HELPS))
@@ -71,26 +76,48 @@ final class ActionEvaluator {
         return harms.of(index, fixes(index) || isRecommended(index));
     }
 
-    /// The action that gets the credit for the repair, or -1. That's the one that removed the cause for good, unless
-    /// customers were no better off after it: then it's the one that made up for that.
+    /// The action that gets the credit for the repair, or [#NONE]. That's the one that removed the cause for good,
+    /// unless customers were no better off after it: then it's the one that made up for that.
     private int repair() {
-        int removal = actions.size();
-        while (removal > 0 && wasFixedBefore(removal)) {
-            removal--;
+        if (!fixed) {
+            return NONE;
         }
-        if (!fixed || removal == actions.size()) {
-            return -1;
-        }
-        if (worked(removal)) {
+        int removal = finalRemovalOfCause();
+        if (removal == NONE || worked(removal)) {
             return removal;
         }
-        Optional<UserJourney> broken = harm(removal).map(ActionHarm.Harm::journey);
-        return IntStream.range(removal + 1, actions.size())
-                .filter(this::worked)
-                .filter(later -> broken.map(journey -> restores(later, journey))
-                        .orElseGet(() -> drill.has(actions.get(later), ActionEffect.FIXES)))
-                .findFirst()
-                .orElse(-1);
+        for (int later = removal + 1; later < actions.size(); later++) {
+            if (worked(later) && makesUpFor(later, removal)) {
+                return later;
+            }
+        }
+        return NONE;
+    }
+
+    /// The action after which the cause never came back, or [#NONE].
+    private int finalRemovalOfCause() {
+        int removal = NONE;
+        for (int index = actions.size() - 1; index >= 0 && wasFixedBefore(index + 1); index--) {
+            removal = index;
+        }
+        return removal;
+    }
+
+    private boolean makesUpFor(int later, int removal) {
+        Optional<ActionHarm.Harm> harm = harm(removal);
+        if (harm.isPresent()) {
+            return restores(later, harm.get().journey());
+        }
+        return drill.has(actions.get(later), ActionEffect.FIXES);
+    }
+
+    /// The author's description of an action, which only applies while the cause is there.
+    private Optional<AuthoredActionOutcome> applicableRemedy(int index) {
+        return wasFixedBefore(index) ? Optional.empty() : drill.remedy(actions.get(index));
+    }
+
+    private static boolean hasEffect(Optional<AuthoredActionOutcome> remedy, ActionEffect effect) {
+        return remedy.isPresent() && remedy.get().effect() == effect;
     }
 
     private boolean worked(int index) {
@@ -98,9 +125,9 @@ final class ActionEvaluator {
     }
 
     private boolean restores(int index, UserJourney journey) {
-        return measures.reaches(index, journey)
-                && measures.after(index, journey)
-                        .filter(after -> after.bad() >= 3)
+        return rates.reaches(index, journey)
+                && rates.after(index, journey)
+                        .filter(after -> after.bad() >= ActionHarm.BAD_REQUESTS_MIN)
                         .isEmpty();
     }
 
@@ -114,10 +141,10 @@ final class ActionEvaluator {
     }
 
     private boolean isNoBetter(int index) {
-        return measures.after(index, shift.watched())
-                        .filter(after -> after.bad() >= 2)
+        return rates.after(index, shift.watched())
+                        .filter(after -> after.bad() >= AFFECTED_MIN)
                         .isPresent()
-                && !measures.halved(index);
+                && !rates.halved(index);
     }
 
     private EvaluatedAction evaluate(int index) {
@@ -128,18 +155,18 @@ final class ActionEvaluator {
         if (damage.isPresent()) {
             return measured(index, Outcome.HARMED, damage.get());
         } else if (harm.isPresent()) {
-            return harmful(index, harm.get(), remedy.filter(_ -> !wasFixedBefore(index)));
+            return harmful(index, harm.get(), applicableRemedy(index));
         } else if (index == repair) {
             String done =
                     fixes(index) || isRecommended(index) ? "That removed the cause." : "That completed the repair.";
-            return measured(index, Outcome.FIXED, done + says(remedy, ActionEffect.FIXES));
+            return measured(index, Outcome.FIXED, done + authorsNote(remedy, ActionEffect.FIXES));
         } else if (action.verb() == ActionType.REFUND) {
             return measured(
                     index, Outcome.TIDIED, "That paid back everybody who had been charged too much until then.");
         } else if (fellShort(index)) {
             return measured(index, Outcome.NOTHING, "That was the right setting, but this value didn't help.");
         }
-        return fixes(index) ? unconfirmed(index) : harmless(index, remedy, isRecommended(index));
+        return fixes(index) ? unconfirmed(index) : harmless(index);
     }
 
     private EvaluatedAction unconfirmed(int index) {
@@ -154,50 +181,58 @@ final class ActionEvaluator {
         return measured(index, Outcome.TIDIED, "That addressed the cause, but " + why);
     }
 
-    private EvaluatedAction harmless(int index, Optional<AuthoredActionOutcome> remedy, boolean recommended) {
-        CustomerImpact.Count before = measures.before(index, shift.watched());
-        Optional<CustomerImpact.Count> after = measures.after(index, shift.watched());
-        boolean hurting = before.bad() >= 2;
-        boolean better = measures.halved(index);
-        boolean gone = wasFixedBefore(index);
-        Optional<AuthoredActionOutcome> known = remedy.filter(_ -> !gone);
+    private EvaluatedAction harmless(int index) {
+        boolean recommended = isRecommended(index);
+        CustomerImpact.Count before = rates.before(index, shift.watched());
+        Optional<CustomerImpact.Count> after = rates.after(index, shift.watched());
+        boolean hurting = before.bad() >= AFFECTED_MIN;
+        boolean better = rates.halved(index);
+        boolean isCauseGone = wasFixedBefore(index);
+        Optional<AuthoredActionOutcome> known = applicableRemedy(index);
         OperatorAction action = actions.get(index);
         // Some repairs take two steps, such as a rollback and then a restart or a refund.
-        boolean completes = gone && hurting && (action.verb() == ActionType.RESTART || action.verb() == ActionType.RUN);
-        boolean own = gone ? (completes || recommended) && !followsRelief(index) : recommended || !followsRelief(index);
+        boolean completes =
+                isCauseGone && hurting && (action.verb() == ActionType.RESTART || action.verb() == ActionType.RUN);
+        boolean deservesCredit;
+        if (isCauseGone) {
+            deservesCredit = (completes || recommended) && !followsRelief(index);
+        } else {
+            deservesCredit = recommended || !followsRelief(index);
+        }
         if (better
-                && own
-                && measures.reaches(index, shift.watched())
-                && !known.map(AuthoredActionOutcome::effect).equals(Optional.of(ActionEffect.NOTHING))) {
+                && deservesCredit
+                && rates.reaches(index, shift.watched())
+                && !hasEffect(known, ActionEffect.NOTHING)) {
             return improving(index, known);
         }
-        if (hurting
-                && known.map(AuthoredActionOutcome::effect).equals(Optional.of(ActionEffect.RETURNS))
-                && after.isPresent()
-                && measures.dipped(index, before)) {
+        if (hurting && hasEffect(known, ActionEffect.RETURNS) && after.isPresent() && rates.dipped(index, before)) {
             return measured(
-                    index, Outcome.RETURNED, "It only helped for a few seconds." + says(known, ActionEffect.RETURNS));
+                    index,
+                    Outcome.RETURNED,
+                    "It only helped for a few seconds." + authorsNote(known, ActionEffect.RETURNS));
         }
         if (EvaluatedAction.undoes(action, actions.subList(0, index))) {
             return measured(index, Outcome.TIDIED, "That replaced one of your earlier changes.");
         }
         if (recommended || completes || isBetweenOutAndBack(index)) {
             return measured(
-                    index, Outcome.TIDIED, better && !own ? "Your earlier action was still taking effect." : "");
+                    index,
+                    Outcome.TIDIED,
+                    better && !deservesCredit ? "Your earlier action was still taking effect." : "");
         }
-        return measured(index, Outcome.NOTHING, useless(index, hurting, better, known));
+        return measured(index, Outcome.NOTHING, whyUseless(index, hurting, better, known));
     }
 
-    private String useless(int index, boolean hurting, boolean better, Optional<AuthoredActionOutcome> known) {
+    private String whyUseless(int index, boolean hurting, boolean better, Optional<AuthoredActionOutcome> known) {
         if (wasFixedBefore(index)) {
-            boolean broken = (repair < 0 || index < repair)
+            boolean broken = (repair == NONE || index < repair)
                     && !shift.troubled(completed.get(index).began()).isEmpty();
             return broken ? "That didn't solve it." : "You had already dealt with the cause.";
         }
         if (!hurting) {
             return "That didn't remove the cause.";
         }
-        if (measures.after(index, shift.watched()).isEmpty()) {
+        if (rates.after(index, shift.watched()).isEmpty()) {
             return "That didn't remove the cause, and you moved on before "
                     + (drill.periodSeconds() > 0
                             ? "the fault had gone through a whole cycle."
@@ -205,7 +240,7 @@ final class ActionEvaluator {
         }
         return better
                 ? "Things improved, but not because of that."
-                : "That didn't solve it." + says(known, ActionEffect.NOTHING) + harms.decline(index);
+                : "That didn't solve it." + authorsNote(known, ActionEffect.NOTHING) + harms.decline(index);
     }
 
     /// Taking a server out before restarting it, and putting it back, is the careful way.
@@ -223,7 +258,7 @@ final class ActionEvaluator {
     /// When the next action began that could bring the incident back, or the shift ended.
     private int nextRisk(int index) {
         return IntStream.range(index + 1, actions.size())
-                .filter(later -> measures.reaches(later, shift.watched()))
+                .filter(later -> rates.reaches(later, shift.watched()))
                 .filter(later -> ActionHarm.RISKY.contains(actions.get(later).verb())
                         || EvaluatedAction.undoes(actions.get(later), actions.subList(0, later)))
                 .map(later -> completed.get(later).began())
@@ -231,41 +266,48 @@ final class ActionEvaluator {
                 .orElse(shift.now());
     }
 
-    private EvaluatedAction improving(int index, Optional<AuthoredActionOutcome> known) {
+    /// When the error rate was back to half of what it had been before an action that helped; empty if it stayed down.
+    private Optional<Integer> relapseTime(int index) {
         int from = completed.get(index).ended() + OnCallShift.SETTLING;
-        int percent = measures.before(index, shift.watched()).percent();
+        int percent = rates.before(index, shift.watched()).percent();
         // A mitigation that's known to hold gets a whole cycle to take effect.
         int settled = drill.has(actions.get(index), ActionEffect.HELPS)
-                ? measures.window() + drill.periodSeconds()
+                ? rates.window() + drill.periodSeconds()
                 : OnCallShift.WINDOW;
-        Optional<Integer> back = IntStream.rangeClosed(from + settled, nextRisk(index))
-                .filter(end -> shift.isTroubled(shift.watched(), end))
-                .filter(end -> 2
-                                * impact.of(shift.watched(), end - measures.window(), end)
-                                        .percent()
-                        >= percent)
-                .boxed()
-                .findFirst();
-        if (back.isPresent()) {
-            int lasted =
-                    back.get() - OnCallShift.WINDOW / 2 - completed.get(index).ended();
+        int until = nextRisk(index);
+        for (int end = from + settled; end <= until; end++) {
+            if (shift.isTroubled(shift.watched(), end)) {
+                CustomerImpact.Count recent = impact.of(shift.watched(), end - rates.window(), end);
+                if (2 * recent.percent() >= percent) {
+                    return Optional.of(end);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private EvaluatedAction improving(int index, Optional<AuthoredActionOutcome> known) {
+        Optional<Integer> relapse = relapseTime(index);
+        if (relapse.isPresent()) {
+            int lasted = relapse.get()
+                    - OnCallShift.WINDOW / 2
+                    - completed.get(index).ended();
             return measured(
                     index,
                     Outcome.RETURNED,
-                    "It helped for about " + DebriefPhrases.duration(lasted) + "." + says(known, ActionEffect.RETURNS));
+                    "It helped for about " + DebriefPhrases.duration(lasted) + "."
+                            + authorsNote(known, ActionEffect.RETURNS));
         }
-        boolean buysTime =
-                known.filter(it -> it.effect() == ActionEffect.RETURNS).isPresent();
-        if (buysTime) {
+        if (hasEffect(known, ActionEffect.RETURNS)) {
             return measured(index, Outcome.HELPED, "That bought time, but it didn't remove the cause.");
         }
         String sideEffects = harms.sideEffects(index);
         return sideEffects.isEmpty()
-                ? measured(index, Outcome.HELPED, "That helped." + says(known, ActionEffect.HELPS))
+                ? measured(index, Outcome.HELPED, "That helped." + authorsNote(known, ActionEffect.HELPS))
                 : measured(
                         index,
                         Outcome.TRADED,
-                        "That traded one failure for another." + says(known, ActionEffect.HELPS) + sideEffects);
+                        "That traded one failure for another." + authorsNote(known, ActionEffect.HELPS) + sideEffects);
     }
 
     private EvaluatedAction harmful(int index, ActionHarm.Harm harm, Optional<AuthoredActionOutcome> remedy) {
@@ -277,17 +319,17 @@ final class ActionEvaluator {
                 harm.journey(),
                 percent(harm.before()),
                 percent(harm.count()),
-                note + says(remedy, ActionEffect.HURTS));
+                note + authorsNote(remedy, ActionEffect.HURTS));
     }
 
-    private static String says(Optional<AuthoredActionOutcome> remedy, ActionEffect effect) {
+    private static String authorsNote(Optional<AuthoredActionOutcome> remedy, ActionEffect effect) {
         return remedy.filter(it -> it.effect() == effect)
                 .map(it -> " " + it.says())
                 .orElse("");
     }
 
     private static Optional<Integer> percent(CustomerImpact.Count count) {
-        return Optional.of(count.percent()).filter(_ -> count.all() > 0);
+        return count.all() > 0 ? Optional.of(count.percent()) : Optional.empty();
     }
 
     private EvaluatedAction measured(int index, Outcome outcome, String note) {
@@ -295,8 +337,8 @@ final class ActionEvaluator {
                 completed.get(index),
                 outcome,
                 shift.watched(),
-                percent(measures.before(index, shift.watched())),
-                measures.after(index, shift.watched()).map(CustomerImpact.Count::percent),
+                percent(rates.before(index, shift.watched())),
+                rates.after(index, shift.watched()).map(CustomerImpact.Count::percent),
                 (note + cost(index) + (outcome == Outcome.FIXED ? harms.lastSpike(index) : "")).strip());
     }
 
@@ -307,13 +349,13 @@ final class ActionEvaluator {
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
             CustomerImpact.Count running = impact.of(journey, current.began(), current.ended());
             // Requests that wait for a server's restart only end after it.
-            boolean lags = running.bad() < 3 && current.ended() > current.began() + 1;
-            CustomerImpact.Count during = lags ? measures.during(index, journey) : running;
-            CustomerImpact.Count before = measures.worstBefore(index, journey);
+            boolean lags = running.bad() < ActionHarm.BAD_REQUESTS_MIN && current.ended() > current.began() + 1;
+            CustomerImpact.Count during = lags ? rates.during(index, journey) : running;
+            CustomerImpact.Count before = rates.worstBefore(index, journey);
             boolean rose = before.all() > 0 && during.percent() >= before.percent() + ActionHarm.WORSE;
-            if (during.bad() >= 3
+            if (during.bad() >= ActionHarm.BAD_REQUESTS_MIN
                     && ActionHarm.RISKY.contains(current.action().verb())
-                    && measures.reaches(index, journey)
+                    && rates.reaches(index, journey)
                     && (rose || (fixes(index) && journey != shift.watched()))) {
                 text.append(lags ? " During it and just afterward, " : " While it ran, ")
                         .append(DebriefPhrases.share(journey, during))

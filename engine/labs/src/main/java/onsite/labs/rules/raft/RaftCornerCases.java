@@ -8,7 +8,7 @@ import onsite.labs.world.SimulatedRun;
 /// Scripted openings of Raft stories, which need too many steps in the right order to come up by chance.
 ///
 /// @param then the continuation, run when it's time for another election
-record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable then) {
+record RaftCornerCases(RaftStoryState scene, RaftFaultInjector injector, Runnable then) {
     /// Numbers of entries just above the usual batch sizes.
     private static final List<Integer> BACKLOGS = List.of(20, 70, 105);
 
@@ -36,7 +36,7 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
     /// Only these servers get the leader's next entries, and the others are split so that they elect nobody.
     private void backlog(List<String> servers, int entries, Runnable next) {
         scene.cutOff(servers);
-        trouble.cutOff(scene.random.shuffled(trouble.others(servers)).subList(0, 2));
+        injector.cutOff(scene.random.shuffled(injector.others(servers)).subList(0, 2));
         for (int i = 0; i < entries; i++) {
             scene.script.after(20 * i, () -> scene.ask(scene.leader, scene.clients.putNewKey()));
         }
@@ -68,9 +68,9 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
     void staleTail() {
         scene.elect(() -> confirms(() -> {
             List<String> first = List.of(scene.leader);
-            trouble.others(first).forEach(it -> scene.ask(it, RaftRequestGenerator.COMPACTION));
+            injector.others(first).forEach(it -> scene.ask(it, RaftRequestGenerator.COMPACTION));
             backlog(first, 4 + scene.random.nextInt(6), () -> {
-                trouble.crash(first, 2);
+                injector.crash(first, 2);
                 scene.elect(() -> confirms(() -> {
                     scene.cutOff(List.of(scene.leader));
                     then.run();
@@ -88,12 +88,12 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
             scene.elect(() -> {
                 String absent = scene.anyBut(scene.leader, old.getFirst(), old.getLast());
                 scene.cutOff(old.subList(0, 1));
-                trouble.cutOff(List.of(absent));
+                injector.cutOff(List.of(absent));
                 scene.ask(old.getFirst(), scene.clients.putNewKey());
                 confirms(() -> {
-                    trouble.crash(old.subList(1, 2), 2);
-                    scene.cutOff(trouble.others(List.of(absent, old.getFirst(), old.getLast())));
-                    trouble.add(Kind.CUT, scene.timeouts(1, 1), 0, List.of(absent));
+                    injector.crash(old.subList(1, 2), 2);
+                    scene.cutOff(injector.others(List.of(absent, old.getFirst(), old.getLast())));
+                    injector.add(Kind.CUT, scene.timeouts(1, 1), 0, List.of(absent));
                     then.run();
                 });
             });
@@ -106,20 +106,21 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
     void lateSnapshot() {
         scene.elect(() -> confirms(() -> {
             String leader = scene.leader;
-            List<String> rest = scene.random.shuffled(trouble.others(List.of(leader)));
-            trouble.link(Kind.LOST, 0, rest.getFirst(), leader);
+            List<String> rest = scene.random.shuffled(injector.others(List.of(leader)));
+            injector.disturbLink(Kind.LOST, 0, rest.getFirst(), leader);
             confirms(() -> scene.whenEnded(scene.ask(leader, RaftRequestGenerator.COMPACTION), 100, () -> {
                 int window = scene.timeouts(0.4, 0.7);
-                trouble.heal();
-                trouble.outOf(leader, Kind.TWICE, window, window + 50 + scene.random.nextInt(70));
+                injector.heal();
+                injector.disturbOutgoing(leader, Kind.TWICE, window, window + 50 + scene.random.nextInt(70));
                 scene.script.after(window, () -> {
                     scene.cutOff(rest.subList(2, 4));
                     scene.whenEnded(scene.ask(leader, scene.clients.putNewKey()), 150, () -> {
-                        trouble.mute(List.of(leader));
-                        trouble.crash(rest.subList(0, 1), 2);
+                        injector.mute(List.of(leader));
+                        injector.crash(rest.subList(0, 1), 2);
                         if (scene.random.nextBoolean()) {
                             scene.script.after(
-                                    20, () -> trouble.whenWriting(rest.subList(0, 1), 110, it -> trouble.crash(it, 2)));
+                                    20,
+                                    () -> injector.whenWriting(rest.subList(0, 1), 110, it -> injector.crash(it, 2)));
                         }
                         scene.script.after(140, () -> {
                             scene.cutOff(List.of(leader, rest.get(1)));
@@ -149,7 +150,7 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
             scene.share(follower, 4, () -> {
                 int delay = scene.random.pick(List.of(0, scene.timeouts(1.5, 3), scene.timeouts(6, 8)));
                 if (delay > 0) {
-                    trouble.link(Kind.LATE, delay, follower, first);
+                    injector.disturbLink(Kind.LATE, delay, follower, first);
                 }
                 int arrival = scene.run.now() + delay;
                 scene.elect(() -> scene.share(first, 1, () -> leadsAgain(scene.leader, follower, arrival)));
@@ -161,13 +162,13 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
     private void leadsAgain(String second, String follower, int arrival) {
         scene.cutOff(List.of(second, follower));
         scene.elect(() -> {
-            trouble.heal();
+            injector.heal();
             scene.out = List.of(scene.leader, scene.anyBut(scene.leader, second, follower));
-            trouble.mute(scene.out);
+            injector.mute(scene.out);
             int wait = arrival - scene.run.now();
             scene.write(wait > 0 ? 4 : 1); // so that its log reaches the index in those replies
             if (wait > 0) {
-                trouble.mute(trouble.others(scene.out)); // or it would hear of its successor first
+                injector.mute(injector.others(scene.out)); // or it would hear of its successor first
             }
             scene.script.after(wait > 0 ? wait + 100 : 0, then);
         });
@@ -178,12 +179,12 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
     void oldNews() {
         scene.elect(() -> scene.script.after(80, () -> {
             String old = scene.leader;
-            trouble.into(old, Kind.LATE, RaftStoryState.ELECTION_MAX, scene.timeouts(1.8, 3.2));
+            injector.disturbIncoming(old, Kind.LATE, RaftStoryState.ELECTION_MAX, scene.timeouts(1.8, 3.2));
             scene.ask(old, scene.clients.read());
             scene.script.after(scene.timeouts(0.4, 0.8), () -> {
                 scene.out = List.of(old);
                 scene.fallen.add(old);
-                trouble.mute(scene.out);
+                injector.mute(scene.out);
                 scene.elect(() -> scene.whenEnded(
                         scene.ask(scene.leader, scene.clients.write()),
                         250,
@@ -198,19 +199,20 @@ record RaftCornerCases(RaftStoryState scene, RaftFaultInjector trouble, Runnable
         scene.cutOff(scene.random.chance(0.5) ? List.of(scene.anyBut()) : List.of());
         scene.script.after(
                 100,
-                () -> trouble.whenWriting(trouble.others(scene.out), scene.timeouts(5, 5), writers -> {
+                () -> injector.whenWriting(injector.others(scene.out), scene.timeouts(5, 5), writers -> {
                     String slow = scene.anyOf(writers);
-                    List<String> rest = trouble.others(List.of(slow));
-                    trouble.outOf(slow, Kind.LATE, 2 * SimulatedRun.SYNC_MILLISECONDS, scene.timeouts(0.4, 0.9));
+                    List<String> rest = injector.others(List.of(slow));
+                    injector.disturbOutgoing(
+                            slow, Kind.LATE, 2 * SimulatedRun.SYNC_MILLISECONDS, scene.timeouts(0.4, 0.9));
                     scene.elect(() -> {
-                        trouble.heal();
-                        trouble.add(Kind.CUT, compacts ? 45 : 10, 0, List.of(scene.leader));
+                        injector.heal();
+                        injector.add(Kind.CUT, compacts ? 45 : 10, 0, List.of(scene.leader));
                         scene.out = List.of();
                         scene.fallen.add(scene.leader);
                         if (compacts) {
                             rest.forEach(it -> scene.ask(it, RaftRequestGenerator.COMPACTION));
                         }
-                        scene.script.after(compacts ? 35 : 0, () -> trouble.crash(rest, 2));
+                        scene.script.after(compacts ? 35 : 0, () -> injector.crash(rest, 2));
                         then.run();
                     });
                 }));

@@ -17,7 +17,7 @@ final class RaftStoryGenerator {
     private final StoryScript script;
     private final List<String> servers;
     private final RaftStoryState scene;
-    private final RaftFaultInjector trouble;
+    private final RaftFaultInjector injector;
 
     /// The probability of each kind of disturbance. Stories with a few kinds find more bugs than stories with all
     /// of them.
@@ -33,7 +33,7 @@ final class RaftStoryGenerator {
         this.script = script;
         this.servers = script.run().servers();
         this.scene = new RaftStoryState(stage, random, script);
-        this.trouble = scene.trouble;
+        this.injector = scene.injector;
         this.crashes = stage < RaftRules.RESTARTS ? 0 : random.nextInt(3) * 0.35;
         this.compactions = stage < RaftRules.SNAPSHOTS ? 0 : random.nextInt(3) * 0.4;
         this.weather = random.nextInt(3) * 0.2;
@@ -46,7 +46,7 @@ final class RaftStoryGenerator {
 
     void begin() {
         scene.learnTimeout();
-        var plots = new RaftCornerCases(scene, trouble, () -> {
+        var plots = new RaftCornerCases(scene, injector, () -> {
             reignsLeft = 0;
             scene.elect(this::reign);
         });
@@ -78,13 +78,13 @@ final class RaftStoryGenerator {
 
     private void election() {
         if (random.chance(weather)) {
-            trouble.delayOrDuplicate(scene.anyOf(servers));
+            injector.delayOrDuplicate(scene.anyOf(servers));
         }
         if (random.chance(crashes / 3)) {
-            trouble.crashWriter(servers, scene.timeouts(2, 3));
+            injector.crashWriter(servers, scene.timeouts(2, 3));
         }
         if (scene.out.size() < 2 && random.chance(hasStore() ? 0.15 : 0.5)) {
-            trouble.delayVotes(trouble.others(scene.out), scene.timeouts(1.2, 2.4), RaftStoryState.ELECTION_MAX);
+            injector.delayVotes(injector.others(scene.out), scene.timeouts(1.2, 2.4), RaftStoryState.ELECTION_MAX);
         } else if (random.chance(hasStore() ? 0.03 : 0.2)) {
             stalemate(2 + random.nextInt(2));
             return;
@@ -99,7 +99,7 @@ final class RaftStoryGenerator {
         if (rounds == 0) {
             scene.elect(this::reign);
         } else {
-            trouble.cutOff(mixed.subList(2, 4));
+            injector.cutOff(mixed.subList(2, 4));
             script.after(scene.timeouts(0.8, 1.8), () -> stalemate(rounds - 1));
         }
     }
@@ -120,7 +120,7 @@ final class RaftStoryGenerator {
         } else if (plan < 6) {
             // Copies of these messages arrive right after the leader has confirmed something newer.
             int window = scene.timeouts(0.3, 0.7);
-            trouble.outOf(scene.leader, Kind.TWICE, window, window + 45 + random.nextInt(50));
+            injector.disturbOutgoing(scene.leader, Kind.TWICE, window, window + 45 + random.nextInt(50));
             script.after(window, () -> serve(1, true));
         } else {
             int requests = random.chance(0.04) ? 15 : 1 + random.nextInt(3);
@@ -133,7 +133,7 @@ final class RaftStoryGenerator {
         if (random.chance(crashes / 3)) {
             random.shuffled(servers)
                     .subList(0, 1 + random.nextInt(servers.size()))
-                    .forEach(it -> trouble.add(Kind.SLOW_DISK, 60, random.logUniform(10, 100), List.of(it)));
+                    .forEach(it -> injector.add(Kind.SLOW_DISK, 60, random.logUniform(10, 100), List.of(it)));
         }
         ClientRequest request = scene.ask(
                 scene.leader, requests == 1 && random.chance(0.8) ? scene.clients.write() : scene.clients.any());
@@ -161,10 +161,10 @@ final class RaftStoryGenerator {
         script.after(150, () -> {
             scene.cutOff(followers().subList(0, random.nextInt(3)));
             if (random.chance(0.6)) {
-                trouble.outOf(scene.leader, Kind.TWICE, 150, random.logUniform(30, 300));
+                injector.disturbOutgoing(scene.leader, Kind.TWICE, 150, random.logUniform(30, 300));
             }
             if (random.chance(crashes)) {
-                trouble.crashWriter(behind, scene.timeouts(1, 2));
+                injector.crashWriter(behind, scene.timeouts(1, 2));
             }
             script.when(
                     scene::hasNewLeader,
@@ -179,21 +179,21 @@ final class RaftStoryGenerator {
             // The leader survives, but needs the lagging followers for a majority.
             scene.cutOff(followers().subList(0, 2));
             if (random.chance(0.5)) {
-                trouble.delayOrDuplicate(leader);
+                injector.delayOrDuplicate(leader);
             }
             powerFails();
             script.when(scene::hasNewLeader, scene.timeouts(0.5, 2), this::reign);
             return;
         }
         scene.fallen.add(leader);
-        String second = random.chance(0.75) ? scene.anyOf(trouble.others(scene.fallen)) : scene.anyBut(leader);
+        String second = random.chance(0.75) ? scene.anyOf(injector.others(scene.fallen)) : scene.anyBut(leader);
         boolean isAlone = random.chance(0.25);
         scene.cutOff(isAlone ? List.of() : List.of(second));
         scene.out = isAlone ? List.of(leader) : List.of(leader, second);
         switch (random.nextInt(sparesMessages ? 3 : 12)) {
-            case 0, 1 -> trouble.mute(List.of(leader));
-            case 2 -> trouble.add(Kind.PAUSE, scene.timeouts(1.5, 3), 0, List.of(leader));
-            default -> trouble.cutOff(List.of(leader));
+            case 0, 1 -> injector.mute(List.of(leader));
+            case 2 -> injector.add(Kind.PAUSE, scene.timeouts(1.5, 3), 0, List.of(leader));
+            default -> injector.cutOff(List.of(leader));
         }
         compact();
         powerFails();
@@ -209,18 +209,18 @@ final class RaftStoryGenerator {
 
     /// Returns the connected followers: at least two, because at most two servers are cut off.
     private List<String> followers() {
-        return random.shuffled(trouble.others(scene.out)).stream()
+        return random.shuffled(injector.others(scene.out)).stream()
                 .filter(it -> !it.equals(scene.leader))
                 .toList();
     }
 
     private void powerFails() {
         if (random.chance(crashes)) {
-            List<String> some = random.shuffled(random.chance(0.5) ? trouble.others(scene.out) : servers);
+            List<String> some = random.shuffled(random.chance(0.5) ? injector.others(scene.out) : servers);
             List<String> hit = some.subList(0, random.chance(0.7) ? some.size() : 1 + random.nextInt(2));
             script.after(
                     random.chance(0.6) ? 0 : random.logUniform(3, 300),
-                    () -> trouble.crash(hit, random.logUniform(3, 60)));
+                    () -> injector.crash(hit, random.logUniform(3, 60)));
         }
     }
 
@@ -245,10 +245,10 @@ final class RaftStoryGenerator {
         scene.whenEnded(scene.ask(scene.leader, scene.clients.read()), 150, () -> {
             askOldLeaders(0.3);
             compact();
-            trouble.heal();
+            injector.heal();
             if (settles && random.chance(0.5)) {
-                trouble.kill(scene.leader);
-                trouble.kill(scene.anyBut(scene.leader));
+                injector.kill(scene.leader);
+                injector.kill(scene.anyBut(scene.leader));
             }
             scene.write(1);
             script.finish(settles ? scene.clients.last() : List.of());

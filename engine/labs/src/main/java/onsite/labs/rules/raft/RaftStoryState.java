@@ -16,7 +16,7 @@ final class RaftStoryState {
     final StoryRandom random;
     final StoryScript script;
     final SimulatedRun run;
-    final RaftFaultInjector trouble;
+    final RaftFaultInjector injector;
     final RaftRequestGenerator clients;
     final List<String> fallen = new ArrayList<>();
 
@@ -34,7 +34,7 @@ final class RaftStoryState {
         this.random = random;
         this.script = script;
         this.run = script.run();
-        this.trouble = new RaftFaultInjector(random, script);
+        this.injector = new RaftFaultInjector(random, script);
         this.clients = new RaftRequestGenerator(stage, random);
     }
 
@@ -73,10 +73,10 @@ final class RaftStoryState {
 
     /// Heals the network, then partitions these servers from the rest.
     void cutOff(List<String> servers) {
-        trouble.heal();
+        injector.heal();
         out = List.copyOf(servers);
         if (!out.isEmpty()) {
-            trouble.cutOff(out);
+            injector.cutOff(out);
         }
     }
 
@@ -108,6 +108,6 @@ final class RaftStoryState {
     }
 
     String anyBut(String... servers) {
-        return anyOf(trouble.others(List.of(servers)));
+        return anyOf(injector.others(List.of(servers)));
     }
 }

@@ -1,0 +1,185 @@
+package onsite.systemdesign;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.coach.session.TimedEvent;
+import onsite.systemdesign.DesignSession.DiveRun;
+
+/// Applies an interview's events in order: records the candidate's work, moves between phases, and has the
+/// [DesignInterviewer] respond.
+final class DesignEventReplayer {
+    private final DesignSession session;
+    private final DesignProgress progress;
+    private final DesignInterviewer interviewer;
+    private final DesignEvent.Begin first;
+    private final DesignInterview interview;
+    private final DesignDiscussion discussion;
+
+    DesignEventReplayer(
+            DesignSession session, DesignProgress progress, DesignInterviewer interviewer, DesignEvent.Begin first) {
+        this.session = session;
+        this.progress = progress;
+        this.interviewer = interviewer;
+        this.first = first;
+        this.interview = session.interview();
+        this.discussion = session.discussion();
+    }
+
+    void replay(List<TimedEvent<DesignEvent>> events) {
+        if (session.isRepair()) {
+            progress.step = DesignPhase.DESIGN;
+            progress.current = interview.dive(first.dive());
+            interviewer.say(
+                    progress.current
+                                    .map(dive -> session.fitted(dive).ask() + " ")
+                                    .orElse("") + "Fix your design first.",
+                    progress.latest);
+        } else {
+            interviewer.say(interview.opening(), progress.latest);
+        }
+        events.forEach(this::apply);
+    }
+
+    private void apply(TimedEvent<DesignEvent> timed) {
+        if (!session.isOver()) {
+            progress.latest = timed.at();
+        }
+        switch (timed.event()) {
+            case DesignEvent.Begin _ -> {}
+            case DesignEvent.Say message -> talk(message);
+            case DesignEvent.Estimate(String id, String text) -> {
+                progress.estimates.put(id, text);
+                interviewer.noticeSlips(
+                        session.grades(), () -> session.groundwork(progress.estimates), progress.latest);
+            }
+            case DesignEvent.Draw(String text) -> draw(text);
+            case DesignEvent.Note(String api, String data) -> progress.written.putAll(Map.of("api", api, "data", data));
+            case DesignEvent.Go(DesignPhase to) -> moveTo(to);
+            case DesignEvent.Choose choice -> {
+                session.practice().hear(choice);
+                session.walkthrough().hear(choice).ifPresent(answer -> {
+                    interviewer.hearChoice(answer, progress.latest);
+                    askNextQuestion();
+                });
+            }
+            case DesignEvent.Run run -> recordRun(run);
+            case DesignEvent.Next _ -> {
+                progress.current.ifPresent(dive -> progress.passed.add(dive.id()));
+                askNextQuestion();
+            }
+            case DesignEvent.Measure measure -> progress.measured.putAll(measure.outcomes());
+            case DesignEvent.End ended -> progress.end = Optional.of(ended);
+            case DesignEvent.Rehearse _ -> progress.isRehearsal = true;
+            case DesignEvent.Guess guessed -> progress.guess = Optional.of(guessed.guess());
+        }
+    }
+
+    private void talk(DesignEvent.Say message) {
+        progress.asked.addAll(message.facts());
+        String dive = session.discussed().map(DeepDiveQuestion::id).orElse("");
+        discussion.hear(
+                message, session.lines().size(), session.isWrappingUp() ? DesignPhase.WRAP_UP : progress.step, dive);
+        interviewer.hear(message, () -> discussion.probe(message.turn()), progress.latest);
+    }
+
+    private void draw(String text) {
+        progress.drawing = text;
+        progress.current.ifPresent(dive -> discussion.drew(dive, text));
+        if (progress.step.compareTo(DesignPhase.DESIGN) < 0) {
+            moveTo(DesignPhase.DESIGN);
+        }
+        if (progress.step.compareTo(DesignPhase.DESIGN) >= 0 && progress.beforeDrawing.isEmpty()) {
+            progress.beforeDrawing = Optional.of(progress.snapshot());
+        }
+    }
+
+    private void moveTo(DesignPhase to) {
+        boolean movesForward = to.compareTo(progress.step) > 0;
+        boolean beginsDrawing =
+                progress.step.compareTo(DesignPhase.DESIGN) < 0 && to.compareTo(DesignPhase.DESIGN) >= 0;
+        // Interviews without randomized numbers predate this check.
+        if (beginsDrawing
+                && progress.beforeDrawing.isEmpty()
+                && !first.numbers().isEmpty()
+                && interviewer.doubts(session.groundwork(progress.estimates), progress.latest)) {
+            progress.step = DesignPhase.ESTIMATE;
+            return;
+        }
+        if (to == DesignPhase.DEEP_DIVE
+                && progress.step == DesignPhase.DESIGN
+                && progress.atPeak
+                        .filter(run -> interviewer.objects(run, session.budget(), progress.latest))
+                        .isPresent()) {
+            return;
+        }
+        progress.step = to;
+        if (to == DesignPhase.DESIGN) {
+            progress.runs.forgetUntested();
+        }
+        if (to.compareTo(DesignPhase.DESIGN) >= 0 && !progress.drawing.isEmpty() && progress.beforeDrawing.isEmpty()) {
+            progress.beforeDrawing = Optional.of(progress.snapshot());
+        }
+        if (movesForward && to == DesignPhase.DEEP_DIVE) {
+            remindOfNotes();
+            askNextQuestion();
+        } else if (movesForward) {
+            interviewer.begin(to, progress.asked, progress.latest);
+        }
+    }
+
+    private void remindOfNotes() {
+        boolean missing = Stream.of(DesignDiscussion.API, DesignDiscussion.DATA)
+                .anyMatch(topic -> session.written(topic).isBlank() && !discussion.noticed(topic));
+        if (session.needsReader() && missing && discussion.dives().isEmpty()) {
+            interviewer.say(
+                    "If you haven't given me both your API and your tables, write them down before we finish.",
+                    progress.latest);
+        }
+    }
+
+    private void askNextQuestion() {
+        Optional<WalkthroughQuiz.Question> open = session.walkthrough().open();
+        if (open.isPresent()) {
+            interviewer.say(open.get().ask(), progress.latest);
+            return;
+        }
+        progress.current = interview.deepDives(session.level()).stream()
+                .filter(dive -> progress.runs.first(dive).isEmpty() && !progress.passed.contains(dive.id()))
+                .filter(dive -> dive.event().isPresent() || !session.isAnswered(dive))
+                .filter(this::isUnlocked)
+                .findFirst();
+        interviewer.say(progress.current.map(this::ask).orElse(DesignInterviewer.WRAP_UP), progress.latest);
+    }
+
+    /// Some deep dives are only asked after the design has failed another one.
+    private boolean isUnlocked(DeepDiveQuestion dive) {
+        if (dive.after().isEmpty()) {
+            return true;
+        }
+        return interview
+                .dive(dive.after().get().failed())
+                .filter(session::failed)
+                .isPresent();
+    }
+
+    private String ask(DeepDiveQuestion dive) {
+        return discussion.ask(session.fitted(dive), session.lines().size(), progress.drawing);
+    }
+
+    private void recordRun(DesignEvent.Run event) {
+        var run = new DiveRun(event.predicted(), event.outcome(), event.unmet(), progress.latest);
+        Optional<DeepDiveQuestion> dive = interview.dive(event.dive());
+        if (dive.isEmpty()) {
+            progress.atPeak = Optional.of(run);
+            return;
+        }
+        progress.runs.add(dive.get(), run, () -> session.fitted(dive.get()));
+        progress.current = dive;
+        progress.step = DesignPhase.DEEP_DIVE; // where its result is shown
+        boolean failed = session.failed(dive.get(), run);
+        interviewer.comment(
+                dive.get(), run, failed, session.needsReader() && (failed || !session.isAnswered(dive.get())));
+    }
+}
