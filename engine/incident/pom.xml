@@ -14,6 +14,7 @@
     <dependency><groupId>onsite</groupId><artifactId>runner</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <!-- The shop runs with its jar. -->
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><scope>runtime</scope></dependency>
   </dependencies>

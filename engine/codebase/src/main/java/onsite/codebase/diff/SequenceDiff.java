@@ -1,12 +1,16 @@
 package onsite.codebase.diff;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.DeltaType;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Diffs two sequences by longest common subsequence, after trimming their common prefix and suffix. Quadratic in the
-/// rest; if that's too large, all of it counts as replaced.
+/// Diffs two sequences with java-diff-utils, after trimming their common prefix and suffix. That can take quadratic
+/// time, so if the rest is too large, all of it counts as replaced.
 public final class SequenceDiff {
-    private static final long CELLS_MAX = 4_000_000;
+    private static final long PAIRS_MAX = 4_000_000;
+    private static final int ELEMENTS_MAX = 10_000;
 
     private SequenceDiff() {}
 
@@ -41,33 +45,19 @@ public final class SequenceDiff {
     }
 
     private static <T> void middle(List<Edit<T>> edits, List<T> before, List<T> after) {
-        if ((long) before.size() * after.size() > CELLS_MAX) {
+        if ((long) before.size() * after.size() > PAIRS_MAX || before.size() + after.size() > ELEMENTS_MAX) {
             all(edits, Kind.REMOVED, before);
             all(edits, Kind.ADDED, after);
             return;
         }
-        int[][] common = new int[before.size() + 1][after.size() + 1];
-        for (int i = before.size() - 1; i >= 0; i--) {
-            for (int j = after.size() - 1; j >= 0; j--) {
-                common[i][j] = before.get(i).equals(after.get(j))
-                        ? common[i + 1][j + 1] + 1
-                        : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
-        int i = 0;
-        int j = 0;
-        while (i < before.size() && j < after.size()) {
-            if (before.get(i).equals(after.get(j))) {
-                edits.add(new Edit<>(Kind.SAME, before.get(i)));
-                i++;
-                j++;
-            } else if (common[i + 1][j] >= common[i][j + 1]) {
-                edits.add(new Edit<>(Kind.REMOVED, before.get(i++)));
+        for (AbstractDelta<T> delta :
+                DiffUtils.diff(before, after, /* includeEqualParts= */ true).getDeltas()) {
+            if (delta.getType() == DeltaType.EQUAL) {
+                all(edits, Kind.SAME, delta.getSource().getLines());
             } else {
-                edits.add(new Edit<>(Kind.ADDED, after.get(j++)));
+                all(edits, Kind.REMOVED, delta.getSource().getLines());
+                all(edits, Kind.ADDED, delta.getTarget().getLines());
             }
         }
-        all(edits, Kind.REMOVED, before.subList(i, before.size()));
-        all(edits, Kind.ADDED, after.subList(j, after.size()));
     }
 }

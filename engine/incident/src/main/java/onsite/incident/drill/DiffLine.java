@@ -1,5 +1,8 @@
 package onsite.incident.drill;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.DeltaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -45,26 +48,19 @@ public record DiffLine(Kind kind, int number, String text) {
                 .toList();
     }
 
-    /// Computes the full diff by longest common subsequence.
     private static List<DiffLine> all(List<String> old, List<String> now) {
-        int[][] common = new int[old.size() + 1][now.size() + 1];
-        for (int i = old.size() - 1; i >= 0; i--) {
-            for (int j = now.size() - 1; j >= 0; j--) {
-                common[i][j] = old.get(i).equals(now.get(j))
-                        ? common[i + 1][j + 1] + 1
-                        : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
         var lines = new ArrayList<DiffLine>();
-        int i = 0;
-        int j = 0;
-        while (i < old.size() || j < now.size()) {
-            if (i < old.size() && j < now.size() && old.get(i).equals(now.get(j))) {
-                lines.add(new DiffLine(Kind.SAME, ++j, old.get(i++)));
-            } else if (j == now.size() || (i < old.size() && common[i + 1][j] >= common[i][j + 1])) {
-                lines.add(new DiffLine(Kind.REMOVED, j + 1, old.get(i++)));
-            } else {
-                lines.add(new DiffLine(Kind.ADDED, j + 1, now.get(j++)));
+        int number = 1;
+        for (AbstractDelta<String> delta :
+                DiffUtils.diff(old, now, /* includeEqualParts= */ true).getDeltas()) {
+            boolean changed = delta.getType() != DeltaType.EQUAL;
+            if (changed) {
+                for (String text : delta.getSource().getLines()) {
+                    lines.add(new DiffLine(Kind.REMOVED, number, text));
+                }
+            }
+            for (String text : delta.getTarget().getLines()) {
+                lines.add(new DiffLine(changed ? Kind.ADDED : Kind.SAME, number++, text));
             }
         }
         return lines;
