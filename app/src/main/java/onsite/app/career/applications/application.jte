@@ -31,9 +31,16 @@
     !{var next = view.next().orElseThrow(); var action = view.action().get();}
     @template.platform.web.panel(size = "small", eyebrow = view.when(), title = next.title(), text = next.why(), actions = @`
       @if(action.fields().isEmpty())<a class="button primary big" href="${action.address()}">${action.words()}</a>
-      @else<form method="post" action="${action.address()}" class="row">@for(var field : action.fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor<button class="primary big">${action.words()}</button></form>@endif`)
+      @else
+      <form method="post" action="${action.address()}" class="row">
+        @for(var field : action.fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor
+        <button class="primary big">${action.words()}</button>
+      </form>
+      @endif`)
     @else
-    @template.platform.web.empty(title = view.next().map(next -> next.title()).orElse("Nothing due"), text = (view.when() + view.next().map(next -> ". " + next.why()).orElse("")))
+    @template.platform.web.empty(
+        title = view.next().map(next -> next.title()).orElse("Nothing due"),
+        text = (view.when() + view.next().map(next -> ". " + next.why()).orElse("")))
     @endif
   </div>
   <form method="post" action="${page}" data-unsaved>
@@ -52,7 +59,11 @@
         <p id="notes-about" class="complaint" hidden="${!form.isWrong("notes")}">${form.complaint("notes")}</p>
       </div>
     </div>
-    <div class="folds">@template.platform.web.fold(title = "Company and contact", note = now.contact(), open = form.isOutdated() || form.isWrong("company", "role", "contact", "email", "topic", "link"), content = @`
+    <div class="folds">@template.platform.web.fold(
+        title = "Company and contact",
+        note = now.contact(),
+        open = form.isOutdated() || form.isWrong("company", "role", "contact", "email", "topic", "link"),
+        content = @`
       <div class="fields" id="details">
         @template.platform.web.field(form = form, name = "company", label = "Company")
         @template.platform.web.field(form = form, name = "role", label = "Role", example = "Backend Engineer")

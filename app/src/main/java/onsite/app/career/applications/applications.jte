@@ -23,22 +23,43 @@
   </div>
   <div id="next-step">
     @if(view.next().isEmpty())
-    @template.platform.web.panel(eyebrow = "No applications yet", title = "Where did you apply?", text = "Onsite reminds you when to follow up, and writes the emails for you.", sketch = ExerciseThumbnail.named("letter"), actions = @`@template.career.applications.adding(view = view)`)
+    @template.platform.web.panel(
+        eyebrow = "No applications yet",
+        title = "Where did you apply?",
+        text = "Onsite reminds you when to follow up, and writes the emails for you.",
+        sketch = ExerciseThumbnail.named("letter"),
+        actions = @`@template.career.applications.adding(view = view)`)
     @else
     !{var next = view.next().get();}
-    @template.platform.web.panel(eyebrow = next.eyebrow(), note = next.aside(), title = next.title(), text = next.text(), sketch = ExerciseThumbnail.named(next.sketch()), actions = @`<a class="button primary big" href="${next.links().getFirst().address()}">${next.links().getFirst().label()}</a>@for(var other : next.links().subList(1, next.links().size())) <a class="or" href="${other.address()}">${other.label()}</a>@endfor`)
+    @template.platform.web.panel(
+        eyebrow = next.eyebrow(),
+        note = next.aside(),
+        title = next.title(),
+        text = next.text(),
+        sketch = ExerciseThumbnail.named(next.sketch()),
+        actions = @`<a class="button primary big" href="${next.links().getFirst().address()}">${next.links().getFirst().label()}</a>@for(var other : next.links().subList(1, next.links().size())) <a class="or" href="${other.address()}">${other.label()}</a>@endfor`)
     @endif
   </div>
   <div id="board">
     @if(view.next().isPresent())
-    <div class="list-head"><h2 id="board-title" tabindex="-1">${view.open() == 0 ? "Your applications" : HumanFormat.count(view.open(), "open application", "open applications")}</h2><a href="/applications.ics">Download calendar</a></div>
+    <div class="list-head">
+      <h2 id="board-title" tabindex="-1">${view.open() == 0 ? "Your applications" : HumanFormat.count(view.open(), "open application", "open applications")}</h2>
+      <a href="/applications.ics">Download calendar</a>
+    </div>
     <div class="board">
       @for(var column : view.columns())
       <section aria-labelledby="stage-${column.stage().id()}">
         <h3 id="stage-${column.stage().id()}">${column.stage().label()}</h3>
         <ul>@for(var card : column.cards())
-          <li class="${card.due() ? "due" : null}"><a href="/applications/${card.id()}"><b>${card.company()}</b>@if(!card.role().isEmpty())<span>${card.role()}</span>@endif@for(var line : card.lines())<span>${line.what()}</span><span class="${line.due() ? "when" : null}">@if(line.due())${Icons.of("circle-dot")} @endif${line.when()}</span>@endfor</a>
-            @if(card.to().isPresent())<form method="post" action="/applications/${card.id()}/move" data-parts="changed next-step board" data-focus="undo"><input type="hidden" name="to" value="${card.to().get().id()}"><button class="plain"><span>Move <span class="unseen">${(card.company() + " " + card.role()).strip()}</span> to ${card.to().get().label()}</span>${Icons.of("arrow-right")}</button></form>@endif</li>
+          <li class="${card.due() ? "due" : null}">
+            <a href="/applications/${card.id()}"><b>${card.company()}</b>@if(!card.role().isEmpty())<span>${card.role()}</span>@endif@for(var line : card.lines())<span>${line.what()}</span><span class="${line.due() ? "when" : null}">@if(line.due())${Icons.of("circle-dot")} @endif${line.when()}</span>@endfor</a>
+            @if(card.to().isPresent())
+            <form method="post" action="/applications/${card.id()}/move" data-parts="changed next-step board" data-focus="undo">
+              <input type="hidden" name="to" value="${card.to().get().id()}">
+              <button class="plain"><span>Move <span class="unseen">${(card.company() + " " + card.role()).strip()}</span> to ${card.to().get().label()}</span>${Icons.of("arrow-right")}</button>
+            </form>
+            @endif
+          </li>
         @endfor</ul>
       </section>
       @endfor
@@ -48,7 +69,11 @@
     @endif
     <div class="folds">
       @if(!view.ended().isEmpty())
-      @template.platform.web.fold(title = "Closed applications", note = String.valueOf(view.ended().size()), open = view.ended().stream().anyMatch(each -> !each.due().isEmpty()), content = @`
+      @template.platform.web.fold(
+          title = "Closed applications",
+          note = String.valueOf(view.ended().size()),
+          open = view.ended().stream().anyMatch(each -> !each.due().isEmpty()),
+          content = @`
       <ul class="inside shortcuts">@for(var each : view.ended())
         <li><a href="/applications/${each.id()}">${each.company()}</a> <span>@if(!each.due().isEmpty())<b>${each.due()} today.</b> @endif${each.how()}, ${each.when()}</span></li>
       @endfor</ul>`)

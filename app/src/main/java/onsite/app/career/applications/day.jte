@@ -10,7 +10,13 @@
   @template.career.applications.tabs(current = "/day")
   <div class="whole breathing" data-in="${breath.in()}" data-hold="${breath.hold()}" data-out="${breath.out()}" data-empty="${breath.holdEmpty()}" data-rounds="${breath.rounds()}">
     <h1 class="unseen">Interview day</h1>
-    @template.platform.web.panel(eyebrow = view.interview(), note = view.when(), title = "Breathe first", text = view.instructions(), sketch = ExerciseThumbnail.named("breath"), actions = @`<button type="button" class="primary big" data-do="breathe" hidden>Start</button><progress max="100" value="0" aria-label="This breath" hidden></progress>`)
+    @template.platform.web.panel(
+        eyebrow = view.interview(),
+        note = view.when(),
+        title = "Breathe first",
+        text = view.instructions(),
+        sketch = ExerciseThumbnail.named("breath"),
+        actions = @`<button type="button" class="primary big" data-do="breathe" hidden>Start</button><progress max="100" value="0" aria-label="This breath" hidden></progress>`)
   </div>
   <section aria-labelledby="lists">
     <div class="list-head"><h2 id="lists">Checklists</h2></div>
@@ -23,7 +29,9 @@
       </div>`)
       @endfor
       @if(!day.reframes().isEmpty())
-      @template.platform.web.fold(title = "When you feel anxious", content = @`<div class="inside">@for(var each : day.reframes())<p><b>“${each.thought()}”</b><br>${each.kinder()}</p>@endfor</div>`)
+      @template.platform.web.fold(
+          title = "When you feel anxious",
+          content = @`<div class="inside">@for(var each : day.reframes())<p><b>“${each.thought()}”</b><br>${each.kinder()}</p>@endfor</div>`)
       @endif
     </div>
   </section>
@@ -31,7 +39,12 @@
     <div class="list-head"><h2 id="wins">Your wins</h2></div>
     @if(view.wins().isEmpty())<p class="muted">No wins yet. Write down one a week, and read them on the morning of your interview.</p>@endif
     <ul class="notes">@for(var noted : view.wins())
-      <li><p>${noted.text()} <time datetime="${noted.at().iso()}" title="${noted.at().exact()}" class="hint-line nowrap">${noted.at().words()}</time></p><form method="post" action="/day/wins/${noted.id()}/strike"><button class="plain square" aria-label="Remove: ${noted.text()}">${Icons.of("x")}</button></form></li>
+      <li>
+        <p>${noted.text()} <time datetime="${noted.at().iso()}" title="${noted.at().exact()}" class="hint-line nowrap">${noted.at().words()}</time></p>
+        <form method="post" action="/day/wins/${noted.id()}/strike">
+          <button class="plain square" aria-label="Remove: ${noted.text()}">${Icons.of("x")}</button>
+        </form>
+      </li>
     @endfor</ul>
     <form method="post" action="/day/wins" class="fields">
       @template.platform.web.field(form = view.win(), name = "text", label = view.question(), length = 500)

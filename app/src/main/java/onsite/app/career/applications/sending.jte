@@ -1,2 +1,7 @@
 @param gg.jte.Content more = null
-@template.platform.web.panel(size = "small", eyebrow = "Your draft", title = "Make it sound like you", text = "Edit it here, then send it from your own inbox.", actions = @`<button type="button" class="primary big" data-copy="text">${onsite.app.platform.web.Icons.of("copy")}<span class="words">Copy the email</span></button>${more}`)
+@template.platform.web.panel(
+    size = "small",
+    eyebrow = "Your draft",
+    title = "Make it sound like you",
+    text = "Edit it here, then send it from your own inbox.",
+    actions = @`<button type="button" class="primary big" data-copy="text">${onsite.app.platform.web.Icons.of("copy")}<span class="words">Copy the email</span></button>${more}`)

@@ -8,7 +8,9 @@
   <h1 class="brand">${Icons.of("circle-check")}<span>${view.practice().setup().company()} offer</span></h1>
   <ol class="road" aria-label="Days until the deadline">
     @for(var day : view.days())
-    <li class="${day.done() ? "done" : null}" aria-current="${day.today() ? "date" : null}"><span>@if(day.done())${Icons.of("check")}@endif${day.name()}</span><progress max="2" value="${day.done() ? 2 : day.today() ? 1 : 0}" aria-label="${day.name()}${day.done() ? ": over" : ""}"></progress></li>
+    <li class="${day.done() ? "done" : null}" aria-current="${day.today() ? "date" : null}">
+      <span>@if(day.done())${Icons.of("check")}@endif${day.name()}</span><progress max="2" value="${day.done() ? 2 : day.today() ? 1 : 0}" aria-label="${day.name()}${day.done() ? ": over" : ""}"></progress>
+    </li>
     @endfor
   </ol>
   <p class="clock left"><strong class="time">${RecruiterCallView.left(view.practice().state()).number()}</strong> <span class="unit">${RecruiterCallView.left(view.practice().state()).unit()}</span></p>
@@ -18,7 +20,9 @@
 <div class="panes deal">
   <section class="call" aria-label="Call with ${view.practice().setup().recruiter().person()}">
     <div class="so-far" role="log" aria-label="Conversation" tabindex="0">
-      <div class="dialogue">@template.career.negotiation.talks(talks = RecruiterCallView.talks(view.practice()), person = view.practice().setup().recruiter().person())</div>
+      <div class="dialogue">@template.career.negotiation.talks(
+          talks = RecruiterCallView.talks(view.practice()),
+          person = view.practice().setup().recruiter().person())</div>
     </div>
     <form class="replies" method="post" action="/negotiation/${view.id()}#complaint">
       <p class="hint-line row narrow-only">@for(var row : view.rows())@if(!row.none())<span>${row.name()} <b>${row.now()}</b></span> @endif@endfor</p>
@@ -26,7 +30,10 @@
       !{gg.jte.Content complaint = @`<span class="complaint" id="complaint" role="alert">${view.complaint()}</span>`;}
       <input type="hidden" name="seq" value="${view.seq()}">
       <div role="radiogroup" aria-labelledby="say"><ul>@for(var option : view.options(false))@template.career.negotiation.reply(view = view, option = option)@endfor</ul>
-        <details class="more"><summary>${view.options(true).size() > 1 ? "Ask for a perk, or walk away" : "Walk away"}</summary><ul>@for(var option : view.options(true))@template.career.negotiation.reply(view = view, option = option)@endfor</ul></details>
+        <details class="more">
+          <summary>${view.options(true).size() > 1 ? "Ask for a perk, or walk away" : "Walk away"}</summary>
+          <ul>@for(var option : view.options(true))@template.career.negotiation.reply(view = view, option = option)@endfor</ul>
+        </details>
       </div>
       @if(!view.complaint().isEmpty() && view.options().stream().noneMatch(option -> option.chosen()))${complaint}@endif
       <div class="row"><button class="primary big">Say it</button></div>

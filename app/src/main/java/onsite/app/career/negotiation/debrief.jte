@@ -8,17 +8,38 @@
 `, next = @`
   @if(view.analysis().next().isPresent())
   !{var next = view.analysis().next().get();}
-  @template.platform.web.panel(size = "small", eyebrow = "Up next", note = "5 min", title = "Go back to " + NegotiationState.dayName(next.day()), text = "This time, say: “" + next.instead() + "”", actions = @`<form class="row" method="post" action="/negotiation/${view.id()}/replay"><button class="primary big" name="move" value="${next.move()}">Replay from here</button></form>`)
+  @template.platform.web.panel(
+      size = "small",
+      eyebrow = "Up next",
+      note = "5 min",
+      title = "Go back to " + NegotiationState.dayName(next.day()),
+      text = "This time, say: “" + next.instead() + "”",
+      actions = @`<form class="row" method="post" action="/negotiation/${view.id()}/replay"><button class="primary big" name="move" value="${next.move()}">Replay from here</button></form>`)
   @else
-  @template.platform.web.panel(size = "small", eyebrow = "Up next", note = "5 min", title = "Negotiate with someone else", text = "Every recruiter responds to different arguments.", actions = @`<a class="button primary big" href="/negotiation">Choose a recruiter</a>`)
+  @template.platform.web.panel(
+      size = "small",
+      eyebrow = "Up next",
+      note = "5 min",
+      title = "Negotiate with someone else",
+      text = "Every recruiter responds to different arguments.",
+      actions = @`<a class="button primary big" href="/negotiation">Choose a recruiter</a>`)
   @endif
 `, more = @`
   @template.platform.web.fold(title = "What each move got you", id = "moves", open = view.debrief().rows().isEmpty(), content = @`
   <div class="inside">
     <ul class="notes">@for(var row : view.moves())
-      <li><span class="hint-line">${row.day()}</span> <p>“${row.said()}”<br><span class="hint-line"><b class="${row.gain() > 0 ? "v-ac" : row.gain() < 0 ? "v-wa" : "unseen"}">${row.gained()}</b> @if(!row.missed().isEmpty())<b class="v-wa">${row.missed()}</b> @endif${row.note()}</span></p></li>
+      <li>
+        <span class="hint-line">${row.day()}</span>
+        <p>“${row.said()}”<br><span class="hint-line"><b class="${row.gain() > 0 ? "v-ac" : row.gain() < 0 ? "v-wa" : "unseen"}">${row.gained()}</b> @if(!row.missed().isEmpty())<b class="v-wa">${row.missed()}</b> @endif${row.note()}</span></p>
+      </li>
     @endfor</ul>
     <p class="hint-line">${view.practice().setup().recruiter().person()} is simulated. A real recruiter may have more to give, or less.</p>
   </div>`)
-  @template.platform.web.fold(title = "The conversation", open = view.debrief().rows().isEmpty(), content = @`<div class="inside dialogue">@template.career.negotiation.talks(talks = onsite.app.career.negotiation.RecruiterCallView.talks(view.practice()), person = view.practice().setup().recruiter().person(), open = false)</div>`)
+  @template.platform.web.fold(
+      title = "The conversation",
+      open = view.debrief().rows().isEmpty(),
+      content = @`<div class="inside dialogue">@template.career.negotiation.talks(
+          talks = onsite.app.career.negotiation.RecruiterCallView.talks(view.practice()),
+          person = view.practice().setup().recruiter().person(),
+          open = false)</div>`)
 `)

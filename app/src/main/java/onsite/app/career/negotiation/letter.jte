@@ -10,7 +10,12 @@
   <div class="fields">@template.career.negotiation.terms(form = form, stock = "Total stock grant")</div>
   <h2>What you want</h2>
   <div class="fields">
-    @template.platform.web.field(form = form, name = "want-base", label = "Base salary you want", example = "195K-210K", hint = "For a range, start at a number you’d sign for")
+    @template.platform.web.field(
+        form = form,
+        name = "want-base",
+        label = "Base salary you want",
+        example = "195K-210K",
+        hint = "For a range, start at a number you’d sign for")
     @template.platform.web.field(form = form, name = "want-stock", label = "Stock you want", example = "320K")
     @template.platform.web.field(form = form, name = "want-sign-on", label = "Sign-on bonus you want", example = "75K")
   </div>
@@ -24,7 +29,11 @@
     @template.platform.web.field(form = form, name = "rival", label = "Other offer from", hint = "Only if it’s true")
     @template.platform.web.field(form = form, name = "rival-average", label = "What it pays per year", example = "335K", hint = "Total, averaged over four years")
     @template.platform.web.field(form = form, name = "current", label = "What you make now", example = "320K", hint = "Total per year, only if it’s more")
-    <div class="all">@template.platform.web.field(form = form, name = "strength", label = "What you’d bring to the team", example = "six years of running payment systems")</div>
+    <div class="all">@template.platform.web.field(
+        form = form,
+        name = "strength",
+        label = "What you’d bring to the team",
+        example = "six years of running payment systems")</div>
     <div class="all checks"><label><input type="checkbox" name="walk" value="yes" checked="${form.has("walk")}"> Say that I can’t accept the offer as it stands. I’m ready to walk away.</label></div>
   </div></details>
   <details class="more" open="${written || view.uses("to", "from", "first-year", "stock-years")}"><summary>Names and vesting</summary><div class="fields">
@@ -48,7 +57,10 @@
   </section>
   @if(written)
   <div>@template.career.applications.sending()</div>
-  <div class="folds">@template.platform.web.fold(title = "Change the numbers and names", open = form.hasComplaints(), content = @`<div class="inside">${numbers}</div>`)</div>
+  <div class="folds">@template.platform.web.fold(
+      title = "Change the numbers and names",
+      open = form.hasComplaints(),
+      content = @`<div class="inside">${numbers}</div>`)</div>
   @else
   <aside aria-labelledby="result">
     <h2 id="result">Your email</h2>

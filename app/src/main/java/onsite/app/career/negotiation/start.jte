@@ -10,20 +10,45 @@
     <h1 class="unseen">Negotiation</h1>
     @if(view.prepared().isPresent())
     !{var call = view.prepared().get();}
-    @template.platform.web.panel(eyebrow = "Practice negotiating", note = "5 min", title = "Get more from " + call.setup().company(), text = "They’re offering " + call.setup().terms() + ". " + call.rival(), sketch = sketch, actions = @`<form class="row" method="post" action="/negotiation">@for(var field : own.values().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor<button class="primary big">Start</button> <a class="or" href="#own">Change the numbers</a></form>`)
+    @template.platform.web.panel(
+        eyebrow = "Practice negotiating",
+        note = "5 min",
+        title = "Get more from " + call.setup().company(),
+        text = "They’re offering " + call.setup().terms() + ". " + call.rival(),
+        sketch = sketch,
+        actions = @`
+          <form class="row" method="post" action="/negotiation">
+            @for(var field : own.values().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor
+            <button class="primary big">Start</button>
+            <a class="or" href="#own">Change the numbers</a>
+          </form>`)
     @elseif(view.open().isPresent())
     !{var open = view.open().get();}
-    @template.platform.web.panel(eyebrow = "Practice negotiating", note = open.result(), title = open.company() + " offer", text = open.person() + " is waiting to hear from you.", sketch = sketch, actions = @`<a class="button primary big" href="/negotiation/${open.id()}#latest">Continue</a>`)
+    @template.platform.web.panel(
+        eyebrow = "Practice negotiating",
+        note = open.result(),
+        title = open.company() + " offer",
+        text = open.person() + " is waiting to hear from you.",
+        sketch = sketch,
+        actions = @`<a class="button primary big" href="/negotiation/${open.id()}#latest">Continue</a>`)
     @else
     !{var setup = view.next().setup();}
-    @template.platform.web.panel(eyebrow = "Practice negotiating", note = "5 min", title = setup.company() + " wants to hire you", text = setup.recruiter().person() + " is offering " + setup.terms() + ". " + view.next().rival() + " See how much more you can get.", sketch = sketch, actions = @`<form class="row" method="post" action="/negotiation/example"><button class="primary big" name="example" value="${view.next().id()}">Start</button> <a class="or" href="#own">Use your own offer</a></form>`)
+    @template.platform.web.panel(
+        eyebrow = "Practice negotiating",
+        note = "5 min",
+        title = setup.company() + " wants to hire you",
+        text = setup.recruiter().person() + " is offering " + setup.terms() + ". " + view.next().rival() + " See how much more you can get.",
+        sketch = sketch,
+        actions = @`<form class="row" method="post" action="/negotiation/example"><button class="primary big" name="example" value="${view.next().id()}">Start</button> <a class="or" href="#own">Use your own offer</a></form>`)
     @endif
   </div>
   <div>
     @if(!view.past().isEmpty())
     <div class="list-head"><h2>Your negotiations</h2></div>
     <ul class="tasks">@for(var past : view.past())
-      <li><a href="/negotiation/${past.id()}"><span class="name">${past.company()}</span> <small>with ${past.person()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></small><span class="time">${past.result()}</span></a></li>
+      <li>
+        <a href="/negotiation/${past.id()}"><span class="name">${past.company()}</span> <small>with ${past.person()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></small><span class="time">${past.result()}</span></a>
+      </li>
     @endfor</ul>
     @endif
     <div class="folds">
@@ -33,7 +58,11 @@
         @template.platform.web.field(form = own, name = "rival", label = "Other offer from", hint = "Only if you have one")
         @template.platform.web.field(form = own, name = "rival-average", label = "What it pays per year", example = "335K", hint = "Total, averaged over four years")
         @template.platform.web.field(form = own, name = "current", label = "What you make now", example = "320K", hint = "Total per year. It only helps if it’s more")
-        <div class="all">@template.platform.web.select(form = own, name = "recruiter", label = "Negotiate with", options = @`@for(var recruiter : view.recruiters())<option value="${recruiter.id()}" selected="${recruiter == own.recruiter()}">${recruiter.person()}: ${recruiter.title()}</option>@endfor`)</div>
+        <div class="all">@template.platform.web.select(
+            form = own,
+            name = "recruiter",
+            label = "Negotiate with",
+            options = @`@for(var recruiter : view.recruiters())<option value="${recruiter.id()}" selected="${recruiter == own.recruiter()}">${recruiter.person()}: ${recruiter.title()}</option>@endfor`)</div>
         <p><button>Start with this offer</button></p>
       </form>`)
       @template.platform.web.fold(title = "What works", note = "Average gain over four years", content = @`

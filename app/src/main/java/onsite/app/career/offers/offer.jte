@@ -25,12 +25,23 @@
       @template.platform.web.field(form = form, name = "cliff", label = "Cliff in months", hint = "Nothing vests before that")
     </div>
     <div class="folds">
-      @template.platform.web.fold(title = "Shares, refreshers and benefits", open = view.uses("shares", "price", "refresher", "sign-on-2", "benefits") || !form.complaint("frequency").isEmpty(), content = @`
+      @template.platform.web.fold(
+          title = "Shares, refreshers and benefits",
+          open = view.uses("shares", "price", "refresher", "sign-on-2", "benefits") || !form.complaint("frequency").isEmpty(),
+          content = @`
       <div class="fields">
         @template.platform.web.field(form = form, name = "shares", label = "Shares", hint = "Instead of the total grant")
         @template.platform.web.field(form = form, name = "price", label = "Price of one share")
-        @template.platform.web.select(form = form, name = "frequency", label = "Vests", options = @`@for(String each : java.util.List.of("quarterly", "monthly", "yearly"))<option value="${each}" selected="${form.value("frequency").equals(each)}">${each}</option>@endfor`)
-        @template.platform.web.field(form = form, name = "refresher", label = "Yearly refresher grant", hint = "Vests over four years, or over one if your first grant does. Only count it if they promised it")
+        @template.platform.web.select(
+            form = form,
+            name = "frequency",
+            label = "Vests",
+            options = @`@for(String each : java.util.List.of("quarterly", "monthly", "yearly"))<option value="${each}" selected="${form.value("frequency").equals(each)}">${each}</option>@endfor`)
+        @template.platform.web.field(
+            form = form,
+            name = "refresher",
+            label = "Yearly refresher grant",
+            hint = "Vests over four years, or over one if your first grant does. Only count it if they promised it")
         @template.platform.web.field(form = form, name = "sign-on-2", label = "Sign-on in year 2")
         @template.platform.web.field(form = form, name = "benefits", label = "Benefits per year", hint = "What you'd otherwise pay for yourself")
       </div>`)
@@ -42,11 +53,24 @@
         @template.platform.web.field(form = form, name = "all-shares", label = "Total shares, fully diluted", example = "100M")
         @template.platform.web.field(form = form, name = "preferred-price", label = "Investors' price per share", example = "5", hint = "In the latest round")
         @template.platform.web.field(form = form, name = "preferences", label = "Liquidation preferences", example = "120M", hint = "What investors get back first")
-        @template.platform.web.field(form = form, name = "preferred-shares", label = "Investors' shares", hint = "If you leave this out: preferences divided by the price")
-        <div class="all">@template.platform.web.select(form = form, name = "participating", label = "After that, investors", options = @`<option value="">take either that or their share of the sale</option><option value="true" selected="${form.value("participating").equals("true")}">also get their share of the rest</option>`)</div>
+        @template.platform.web.field(
+            form = form,
+            name = "preferred-shares",
+            label = "Investors' shares",
+            hint = "If you leave this out: preferences divided by the price")
+        <div class="all">@template.platform.web.select(
+            form = form,
+            name = "participating",
+            label = "After that, investors",
+            options = @`<option value="">take either that or their share of the sale</option><option value="true" selected="${form.value("participating").equals("true")}">also get their share of the rest</option>`)</div>
         @template.platform.web.field(form = form, name = "cap", label = "Cap for both together", example = "3", hint = "As a multiple of the preferences")
         @template.platform.web.field(form = form, name = "dilution", label = "Percent sold in future rounds", example = "20, 15")
-        @template.platform.web.field(form = form, name = "exits", label = "How likely is a sale for…", example = "250M 15%, 500M 10%, 1B 5%", hint = "Your estimate. In all other cases, options pay nothing")
+        @template.platform.web.field(
+            form = form,
+            name = "exits",
+            label = "How likely is a sale for…",
+            example = "250M 15%, 500M 10%, 1B 5%",
+            hint = "Your estimate. In all other cases, options pay nothing")
         @template.platform.web.field(form = form, name = "option-years", label = "Years your options vest over", hint = "4 if you leave this out")
         @template.platform.web.field(form = form, name = "option-cliff", label = "Option cliff in months", hint = "12 if you leave this out")
       </div>`)

@@ -8,7 +8,9 @@
 <div class="page beside jobs ${view.offers().isEmpty() ? "" : "aside-first"}">
   @template.career.applications.tabs(current = "/offers")
   @if(view.removed().isPresent())
-  <form method="post" action="/offers/${view.removed().get().id()}/restore" class="notice row whole" role="status">You deleted the offer from ${view.removed().get().name()}. <button class="small">${Icons.of("undo-2")}Undo</button></form>
+  <form method="post" action="/offers/${view.removed().get().id()}/restore" class="notice row whole" role="status">
+    You deleted the offer from ${view.removed().get().name()}. <button class="small">${Icons.of("undo-2")}Undo</button>
+  </form>
   @endif
   @for(var doubt : view.doubts())
   <p class="notice bad whole">Check your ${doubt.name()} offer. ${doubt.question()} <a href="/offers/${doubt.id()}">Open it</a></p>
@@ -16,7 +18,12 @@
   @if(view.offers().isEmpty())
   <form method="post" action="/offers/examples" class="whole">
     <h1 class="unseen">Offers</h1>
-    @template.platform.web.panel(eyebrow = "No offers yet", title = "What does it really pay?", text = "Enter an offer to see what it pays each year, and what to ask for.", sketch = ExerciseThumbnail.named("offer"), actions = @`<a class="button primary big" href="/offers/new">Add an offer</a> <button class="link or">Try it with three examples</button>`)
+    @template.platform.web.panel(
+        eyebrow = "No offers yet",
+        title = "What does it really pay?",
+        text = "Enter an offer to see what it pays each year, and what to ask for.",
+        sketch = ExerciseThumbnail.named("offer"),
+        actions = @`<a class="button primary big" href="/offers/new">Add an offer</a> <button class="link or">Try it with three examples</button>`)
   </form>
   <section class="whole" aria-labelledby="waiting">
     <div class="list-head"><h2 id="waiting">While you wait for one</h2></div>
@@ -33,7 +40,8 @@
       <p class="muted">Average pay per year</p>
       <dl class="lengths">@for(var offer : view.ranked())<div><dt>${offer.name()}@if(offer.belowLimit())<br><small class="complaint">Below your limit</small>@endif</dt><dd>@if(offer.share() > 0)<progress max="100" value="${offer.share()}" aria-hidden="true"></progress>@endif${offer.average()}</dd></div>@endfor</dl>
     </div>
-    <details class="fold" id="years" open data-wide="${view.offers().size() > 1 ? "true" : null}"><summary class="narrow-only" hidden="${view.offers().size() < 2}"><h2 class="what">Year by year</h2><span class="much">Terms and editing</span></summary>
+    <details class="fold" id="years" open data-wide="${view.offers().size() > 1 ? "true" : null}">
+      <summary class="narrow-only" hidden="${view.offers().size() < 2}"><h2 class="what">Year by year</h2><span class="much">Terms and editing</span></summary>
     <form action="/offers" class="chart-key" data-parts="claim averages offers ask">
       <span class="swatch cash"></span>Cash <span class="swatch stock"></span>Stock <span class="swatch mean"></span>Average
       <label>Share price <select name="price">@for(var price : view.prices())<option value="${price.percent()}" selected="${price.chosen()}">${price.name()}</option>@endfor</select></label>
@@ -92,7 +100,10 @@
         <tbody>@for(var each : onsite.app.career.offers.OfferFitScore.CRITERIA)
           <tr><th scope="row">${each.name()}</th>
             <td><input type="hidden" name="weight-${each.id()}-was" value="${view.fit().weight(each)}"><select name="weight-${each.id()}" aria-label="How much it matters: ${each.name()}">@for(int weight = 0; weight <= 5; weight++)<option value="${weight}" selected="${weight == view.fit().weight(each)}">${weight == 0 ? "None" : String.valueOf(weight)}</option>@endfor</select></td>
-            @for(int i = 0; i < view.offers().size(); i++)<td><input type="hidden" name="rate-${each.id()}-${view.offers().get(i).id()}-was" value="${view.fit().rating(each, view.offers().get(i).id())}"><select name="rate-${each.id()}-${view.offers().get(i).id()}" aria-label="${each.name()} at ${view.offers().get(i).name()}">@for(int rating = 0; rating <= 5; rating++)<option value="${rating}" selected="${rating == view.fit().rating(each, view.offers().get(i).id())}">${rating == 0 ? "–" : String.valueOf(rating)}</option>@endfor</select></td>@endfor</tr>
+            @for(int i = 0; i < view.offers().size(); i++)
+            <td><input type="hidden" name="rate-${each.id()}-${view.offers().get(i).id()}-was" value="${view.fit().rating(each, view.offers().get(i).id())}"><select name="rate-${each.id()}-${view.offers().get(i).id()}" aria-label="${each.name()} at ${view.offers().get(i).name()}">@for(int rating = 0; rating <= 5; rating++)<option value="${rating}" selected="${rating == view.fit().rating(each, view.offers().get(i).id())}">${rating == 0 ? "–" : String.valueOf(rating)}</option>@endfor</select></td>
+            @endfor
+          </tr>
         @endfor</tbody>
         <tfoot><tr><th scope="row">Weighted average</th><td></td>@for(var offer : view.offers())!{String fit = view.fit().score(offer.id());}<td>${fit.isEmpty() ? "–" : fit}</td>@endfor</tr></tfoot>
       </table></div>

@@ -26,7 +26,13 @@
     @else<p class="lead">Add compensation.yaml to the content folder to see a table here.</p>@endif
   </section>
   <form method="post" action="/pay/private">
-    @template.platform.web.panel(size = "small", id = "private", eyebrow = "Before the recruiter calls", title = "Know your two numbers", text = "Keep them to yourself, and ask what the budget for the role is.", actions = @`
+    @template.platform.web.panel(
+        size = "small",
+        id = "private",
+        eyebrow = "Before the recruiter calls",
+        title = "Know your two numbers",
+        text = "Keep them to yourself, and ask what the budget for the role is.",
+        actions = @`
     @template.platform.web.field(form = form, name = "goal", label = "I'd sign right away for", example = "350K")
     @template.platform.web.field(form = form, name = "limit", label = "I'd walk away below", example = "280K", hint = "Per year, everything included")
     @template.platform.web.field(form = form, name = "currency", label = "Currency", hint = "For amounts you enter without a currency")
@@ -37,7 +43,13 @@
     <div class="list-head"><h2 id="own">What you've heard</h2></div>
     @if(view.points().isEmpty())<p class="lead">Ask people who work there, or check levels.fyi. Three recent numbers for your level tell you more than this table.</p>@endif
     <ul class="notes">@for(var point : view.points())
-      <li><p><b>${point.company()}</b> <span class="hint-line">${point.about()}</span></p><b>${point.total()}</b><form method="post" action="/pay/${point.id()}/remove"><button class="plain square" aria-label="Delete: ${point.company()} ${point.total()}">${Icons.of("x")}</button></form></li>
+      <li>
+        <p><b>${point.company()}</b> <span class="hint-line">${point.about()}</span></p>
+        <b>${point.total()}</b>
+        <form method="post" action="/pay/${point.id()}/remove">
+          <button class="plain square" aria-label="Delete: ${point.company()} ${point.total()}">${Icons.of("x")}</button>
+        </form>
+      </li>
     @endfor</ul>
     <div class="folds">@template.platform.web.fold(title = "Add a number", open = form.has("company") || !form.complaint("company").isEmpty(), content = @`
     @template.platform.web.restored()
@@ -55,7 +67,9 @@
       <li><b>Look it up.</b> On levels.fyi and Blind, engineers report their own offers. The US Department of Labor publishes the salaries in H-1B applications, which cover base pay only.</li>
       <li><b>Add up what you make now,</b> including the bonus and unvested stock that you'd give up. Only mention it if it's higher than their offer.</li>
       <li><b>Name what's rare about you.</b> Experience that the team needs and can't easily hire gives the recruiter a reason to ask for more.</li>
-      <li><b>Ask in this order:</b> stock, which is usually the easiest to raise, then base, then sign-on. Raises build on your base: 5% of $200K is $1K more than 5% of $180K. Save remote work, relocation, vacation and a learning budget for last.</li>
+      <li>
+        <b>Ask in this order:</b> stock, which is usually the easiest to raise, then base, then sign-on. Raises build on your base: 5% of $200K is $1K more than 5% of $180K. Save remote work, relocation, vacation and a learning budget for last.
+      </li>
     </ul></div>`)</div>
   </section>
 </div>

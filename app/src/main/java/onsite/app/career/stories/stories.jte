@@ -18,7 +18,14 @@
   @endif
   @if(view.next().isPresent())
   !{var next = view.next().get();}
-  @template.platform.web.panel(eyebrow = view.stories().isEmpty() ? "Start here" : "Up next", note = "15 min", title = next.name(), text = next.asks(), sketch = ExerciseThumbnail.named("story"), size = "low", actions = @`<a class="button primary big" href="/stories/new?question=${next.question()}">Write the story</a>`)
+  @template.platform.web.panel(
+      eyebrow = view.stories().isEmpty() ? "Start here" : "Up next",
+      note = "15 min",
+      title = next.name(),
+      text = next.asks(),
+      sketch = ExerciseThumbnail.named("story"),
+      size = "low",
+      actions = @`<a class="button primary big" href="/stories/new?question=${next.question()}">Write the story</a>`)
   @endif
   <section aria-labelledby="all">
     @if(view.stories().isEmpty())
@@ -32,7 +39,10 @@
       @template.platform.web.fold(title = told.title(), note = told.note(), open = open, id = open ? "story" : null, content = @`<div class="inside">
         <p class="hint-line aloud">@if(!told.story().toFix().isEmpty())${told.story().toFix()}. @endif@if(told.uses() > 0)You use it for ${HumanFormat.count(told.uses(), "topic", "topics")}. @endif${told.story().aloud()}</p>
         @template.platform.practice.story(story = told.story())
-        @if(told.words().isPresent())@template.platform.rounds.findings(view = told.words().get(), id = "reading-" + told.id(), invitation = "Nobody has read this story yet.")@endif
+        @if(told.words().isPresent())@template.platform.rounds.findings(
+            view = told.words().get(),
+            id = "reading-" + told.id(),
+            invitation = "Nobody has read this story yet.")@endif
         <form class="row" method="post" action="/stories/${told.id()}/remove">
           <a class="button" href="/story/${told.id()}">${Icons.of("mic")}Practice telling it</a>
           <a class="button" href="/stories/${told.id()}">Edit</a>
@@ -55,7 +65,9 @@
       @template.platform.web.fold(title = group.name(), note = group.covered(), content = @`<ul class="tasks">
         @for(var row : group.rows())
         !{boolean good = row.status() == TopicStatus.GOOD;}
-        <li class="${good ? "done" : null}"><a href="${row.address()}">${Icons.of(good ? "circle-check" : "circle")}<span class="name">${row.topic().name()}</span> @if(!row.stories().isEmpty())<small>${String.join(", ", row.stories().stream().map(story -> story.title()).toList())}</small> @endif<span class="time">${row.label()}</span></a></li>
+        <li class="${good ? "done" : null}">
+          <a href="${row.address()}">${Icons.of(good ? "circle-check" : "circle")}<span class="name">${row.topic().name()}</span> @if(!row.stories().isEmpty())<small>${String.join(", ", row.stories().stream().map(story -> story.title()).toList())}</small> @endif<span class="time">${row.label()}</span></a>
+        </li>
         @endfor
       </ul>`)
       @endfor

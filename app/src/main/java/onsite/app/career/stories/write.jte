@@ -28,7 +28,11 @@
     <label for="numbers">More numbers <small>for follow-up questions</small></label>
     <textarea id="numbers" name="numbers" rows="2" aria-invalid="${view.error("numbers").isEmpty() ? null : "true"}" aria-describedby="numbers-error">${view.story().numbers()}</textarea>
     <p class="complaint" id="numbers-error">${view.error("numbers")}</p>
-    @template.platform.web.fold(title = "What can you use it for?", note = view.story().answers().isEmpty() ? "" : "Add more topics", open = view.story().answers().isEmpty(), content = @`<div class="inside">
+    @template.platform.web.fold(
+        title = "What can you use it for?",
+        note = view.story().answers().isEmpty() ? "" : "Add more topics",
+        open = view.story().answers().isEmpty(),
+        content = @`<div class="inside">
     @for(var group : view.groups())
     <fieldset class="choices"><legend>${group.name()}</legend>
       @for(var topic : group.topics())<label><input type="checkbox" name="answers" value="${topic.id()}" checked="${view.story().answers().contains(topic.id())}"> ${topic.name()}</label>@endfor

@@ -9,7 +9,12 @@
     @for(var row : file.diff().rows())
     <tr class="${row.kind()}">
       @if(row.kind().equals("gap"))<td colspan="4">${row.text()}</td>
-      @else<td class="sign">@if(!row.text().isBlank())<input type="radio" name="line" form="decide" value="${row.text()}" aria-label="${row.kind()}: ${row.text().strip()}">@endif</td><td class="ln">${!open.get().fits() ? "" : row.after().isEmpty() ? row.before() : row.after()}</td><td class="sign">${row.sign()}</td><td><code class="language-${view.exercise().about().language().id()}">${row.text()}</code></td>@endif
+      @else
+      <td class="sign">@if(!row.text().isBlank())<input type="radio" name="line" form="decide" value="${row.text()}" aria-label="${row.kind()}: ${row.text().strip()}">@endif</td>
+      <td class="ln">${!open.get().fits() ? "" : row.after().isEmpty() ? row.before() : row.after()}</td>
+      <td class="sign">${row.sign()}</td>
+      <td><code class="language-${view.exercise().about().language().id()}">${row.text()}</code></td>
+      @endif
     </tr>
     @endfor
   </tbody></table>

@@ -13,13 +13,24 @@
     <caption class="unseen">What the assistant proposed</caption>
     <thead><tr><th scope="col"><span class="unseen">Time</span></th><th scope="col">What the assistant proposed</th><th scope="col">Open for</th><th scope="col">You</th></tr></thead>
     <tbody>@for(var each : debrief.score().decisions())
-      <tr><td>${HumanFormat.clock(each.at())}</td><th scope="row">${each.title()} <div class="why">${Markdown.render(each.why())}@for(var blamed : each.blamed())<p class="blamed">The cause, in ${blamed.file()}:</p><pre><code>${blamed.lines()}</code></pre>@endfor</div></th><td>${HumanFormat.clock(each.openFor())}</td><td class="${each.look()}">${each.words()}</td></tr>
+      <tr>
+        <td>${HumanFormat.clock(each.at())}</td>
+        <th scope="row">${each.title()} <div class="why">${Markdown.render(each.why())}@for(var blamed : each.blamed())<p class="blamed">The cause, in ${blamed.file()}:</p><pre><code>${blamed.lines()}</code></pre>@endfor</div></th>
+        <td>${HumanFormat.clock(each.openFor())}</td>
+        <td class="${each.look()}">${each.words()}</td>
+      </tr>
     @endfor</tbody>
   </table>
   @endif
 `, next = @`
   @if(view.onward().isPresent())@template.platform.rounds.onward(address = view.onward().get())
-  @elseif(broken)@template.platform.web.panel(eyebrow = "Do this next", note = AssistedRoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass. You can see the hidden ones now.", actions = @`<form method="post" action="${view.address()}/repair"><button class="primary big">Open the code</button></form>`)
+  @elseif(broken)@template.platform.web.panel(
+      eyebrow = "Do this next",
+      note = AssistedRoomView.REPAIR_MINUTES + " min",
+      size = "small",
+      title = "Repair what's left",
+      text = "Make every test pass. You can see the hidden ones now.",
+      actions = @`<form method="post" action="${view.address()}/repair"><button class="primary big">Open the code</button></form>`)
   @elseif(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "small")@endif
 `, more = @`
   @if(!debrief.score().failures().isEmpty())@template.platform.rounds.fold(title = "Why the tests fail", content = @`

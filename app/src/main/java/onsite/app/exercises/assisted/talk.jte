@@ -29,7 +29,10 @@
       <button class="small" name="button" value="fix" data-busy="Thinking…">Fix the failing test</button>
       <button class="small" name="button" value="test" data-busy="Thinking…">Write a test</button>
     </form>
-    <form class="row" data-move="ask"><input type="text" name="text" id="request" placeholder="Ask for a change" aria-label="Ask for a change" maxlength="4000" autocomplete="off" required><button class="square" aria-label="Send" data-busy="…">${Icons.of("send")}</button></form>
+    <form class="row" data-move="ask">
+      <input type="text" name="text" id="request" placeholder="Ask for a change" aria-label="Ask for a change" maxlength="4000" autocomplete="off" required>
+      <button class="square" aria-label="Send" data-busy="…">${Icons.of("send")}</button>
+    </form>
     @if(view.model().isPresent())
     !{var model = view.model().get();}
     <div id="own-model">

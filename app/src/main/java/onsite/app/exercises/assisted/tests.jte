@@ -15,7 +15,10 @@
   @if(run.messages().isEmpty())
   <ul>
     @for(var test : run.results().stream().sorted(java.util.Comparator.comparing(TestRun.Result::passed)).toList())
-    <li class="${test.passed() ? "v-ac" : "v-wa"}">${Icons.of(test.passed() ? "check" : "x")}<div><span class="unseen">${test.passed() ? "Passed:" : "Failed:"} </span>${test.name()}@if(test.source() != TestRun.Source.VISIBLE) <span class="muted">(${test.source() == TestRun.Source.OWN ? "yours" : "hidden"})</span>@endif
+    <li class="${test.passed() ? "v-ac" : "v-wa"}">
+      ${Icons.of(test.passed() ? "check" : "x")}
+      <div>
+        <span class="unseen">${test.passed() ? "Passed:" : "Failed:"} </span>${test.name()}@if(test.source() != TestRun.Source.VISIBLE) <span class="muted">(${test.source() == TestRun.Source.OWN ? "yours" : "hidden"})</span>@endif
       @if(!test.passed())<small>${test.message()}</small>@endif
       @if(!test.printed().isBlank())<pre>${test.printed()}</pre>@endif</div></li>
     @endfor

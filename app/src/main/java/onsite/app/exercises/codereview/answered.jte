@@ -19,7 +19,11 @@
 <p>${review.truth()}</p>
 @if(review.isProvenByFix())@template.platform.web.diff(diff = review.change(), label = "Your fix", caption = "The lines that you changed")@endif
 @template.exercises.codereview.shown(review = review)
-@if(view.order().isPresent())<div class="evidence">@template.exercises.concurrency.order(table = view.order().get(), language = review.program().language().id())</div>@elseif(!review.shown().message().isEmpty())<p>${review.shown().message()}</p>@endif
+@if(view.order().isPresent())
+<div class="evidence">@template.exercises.concurrency.order(table = view.order().get(), language = review.program().language().id())</div>
+@elseif(!review.shown().message().isEmpty())
+<p>${review.shown().message()}</p>
+@endif
 @endif
 <div class="row">
   @if(repairing)
@@ -27,5 +31,7 @@
   @elseif(repairable)
   <a class="button primary" href="${address}?open=repair" autofocus="${view.order().isEmpty()}">Repair it</a>
   @endif
-  <form method="post" action="${address}/next"><button name="number" value="${view.round().number()}" class="${repairable ? null : "primary"}" autofocus="${!repairable}">${view.isLast() ? "See how it went" : "Next program"}</button></form>
+  <form method="post" action="${address}/next">
+    <button name="number" value="${view.round().number()}" class="${repairable ? null : "primary"}" autofocus="${!repairable}">${view.isLast() ? "See how it went" : "Next program"}</button>
+  </form>
 </div>

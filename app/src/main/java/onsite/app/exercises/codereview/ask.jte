@@ -18,7 +18,10 @@
   <input type="hidden" name="number" value="${number}">
   <p>Prove it: fix the code above. If your version passes every test, that's your answer.</p>
   @if(!view.review().failedFix().isEmpty() && view.complaint().isEmpty())<p role="status">${view.review().failedFix()}</p>@endif
-  <div class="row"><button class="primary" data-wait="Trying thread interleavings…">Test my fix</button><button form="answer" name="claim" value="suspect" data-wait="Trying thread interleavings…">Send it back without a fix</button></div>
+  <div class="row">
+    <button class="primary" data-wait="Trying thread interleavings…">Test my fix</button>
+    <button form="answer" name="claim" value="suspect" data-wait="Trying thread interleavings…">Send it back without a fix</button>
+  </div>
 </form>
 @elseif(view.problem().isPresent() && view.opened().equals("wrong"))
 <form method="post" action="${address}/input" class="stack">
@@ -32,6 +35,8 @@
 <form method="post" action="${address}/answer" class="stack">
   <input type="hidden" name="number" value="${number}"><input type="hidden" name="claim" value="slow">
   <p id="growth">${view.growthQuestion()}</p>
-  <div class="row" role="group" aria-labelledby="growth">@for(var growth : CodeReviewView.GROWTHS)<button name="growth" value="${growth.notation()}" autofocus="${growth.equals(CodeReviewView.GROWTHS.getFirst())}">O(${HumanFormat.growth(growth)})</button>@endfor</div>
+  <div class="row" role="group" aria-labelledby="growth">
+    @for(var growth : CodeReviewView.GROWTHS)<button name="growth" value="${growth.notation()}" autofocus="${growth.equals(CodeReviewView.GROWTHS.getFirst())}">O(${HumanFormat.growth(growth)})</button>@endfor
+  </div>
 </form>
 @endif

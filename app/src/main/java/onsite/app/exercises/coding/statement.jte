@@ -6,7 +6,9 @@
 @endif
 @template.platform.submissions.offer(problems = view.followUps())
 <div class="folds">
-  @template.platform.web.fold(title = "Limits", content = @`<dl class="inside facts-list">@for(var limit : view.limits())<dt>${limit.name()}</dt><dd>${limit.value()}</dd>@endfor</dl>`)
+  @template.platform.web.fold(
+      title = "Limits",
+      content = @`<dl class="inside facts-list">@for(var limit : view.limits())<dt>${limit.name()}</dt><dd>${limit.value()}</dd>@endfor</dl>`)
   @template.platform.web.fold(title = view.companies().isEmpty() ? "Topics" : "Topics and companies", id = "related", content = @`
   <dl class="inside facts-list">
     <dt>Uses</dt><dd>@for(var topic : view.topics())${topic.equals(view.topics().getFirst()) ? "" : ", "}<a href="/problems?topic=${topic}">${topic}</a>@endfor</dd>

@@ -11,7 +11,11 @@
   <p class="lead">Nothing here yet. Onsite keeps the code and the verdict of every attempt.</p>
   @template.platform.practice.next(next = view.next().get(), first = true, size = "low")
   @elseif(view.rows().isEmpty())
-  @template.platform.web.empty(title = "Submit your first solution", text = "Onsite keeps the code and the verdict, so you can compare your attempts later.", action = view.exercise().isPresent() ? "Open the exercise" : "Choose an exercise", address = view.exercise().map(each -> each.address()).orElse("/practice"))
+  @template.platform.web.empty(
+      title = "Submit your first solution",
+      text = "Onsite keeps the code and the verdict, so you can compare your attempts later.",
+      action = view.exercise().isPresent() ? "Open the exercise" : "Choose an exercise",
+      address = view.exercise().map(each -> each.address()).orElse("/practice"))
   @else
   <div class="sections">
     @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "low")@endif

@@ -14,14 +14,22 @@
   @if(exercise.knob().isPresent())
   <section aria-labelledby="measure">
     <h2 id="measure">Measure</h2>
-    @if(view.answer().isEmpty())<form class="fields" method="post" action="${view.address()}/measure" data-stays>@template.exercises.incident.number(field = exercise.knob().get())<p><button>Run a load test</button></p></form>@endif
+    @if(view.answer().isEmpty())
+    <form class="fields" method="post" action="${view.address()}/measure" data-stays>
+      @template.exercises.incident.number(field = exercise.knob().get())
+      <p><button>Run a load test</button></p>
+    </form>
+    @endif
     <div id="trials" data-fresh>@if(!view.trials().isEmpty())@template.exercises.incident.runs(view = view, runs = view.trials())@endif</div>
   </section>
   @endif
   @if(view.answer().isEmpty())
   <section aria-labelledby="answer">
     <h2 id="answer">Your answer</h2>
-    <form class="fields" method="post" action="${view.address()}/answer" data-stays>@for(var field : exercise.answers())@template.exercises.incident.number(field = field)@endfor<p><button class="primary">Check my answer</button></p></form>
+    <form class="fields" method="post" action="${view.address()}/answer" data-stays>
+      @for(var field : exercise.answers())@template.exercises.incident.number(field = field)@endfor
+      <p><button class="primary">Check my answer</button></p>
+    </form>
   </section>
   @endif
   <form method="post" action="${view.address()}/end"><button class="link">Stop the shop</button></form>

@@ -8,7 +8,10 @@
     <p class="muted">${view.shift().drill().name()}</p>
     <h1 id="outcome">What was the cause?</h1>
     <p class="lead">${view.notice()} You can only answer once. Then you'll see the debrief.</p>
-    @template.exercises.incident.naming(drill = view.shift().drill(), action = view.address() + "/cause", buttons = @`<button class="primary big">See the debrief</button>`)
+    @template.exercises.incident.naming(
+        drill = view.shift().drill(),
+        action = view.address() + "/cause",
+        buttons = @`<button class="primary big">See the debrief</button>`)
   </section>
   <aside aria-labelledby="evidence">
     <div class="list-head"><h2 id="evidence">Your evidence</h2></div>

@@ -22,7 +22,12 @@
       <tbody>
         @for(var step : view.steps())
         !{var action = step.action();}
-        <tr><td>${view.time(step.second())}</td><th scope="row">${step.what()} <small>${step.note()}</small></th><td>${action.flatMap(EvaluatedAction::before).map(it -> it + "%").orElse("")}</td><td class="${action.map(it -> it.outcome() == EvaluatedAction.Outcome.HARMED ? "cost" : it.outcome().isRelief() ? "won" : "").orElse("")}">${action.flatMap(EvaluatedAction::after).map(it -> it + "%").orElse("")}</td></tr>
+        <tr>
+          <td>${view.time(step.second())}</td>
+          <th scope="row">${step.what()} <small>${step.note()}</small></th>
+          <td>${action.flatMap(EvaluatedAction::before).map(it -> it + "%").orElse("")}</td>
+          <td class="${action.map(it -> it.outcome() == EvaluatedAction.Outcome.HARMED ? "cost" : it.outcome().isRelief() ? "won" : "").orElse("")}">${action.flatMap(EvaluatedAction::after).map(it -> it + "%").orElse("")}</td>
+        </tr>
         @endfor
       </tbody>
     </table>
@@ -32,7 +37,12 @@
   <aside class="stack wide long" aria-label="What's next">
     @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "small")@endif
     @if(!view.figures().isEmpty())<dl class="numbers">@for(var figure : view.figures())<div><dt>${figure.label()}</dt><dd>${figure.value()}</dd></div>@endfor</dl>@endif
-    <form method="post" action="${view.start()}"><ul class="shortcuts"><li><button class="link" name="talk" value="yes">Talk it through with an interviewer</button></li><li><a href="${view.start()}">Do it again</a></li></ul></form>
+    <form method="post" action="${view.start()}">
+      <ul class="shortcuts">
+        <li><button class="link" name="talk" value="yes">Talk it through with an interviewer</button></li>
+        <li><a href="${view.start()}">Do it again</a></li>
+      </ul>
+    </form>
   </aside>
   @if(paged)
   <section class="postmortem" aria-labelledby="postmortem">
@@ -42,7 +52,12 @@
     <div class="part"><h3>Diagnosis <small>yours</small></h3><div>
       <p class="row named">@for(var part : evaluation.diagnosis().parts())<span class="state ${part.right() ? "solved" : ""}">${Icons.of(part.right() ? "check" : "x")}<span><span class="unseen">${part.right() ? "Right:" : "Wrong:"}</span> ${part.right() ? part.chosen() : (part.chosen().isEmpty() ? "No answer" : "Not “" + part.chosen() + "”") + ". It was “" + part.answer() + "”."}</span></span>@endfor</p>
       <p>${drill.cause().says()}</p>
-      @if(!evaluation.missed().isEmpty())<details class="more"><summary>${evaluation.rating().proven() ? "What else points to it" : "What points to it"}</summary><ul>@for(var signal : evaluation.missed())<li><b>${signal.asks().getFirst()}</b> ${signal.says()}</li>@endfor</ul></details>@endif
+      @if(!evaluation.missed().isEmpty())
+      <details class="more">
+        <summary>${evaluation.rating().proven() ? "What else points to it" : "What points to it"}</summary>
+        <ul>@for(var signal : evaluation.missed())<li><b>${signal.asks().getFirst()}</b> ${signal.says()}</li>@endfor</ul>
+      </details>
+      @endif
     </div></div>
     <form method="post" action="${view.address()}/postmortem">
       @for(var part : view.parts())
@@ -61,7 +76,9 @@
     <div class="list-head"><h2>What you wrote: ${words.result().isEmpty() ? "no vote yet" : words.result()}</h2></div>
     @template.platform.rounds.findings(view = words, invitation = "Nobody has read what you wrote yet. A reader's vote won't change your rating.")
     @endif
-    <div class="folds">@template.platform.rounds.fold(title = "What an interviewer would ask next", content = @`@for(var each : drill.followUps())<h3>${each.asks()}</h3><ul class="plain-list">@for(String line : each.touches())<li>${line}</li>@endfor</ul>@endfor`)</div>
+    <div class="folds">@template.platform.rounds.fold(
+        title = "What an interviewer would ask next",
+        content = @`@for(var each : drill.followUps())<h3>${each.asks()}</h3><ul class="plain-list">@for(String line : each.touches())<li>${line}</li>@endfor</ul>@endfor`)</div>
   </section>
   @endif
 </div>

@@ -28,7 +28,9 @@
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>
     <ul class="steps">
-      <li><b>A tea shop runs ${chrome.visitor().inGroup() ? "just for you" : "on your computer"}.</b> Catalog shows the teas. Orders has two servers and calls payments, which calls the bank. A mailer sends confirmations. They share one database.</li>
+      <li>
+        <b>A tea shop runs ${chrome.visitor().inGroup() ? "just for you" : "on your computer"}.</b> Catalog shows the teas. Orders has two servers and calls payments, which calls the bank. A mailer sends confirmations. They share one database.
+      </li>
       @if(drill)
       <li><b>The pager rings.</b> Help customers first, tell them what's going on, and pay back what you owe them. Actions really help or hurt.</li>
       <li><b>Pin your evidence.</b> Logs, traces, metrics and changes are real. In the end, you name the cause, and at least one pin has to show it. A change alone is only a suspect.</li>

@@ -38,6 +38,9 @@
 </div>
 <dialog id="naming" aria-labelledby="naming-title">
   <header><h2 id="naming-title">What was the cause?</h2></header>
-  @template.exercises.incident.naming(drill = conversation.drill(), action = address + "/cause", buttons = @`<button class="primary">That's my answer</button><button type="button" data-closes>Cancel</button>`)
+  @template.exercises.incident.naming(
+      drill = conversation.drill(),
+      action = address + "/cause",
+      buttons = @`<button class="primary">That's my answer</button><button type="button" data-closes>Cancel</button>`)
 </dialog>
 `)

@@ -8,13 +8,19 @@
 <h2>Other designs that pass</h2>
 <p>To run one, paste it into the editor and submit it.</p>
 @for(var other : view.stage().alternatives())
-<details class="more"><summary>${other.about()}</summary>@template.platform.editor.source(label = other.file(), language = other.source().language().id(), source = other.source().text())</details>
+<details class="more"><summary>${other.about()}</summary>@template.platform.editor.source(
+    label = other.file(),
+    language = other.source().language().id(),
+    source = other.source().text())</details>
 @endfor
 @endif
 @if(!view.stage().broken().isEmpty())
 <h2>Close, but broken</h2>
 @for(var version : view.stage().broken())
-<details class="more"><summary>${version.about()}</summary>@template.platform.editor.source(label = version.file(), language = version.source().language().id(), source = version.source().text())</details>
+<details class="more"><summary>${version.about()}</summary>@template.platform.editor.source(
+    label = version.file(),
+    language = version.source().language().id(),
+    source = version.source().text())</details>
 @endfor
 @endif
 @if(editorial.isPresent())
@@ -22,5 +28,7 @@
 @else
 <h2>Editorial and interview questions</h2>
 <p>They give away later stages, so they open when you finish the lab. If you read them now, the lab will come back sooner.</p>
-<form method="post" action="${request.attempt().address(request.stage(), request.task().revealPath(), request.language())}" data-parts="solution-panel" data-focus="solution-text"><button class="button">${Icons.of("book-open")}Show them now</button></form>
+<form method="post" action="${request.attempt().address(request.stage(), request.task().revealPath(), request.language())}" data-parts="solution-panel" data-focus="solution-text">
+  <button class="button">${Icons.of("book-open")}Show them now</button>
+</form>
 @endif

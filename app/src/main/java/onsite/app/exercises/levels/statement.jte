@@ -7,7 +7,9 @@
 <div class="folds">
   @for(int earlier = view.stage() - 1; earlier > 0; earlier--)
   !{var before = task.level(earlier);}
-  @template.platform.web.fold(title = "Level " + earlier + ": " + before.title(), content = @`<div class="inside prose">${onsite.app.platform.web.Markdown.render(before.problem().statement())}</div>`)
+  @template.platform.web.fold(
+      title = "Level " + earlier + ": " + before.title(),
+      content = @`<div class="inside prose">${onsite.app.platform.web.Markdown.render(before.problem().statement())}</div>`)
   @endfor
 </div>
 @endif

@@ -12,7 +12,10 @@
       <div><h3>Yours</h3><pre class="value" tabindex="0" role="group" aria-label="Yours">@template.platform.web.marked(value = view.actual(), side = "actual")</pre></div>
       @if(view.place().isPresent())
       !{var place = view.place().get();}
-      <div><h3>Where</h3><span><button type="button" class="small at" data-file="${place.file()}" data-line="${place.line()}" data-column="0" data-severity="error" data-text="${view.sentence()}">${place.file()}, line ${place.line()}</button></span></div>
+      <div>
+        <h3>Where</h3>
+        <span><button type="button" class="small at" data-file="${place.file()}" data-line="${place.line()}" data-column="0" data-severity="error" data-text="${view.sentence()}">${place.file()}, line ${place.line()}</button></span>
+      </div>
       @endif
     </li>
   </ol>

@@ -15,7 +15,10 @@
       <tbody>
       @for(int row = 0; row < exhibit.rows().size(); row++)
       !{String mark = exhibit.marks().get(row);}
-      <tr class="${mark.isEmpty() ? null : "marked"}">@for(var cell : exhibit.rows().get(row))<td class="${cell.equals("NULL") ? "muted" : null}">${DisplaySanitizer.of(cell)}</td>@endfor @if(marked)<td class="remark">${mark}</td>@endif</tr>
+      <tr class="${mark.isEmpty() ? null : "marked"}">
+        @for(var cell : exhibit.rows().get(row))<td class="${cell.equals("NULL") ? "muted" : null}">${DisplaySanitizer.of(cell)}</td>@endfor
+        @if(marked)<td class="remark">${mark}</td>@endif
+      </tr>
       @endfor
       </tbody>
     </table>

@@ -9,7 +9,13 @@
     <figure class="whole" role="group" aria-label="Columns of ${table.name()}" tabindex="0" data-table="${table.name()}" data-columns="${String.join(" ", table.names())}">
       <figcaption>${table.name()}</figcaption>
       <table class="rows-table columns">
-        @for(var column : table.columns())<tr><th scope="row">${column.name()}</th><td>${column.type()}</td><td>${column.constraints()}@if(!column.comment().isEmpty()) <span class="remark">${column.comment()}</span>@endif</td></tr>@endfor
+        @for(var column : table.columns())
+        <tr>
+          <th scope="row">${column.name()}</th>
+          <td>${column.type()}</td>
+          <td>${column.constraints()}@if(!column.comment().isEmpty()) <span class="remark">${column.comment()}</span>@endif</td>
+        </tr>
+        @endfor
         @for(var constraint : table.constraints())<tr><td colspan="3">${constraint}</td></tr>@endfor
       </table>
     </figure>

@@ -17,7 +17,15 @@
     <form method="post" action="${address}/undo" data-parts="canvas needs text-form"><button class="square" aria-label="Undo" title="Undo">${Icons.of("undo-2")}</button></form>
   </div>
     @if(board.names().isEmpty() && board.mistakes().isEmpty())
-    <div class="drawn"><svg class="canvas" viewBox="0 0 154 138" width="154" height="138" aria-hidden="true"><rect x="1" y="1" width="152" height="48" rx="8"/><text x="13" y="30">Clients</text><path class="later" d="M77 49V89"/><rect class="later" x="1" y="89" width="152" height="48" rx="8"/></svg><p class="hint-line">Add the first component that a request reaches, then the ones it calls.</p></div>
+    <div class="drawn">
+      <svg class="canvas" viewBox="0 0 154 138" width="154" height="138" aria-hidden="true">
+        <rect x="1" y="1" width="152" height="48" rx="8"/>
+        <text x="13" y="30">Clients</text>
+        <path class="later" d="M77 49V89"/>
+        <rect class="later" x="1" y="89" width="152" height="48" rx="8"/>
+      </svg>
+      <p class="hint-line">Add the first component that a request reaches, then the ones it calls.</p>
+    </div>
     @else
     @template.platform.drawing.canvas(canvas = board.canvas(), address = address)
     @endif

@@ -21,6 +21,14 @@
     <button form="disconnect" class="plain">${Icons.of("x")}Remove arrow</button>
     @if(order.size() > 1)<p class="hint-line">${MetricFormat.label(from)} calls ${String.join(", then ", order.stream().map(MetricFormat::label).toList())}.</p>@endif
   </form>
-  <form method="post" action="${address}/edit" id="earlier" data-parts="canvas needs text-form" data-focus="editing"><input type="hidden" name="at" value="${from}"><input type="hidden" name="what" value="earlier"><input type="hidden" name="to" value="${call.to()}"></form>
-  <form method="post" action="${address}/edit" id="disconnect" data-parts="canvas needs text-form" data-focus="editing"><input type="hidden" name="at" value="${from}"><input type="hidden" name="what" value="connect"><input type="hidden" name="to" value="${call.to()}"></form>
+  <form method="post" action="${address}/edit" id="earlier" data-parts="canvas needs text-form" data-focus="editing">
+    <input type="hidden" name="at" value="${from}">
+    <input type="hidden" name="what" value="earlier">
+    <input type="hidden" name="to" value="${call.to()}">
+  </form>
+  <form method="post" action="${address}/edit" id="disconnect" data-parts="canvas needs text-form" data-focus="editing">
+    <input type="hidden" name="at" value="${from}">
+    <input type="hidden" name="what" value="connect">
+    <input type="hidden" name="to" value="${call.to()}">
+  </form>
 </section>

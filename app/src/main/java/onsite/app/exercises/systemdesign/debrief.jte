@@ -6,7 +6,13 @@
   @if(view.onward().isPresent())
   @template.platform.rounds.onward(address = view.onward().get())
   @elseif(view.fix().isPresent())
-  @template.platform.web.panel(eyebrow = "Up next", note = "10 min", title = "Fix your design", text = "Change it, and run it again with the same numbers.", size = "small", actions = @`
+  @template.platform.web.panel(
+      eyebrow = "Up next",
+      note = "10 min",
+      title = "Fix your design",
+      text = "Change it, and run it again with the same numbers.",
+      size = "small",
+      actions = @`
     <form method="post" action="${view.address()}/fix"><input type="hidden" name="dive" value="${view.fix().get()}"><button class="primary big">Fix my design</button></form>`)
   @elseif(view.next().isPresent())
   @template.platform.practice.next(next = view.next().get(), size = "small")
@@ -15,11 +21,16 @@
   @if(view.offersFixBeside())<form method="post" action="${view.address()}/fix"><input type="hidden" name="dive" value="${view.fix().get()}"><button>Fix my design</button></form>@endif
   @template.platform.answers.slot(chrome = chrome, subject = view.over().mockRound())
 `, more = @`
-  @if(view.picture().isPresent() && view.fix().isEmpty())@template.platform.rounds.fold(title = "Your design", content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)@endif
+  @if(view.picture().isPresent() && view.fix().isEmpty())@template.platform.rounds.fold(
+      title = "Your design",
+      content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)@endif
   @template.platform.rounds.fold(title = "Your answers next to strong ones", id = "words", content = @`
     @for(var each : view.words())<h3>${each.question()}</h3>@template.platform.rounds.compared(yours = each.yours(), strong = each.strong())@endfor`)
   !{var practice = view.over().practice();}
-  @if(practice.size() > 0)@template.platform.rounds.fold(title = "Practice: how does this system work?", open = !practice.answers().isEmpty(), content = @`@template.exercises.systemdesign.practice(address = view.address(), quiz = practice)`)@endif
+  @if(practice.size() > 0)@template.platform.rounds.fold(
+      title = "Practice: how does this system work?",
+      open = !practice.answers().isEmpty(),
+      content = @`@template.exercises.systemdesign.practice(address = view.address(), quiz = practice)`)@endif
   @template.platform.rounds.fold(title = "The math behind each estimate", content = @`
     <ul class="plain-list">@for(var grade : view.over().grades())<li><b>${grade.estimate().label()}:</b> ${grade.calculation()}</li>@endfor</ul>`)
   @template.platform.rounds.fold(title = "A design that holds up, for " + view.referenceCost() + " a month", content = @`

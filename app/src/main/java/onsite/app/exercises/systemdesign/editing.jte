@@ -15,8 +15,17 @@
   <div class="inline" id="calls">
     @if(!board.others().isEmpty())<span class="hint-line">Calls</span>@endif
     @for(String other : board.others())
-    <form method="post" action="${address}/edit" data-parts="canvas needs text-form" data-focus="editing"><input type="hidden" name="at" value="${shape.name()}"><input type="hidden" name="what" value="connect"><input type="hidden" name="to" value="${other}"><button class="small" aria-pressed="${String.valueOf(board.calls(other))}">${Icons.of(board.calls(other) ? "check" : "arrow-right")}${MetricFormat.label(other)}</button></form>
+    <form method="post" action="${address}/edit" data-parts="canvas needs text-form" data-focus="editing">
+      <input type="hidden" name="at" value="${shape.name()}">
+      <input type="hidden" name="what" value="connect">
+      <input type="hidden" name="to" value="${other}">
+      <button class="small" aria-pressed="${String.valueOf(board.calls(other))}">${Icons.of(board.calls(other) ? "check" : "arrow-right")}${MetricFormat.label(other)}</button>
+    </form>
     @endfor
-    <form method="post" action="${address}/edit" data-parts="canvas needs text-form"><input type="hidden" name="at" value="${shape.name()}"><input type="hidden" name="what" value="remove"><button class="plain small">${Icons.of("x")}Remove ${MetricFormat.label(shape.name())}</button></form>
+    <form method="post" action="${address}/edit" data-parts="canvas needs text-form">
+      <input type="hidden" name="at" value="${shape.name()}">
+      <input type="hidden" name="what" value="remove">
+      <button class="plain small">${Icons.of("x")}Remove ${MetricFormat.label(shape.name())}</button>
+    </form>
   </div>
 </section>

@@ -1,6 +1,9 @@
 @param boolean sketch
 <table class="dense"><tbody>
-  <tr><td><code>web: {kind: service, machines: 4}</code></td><td>A part, below <code>components:</code>@if(!sketch). Kinds are balancer, service, sockets, worker, queue, cache, memory, cdn, database, index, model, storage, pool and external@endif</td></tr>
+  <tr>
+    <td><code>web: {kind: service, machines: 4}</code></td>
+    <td>A part, below <code>components:</code>@if(!sketch). Kinds are balancer, service, sockets, worker, queue, cache, memory, cdn, database, index, model, storage, pool and external@endif</td>
+  </tr>
   <tr><td><code>calls: [cache, {to: queue, wait: false}]</code></td><td>Makes the calls in order</td></tr>
   <tr><td><code>${sketch ? "" : "hits: 0.9, "}misses: [database]</code></td><td>What a cache asks when it doesn't have the value</td></tr>
   <tr><td><code>{to: a, for: KIND}</code>, <code>{to: a, share: 0.3}</code></td><td>A call for only some requests</td></tr>

@@ -13,7 +13,9 @@
   <h1 class="brand">${Icons.of("circle-check")}<span>${now.interview().title()}</span></h1>
   <ol class="road" aria-label="Steps">
     @for(var stage : view.stages())
-    <li class="${stage.done() ? "done" : null}" aria-current="${stage.current() ? "step" : null}"><span>@if(stage.done())${Icons.of("check")}@endif${stage.step().label()}</span><progress max="1" value="${stage.done() ? "1" : "0"}" aria-label="${stage.step().label()}, ${stage.minutes()} minutes"></progress></li>
+    <li class="${stage.done() ? "done" : null}" aria-current="${stage.current() ? "step" : null}">
+      <span>@if(stage.done())${Icons.of("check")}@endif${stage.step().label()}</span><progress max="1" value="${stage.done() ? "1" : "0"}" aria-label="${stage.step().label()}, ${stage.minutes()} minutes"></progress>
+    </li>
     @endfor
   </ol>
   <p class="clock left" role="timer" data-seconds="${view.usedSeconds()}" data-most="${60L * view.minutes()}" data-ticking="true"><strong class="time"></strong> <span class="unit">left</span></p>
@@ -35,7 +37,13 @@
     !{var board = view.board();}
     <div class="stack" id="needs">
       <h3>What it has to do</h3>
-      <ul class="needs">@for(var need : board.needs())<li class="${need.met() ? "good" : null}">${Icons.of(need.met() ? "circle-check" : "circle-dashed")}<span><span class="unseen">${need.met() ? "Done:" : "Not yet:"}</span> ${need.says()}@if(!need.hint().isEmpty()) <small>${need.hint()}</small>@endif</span></li>@endfor</ul>
+      <ul class="needs">
+        @for(var need : board.needs())
+        <li class="${need.met() ? "good" : null}">
+          ${Icons.of(need.met() ? "circle-check" : "circle-dashed")}<span><span class="unseen">${need.met() ? "Done:" : "Not yet:"}</span> ${need.says()}@if(!need.hint().isEmpty()) <small>${need.hint()}</small>@endif</span>
+        </li>
+        @endfor
+      </ul>
       @if(!board.cost().isEmpty())<p id="cost" class="${board.overBudget() ? "bad" : null}"><strong>${board.cost()}</strong> a month@if(!board.budget().isEmpty()) <span class="muted">of ${board.budget()}</span>@endif</p>@endif
     </div>
     @endif
@@ -115,7 +123,9 @@
       !{boolean failed = dive.result().isPresent() && dive.result().get().tone().equals("bad");}
       <form method="post" action="${view.address()}/go"><input type="hidden" name="step" value="design"><button class="${failed ? "primary" : ""}">Change my design</button></form>
       <span class="space"></span>
-      <form method="post" action="${view.address()}/next"><button class="${!failed && (dive.answered() && (dive.result().isPresent() || dive.dive().event().isEmpty()) || dive.result().isPresent() && !now.needsReader()) ? "primary" : ""}">${dive.result().isPresent() || dive.answered() ? "Next question" : "Skip"}</button></form>
+      <form method="post" action="${view.address()}/next">
+        <button class="${!failed && (dive.answered() && (dive.result().isPresent() || dive.dive().event().isEmpty()) || dive.result().isPresent() && !now.needsReader()) ? "primary" : ""}">${dive.result().isPresent() || dive.answered() ? "Next question" : "Skip"}</button>
+      </form>
       <form method="post" action="${view.address()}/go"><input type="hidden" name="step" value="wrap-up"><button>Wrap up</button></form>
     </div>
     @else
@@ -125,27 +135,50 @@
       @template.platform.drawing.canvas(canvas = view.board().canvas())
       @template.exercises.systemdesign.notes(now = now, address = view.address())
     </div>
-    <div class="actions"><form method="post" action="${view.address()}/go"><input type="hidden" name="step" value="design"><button>Change my design</button></form><span class="space"></span><form method="post" action="${view.address()}/end" data-wait="Measuring your design…"><button class="primary">See how it went</button></form></div>
+    <div class="actions">
+      <form method="post" action="${view.address()}/go"><input type="hidden" name="step" value="design"><button>Change my design</button></form>
+      <span class="space"></span>
+      <form method="post" action="${view.address()}/end" data-wait="Measuring your design…"><button class="primary">See how it went</button></form>
+    </div>
     @endif
   </section>
   @endif
   <section class="talk" id="talk" aria-label="Interviewer">
     <div class="lines" id="talk-log" role="log" aria-label="Conversation" tabindex="0">
       !{var earlier = view.earlier();}
-      @if(!earlier.isEmpty())<details class="more"><summary>Earlier messages</summary><div class="stack">@for(var line : earlier)<p class="${line.candidate() ? "me" : null}"><b>${line.speaker()}</b> ${line.text()}</p>@endfor</div></details>@endif
+      @if(!earlier.isEmpty())
+      <details class="more">
+        <summary>Earlier messages</summary>
+        <div class="stack">
+          @for(var line : earlier)<p class="${line.candidate() ? "me" : null}"><b>${line.speaker()}</b> ${line.text()}</p>@endfor
+        </div>
+      </details>
+      @endif
       !{int turn = earlier.size();}
       @for(var line : now.lines().subList(earlier.size(), now.lines().size()))
       !{turn++;}
       !{String latest = line.equals(now.lines().getLast()) && !line.text().equals(heading) ? "latest" : null;}
       <div class="${line.candidate() ? "me" : line.model().isEmpty() ? latest : latest == null ? "by-model" : "by-model latest"}"><b>${line.speaker()}</b><div class="prose"><p>${line.text()}</p></div>
-      @if(turn == now.lines().size())@for(String choice : line.choices())<form method="post" action="${view.address()}/say" data-parts="talk-log confirmed" data-focus="say"><input type="hidden" name="text" value="${choice}"><input type="hidden" name="as" value="ask"><button>${choice}</button></form>@endfor@endif
+      @if(turn == now.lines().size())
+      @for(String choice : line.choices())
+      <form method="post" action="${view.address()}/say" data-parts="talk-log confirmed" data-focus="say">
+        <input type="hidden" name="text" value="${choice}">
+        <input type="hidden" name="as" value="ask">
+        <button>${choice}</button>
+      </form>
+      @endfor
+      @endif
       </div>
       @for(var remark : view.remarks())@if(remark.turn() == turn)<div class="by-model"><b>${remark.speaker()}</b><div class="prose"><p>${remark.text()}</p></div></div>@endif@endfor
       @endfor
       @if(!view.failure().isEmpty())<p class="hint-line">${view.failure()} The interviewer answered without it.</p>@endif
       @if(view.mistakable().isPresent())
       !{boolean asked = view.mistakable().get().intent().get() == DesignEvent.Intent.ASK;}
-      <form method="post" action="${view.address()}/say" data-parts="talk-log confirmed asked onward" data-focus="say"><input type="hidden" name="text" value="${view.mistakable().get().text()}"><input type="hidden" name="as" value="${asked ? "explain" : "ask"}"><button class="small">${asked ? "That was an explanation" : "That was a question"}</button></form>
+      <form method="post" action="${view.address()}/say" data-parts="talk-log confirmed asked onward" data-focus="say">
+        <input type="hidden" name="text" value="${view.mistakable().get().text()}">
+        <input type="hidden" name="as" value="${asked ? "explain" : "ask"}">
+        <button class="small">${asked ? "That was an explanation" : "That was a question"}</button>
+      </form>
       @endif
     </div>
     <div class="answering">
@@ -158,7 +191,11 @@
         @if(view.app().ownModel().name().isPresent())<p class="hint-line while-busy">${view.app().ownModel().name().get()} is thinking.</p>@endif
       </form>
       @if(now.step() == DesignPhase.CLARIFY)
-      <form method="post" action="${view.address()}/go" class="row enough"><span class="hint-line">Ask in your own words. You only find out what you ask about.</span><input type="hidden" name="step" value="estimate"><button>I know enough</button></form>
+      <form method="post" action="${view.address()}/go" class="row enough">
+        <span class="hint-line">Ask in your own words. You only find out what you ask about.</span>
+        <input type="hidden" name="step" value="estimate">
+        <button>I know enough</button>
+      </form>
       @endif
     </div>
   </section>

@@ -10,12 +10,23 @@
   <header><p class="trail"><a href="/systems">All systems</a></p><h1>Simulator</h1></header>
   <div id="ran" class="stack">
     @if(result.isEmpty())
-    @template.platform.web.panel(id = "result", size = "small", eyebrow = "Start here", title = "What maxes out first?", text = view.mistakes().isEmpty() ? "Put this design under load, and see how busy each part gets. Then add parts or machines until it holds." : "Fix the design first. You'll find the error below the text.", actions = @`<button form="design" class="primary big" name="do" value="run" data-wait="Running…">Run it</button>`)
+    @template.platform.web.panel(
+        id = "result",
+        size = "small",
+        eyebrow = "Start here",
+        title = "What maxes out first?",
+        text = view.mistakes().isEmpty() ? "Put this design under load, and see how busy each part gets. Then add parts or machines until it holds." : "Fix the design first. You'll find the error below the text.",
+        actions = @`<button form="design" class="primary big" name="do" value="run" data-wait="Running…">Run it</button>`)
     @else
     <div class="result-head ${result.get().met() ? "good" : "bad"}">
     <h2 id="result">${result.get().headline()}</h2>
     @for(String sentence : result.get().summary())<p>${sentence}</p>@endfor
-    @if(!result.get().measurements().isEmpty())<details class="more" id="measurements"><summary>Measurements</summary><ul class="plain-list">@for(String sentence : result.get().measurements())<li>${sentence}</li>@endfor</ul></details>@endif
+    @if(!result.get().measurements().isEmpty())
+    <details class="more" id="measurements">
+      <summary>Measurements</summary>
+      <ul class="plain-list">@for(String sentence : result.get().measurements())<li>${sentence}</li>@endfor</ul>
+    </details>
+    @endif
     @if(advice.isPresent())<div id="advice">@for(String sentence : advice.get().sentences())<p>${sentence}</p>@endfor</div>@endif
     <div class="row">
       @if(stuck)<button form="design" class="primary big" name="do" value="advise" data-wait="Trying changes…">Find a fix</button>@endif

@@ -32,14 +32,27 @@
     <div class="list-head"><h2 id="levels">${start.open().isPresent() ? "Start another one" : "Or choose a level"}</h2></div>
     <ul class="tasks rounds">
       @for(Level level : Level.values())
-      <li><div><p><span class="name">${level.label()}</span> <span class="hint-line">${view.size(level)}</span></p><form method="post"><input type="hidden" name="level" value="${level.id()}"><button aria-label="Start as ${level.label()}">Start</button></form></div></li>
+      <li>
+        <div>
+          <p><span class="name">${level.label()}</span> <span class="hint-line">${view.size(level)}</span></p>
+          <form method="post">
+            <input type="hidden" name="level" value="${level.id()}">
+            <button aria-label="Start as ${level.label()}">Start</button>
+          </form>
+        </div>
+      </li>
       @endfor
     </ul>
   </section>
   <aside aria-labelledby="past">
     <div class="list-head"><h2 id="past">${start.past().isEmpty() ? "Prepare" : "Look back"}</h2></div>
     <ul class="shortcuts">
-      @for(var past : start.past())<li><a href="${past.address()}">${past.summary()}</a> <span>${past.state().level().label()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></span></li>@endfor
+      @for(var past : start.past())
+      <li>
+        <a href="${past.address()}">${past.summary()}</a>
+        <span>${past.state().level().label()}, <time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></span>
+      </li>
+      @endfor
       <li><a href="/questions/${interview.slug().text()}">What a good answer covers</a></li>
       <li><a href="/simulator">The simulator, without an interview</a></li>
     </ul>

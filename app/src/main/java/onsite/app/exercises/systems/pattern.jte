@@ -44,7 +44,9 @@ ${view.code()}</textarea>
   @endif</section>
   <div class="folds">
     @template.platform.web.fold(title = "Lua in one minute", content = @`<div class="inside prose">${Markdown.render(CachePattern.primer())}</div>`)
-    @template.platform.web.fold(title = "Solution", content = @`<div class="inside prose"><pre tabindex="0" role="group" aria-label="Solution"><code>${pattern.solution()}</code></pre>${Markdown.render(pattern.explanation())}</div>`)
+    @template.platform.web.fold(
+        title = "Solution",
+        content = @`<div class="inside prose"><pre tabindex="0" role="group" aria-label="Solution"><code>${pattern.solution()}</code></pre>${Markdown.render(pattern.explanation())}</div>`)
   </div>
 </div>
 `)

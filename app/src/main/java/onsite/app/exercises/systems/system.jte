@@ -12,7 +12,10 @@
   @if(view.live().isPresent())
   !{var live = view.live().get();}
   <div class="whole">
-    <div class="list-head"><h1 class="problem-name" id="name">${guide.name()}</h1><p class="muted">Running on @if(live.address().startsWith("http"))<a href="${live.address()}" rel="external">${live.address().replace("http://", "")}</a>@else<code>${live.address()}</code>@endif</p></div>
+    <div class="list-head">
+      <h1 class="problem-name" id="name">${guide.name()}</h1>
+      <p class="muted">Running on @if(live.address().startsWith("http"))<a href="${live.address()}" rel="external">${live.address().replace("http://", "")}</a>@else<code>${live.address()}</code>@endif</p>
+    </div>
     <div id="task" class="last">@if(!reading.experiments().isEmpty())
       !{var current = reading.experiments().get(live.experiment());}
       <section class="next low" aria-labelledby="try">
@@ -22,7 +25,9 @@
           <p>Watch ${current.watch()}</p>
           <details class="more"><summary>Show the answer</summary><div class="prose reading">${current.explanation()}</div></details>
         </div>
-        <form class="row experiment" method="post" action="/systems/${guide.slug()}/${live.needsRepair() ? "repair" : "experiments/" + live.experiment()}" data-parts="controls live task others" data-focus="go"><button id="go" class="${live.needsRepair() ? "big" : "primary big"}">${live.needsRepair() ? "Repair it" : "Try it"}</button></form>
+        <form class="row experiment" method="post" action="/systems/${guide.slug()}/${live.needsRepair() ? "repair" : "experiments/" + live.experiment()}" data-parts="controls live task others" data-focus="go">
+          <button id="go" class="${live.needsRepair() ? "big" : "primary big"}">${live.needsRepair() ? "Repair it" : "Try it"}</button>
+        </form>
       </section>
     @endif</div>
   </div>
@@ -34,7 +39,12 @@
     <ul class="faults" aria-labelledby="faults">
       @for(int i = 0; i < live.switches().size(); i++)
       !{var fault = live.switches().get(i);}
-      <li><form method="post" action="/systems/${guide.slug()}/faults/${i}" data-parts="controls live task" data-focus="fault-${i}"><input type="hidden" name="on" value="${fault.on() ? 0 : 1}"><button id="fault-${i}" role="switch" aria-checked="${String.valueOf(fault.on())}">${fault.name()}</button></form></li>
+      <li>
+        <form method="post" action="/systems/${guide.slug()}/faults/${i}" data-parts="controls live task" data-focus="fault-${i}">
+          <input type="hidden" name="on" value="${fault.on() ? 0 : 1}">
+          <button id="fault-${i}" role="switch" aria-checked="${String.valueOf(fault.on())}">${fault.name()}</button>
+        </form>
+      </li>
       @endfor
     </ul>
     <form method="post" action="/systems/${guide.slug()}/load" data-parts="live" class="load">
@@ -58,7 +68,9 @@
       <div class="row"><a class="button primary big" href="/systems/${view.running().get().slug()}">Open the running system</a></div>
       @else
       @if(!view.failure().isEmpty())<p class="notice bad" role="alert"><b>It didn't start.</b> ${view.failure()}</p>@endif
-      <form class="row" method="post" action="/systems/${guide.slug()}/start"><button class="primary big" data-busy-words="Starting three ${guide.serverName().toLowerCase(java.util.Locale.ROOT)}s…">${view.failure().isEmpty() ? "Start it" : "Try again"}</button></form>
+      <form class="row" method="post" action="/systems/${guide.slug()}/start">
+        <button class="primary big" data-busy-words="Starting three ${guide.serverName().toLowerCase(java.util.Locale.ROOT)}s…">${view.failure().isEmpty() ? "Start it" : "Try again"}</button>
+      </form>
       @endif
     </div>
     @template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.named("systems-" + guide.slug()))
@@ -73,7 +85,11 @@
       <details><summary><span class="what">${experiment.question()}</span></summary><div class="inside">
         <div class="prose reading"><p>Watch ${experiment.watch()}</p></div>
         <details class="more"><summary>Show the answer</summary><div class="prose reading">${experiment.explanation()}</div></details>
-        @if(view.live().isPresent() && experiment.hasButton())<form class="row experiment" method="post" action="/systems/${guide.slug()}/experiments/${i}" data-parts="controls live task others" data-focus="try"><button>Try it</button></form>@endif
+        @if(view.live().isPresent() && experiment.hasButton())
+        <form class="row experiment" method="post" action="/systems/${guide.slug()}/experiments/${i}" data-parts="controls live task others" data-focus="try">
+          <button>Try it</button>
+        </form>
+        @endif
       </div></details>
       @endif
       @endfor
@@ -113,7 +129,9 @@
       @if(!view.asked().isEmpty())<p><a href="${view.asked()}">Practice the design interview</a></p>@endif
     </div>
     `)
-    @template.platform.web.fold(title = "Run it in your terminal", content = @`<div class="inside prose"><p><code>./onsite system run ${guide.slug()} --instances 3@for(var option : new java.util.TreeMap<>(guide.options()).entrySet()) --${option.getKey()} ${option.getValue()}@endfor</code></p><p>While it runs, type commands in that terminal, such as <code>load 50</code>.</p></div>`)
+    @template.platform.web.fold(
+        title = "Run it in your terminal",
+        content = @`<div class="inside prose"><p><code>./onsite system run ${guide.slug()} --instances 3@for(var option : new java.util.TreeMap<>(guide.options()).entrySet()) --${option.getKey()} ${option.getValue()}@endfor</code></p><p>While it runs, type commands in that terminal, such as <code>load 50</code>.</p></div>`)
   </div>
   </section>
 </div>

@@ -13,7 +13,11 @@
       <form class="row" method="post" action="/account/sign-out"><button class="big">Sign out</button></form>
     </header>
     @if(view.changed())<p class="notice" role="status">Your password has been changed. Other browsers are signed out, and your tokens are withdrawn.</p>@endif
-    @if(!view.token().isEmpty())@template.group.people.secret(page = "/account", title = "Your new token", text = view.token(), hint = "Onsite can't show it again.")@endif
+    @if(!view.token().isEmpty())@template.group.people.secret(
+        page = "/account",
+        title = "Your new token",
+        text = view.token(),
+        hint = "Onsite can't show it again.")@endif
     <div class="folds">
       @template.platform.web.fold(title = "Change your name", open = !form.complaint("name").isEmpty(), content = @`
       <form class="inside" method="post" action="/account/name">
@@ -35,7 +39,11 @@
         <div class="row"><button>Change it</button></div>
       </form>`)
       @endif
-      @template.platform.web.fold(title = "Tokens for scripts", note = view.tokens().isEmpty() ? "" : String.valueOf(view.tokens().size()), open = !view.token().isEmpty(), content = @`
+      @template.platform.web.fold(
+          title = "Tokens for scripts",
+          note = view.tokens().isEmpty() ? "" : String.valueOf(view.tokens().size()),
+          open = !view.token().isEmpty(),
+          content = @`
       <form class="inside" method="post" action="/account/tokens">
         <p>A script that sends <code>Authorization: Bearer TOKEN</code> can read and change your journal, but not your account.</p>
         <div class="field"><label for="note">What is it for?</label><input type="text" id="note" name="note" maxlength="80" required placeholder="e.g. My laptop"></div>

@@ -11,7 +11,11 @@
   </header>
   @if(!view.result().summary().isEmpty())<p class="notice" role="status">${view.result().summary()}</p>@endif
   @if(!links.isEmpty())
-  @template.group.people.secret(page = path, title = links.size() == 1 ? "Send this link" : "Send each person their link", text = String.join("\n", links), hint = "A link works once, for 14 days. Onsite can't show it again.")
+  @template.group.people.secret(
+      page = path,
+      title = links.size() == 1 ? "Send this link" : "Send each person their link",
+      text = String.join("\n", links),
+      hint = "A link works once, for 14 days. Onsite can't show it again.")
   @endif
   <form method="post" action="${path}/roster">
     @template.group.people.roster(form = view.form(), label = "Who is in this class?")

@@ -9,7 +9,11 @@
     <h1>${member.name()}</h1>
     <p class="lead">${member.email().map(email -> "Signs in as " + email).orElse("Uses single sign-on")}.</p>
   </header>
-  @if(!view.link().isEmpty())@template.group.people.secret(page = path, title = "Send this link to " + member.name(), text = view.link(), hint = "It works once, for 2 days. Whoever has it gets the account.")@endif
+  @if(!view.link().isEmpty())@template.group.people.secret(
+      page = path,
+      title = "Send this link to " + member.name(),
+      text = view.link(),
+      hint = "It works once, for 2 days. Whoever has it gets the account.")@endif
   <form method="post" action="${path}/role">
     @template.group.people.roles(chosen = member.role())
     <div class="row"><button>Change the role</button></div>

@@ -1,3 +1,8 @@
 @param onsite.app.platform.web.Form form
 @param String label
-@template.group.people.input(form = form, name = "password", label = label, fill = "new-password", hint = "At least 12 characters. Four random words are easy to remember.")
+@template.group.people.input(
+    form = form,
+    name = "password",
+    label = label,
+    fill = "new-password",
+    hint = "At least 12 characters. Four random words are easy to remember.")

@@ -9,7 +9,11 @@
     <h1>People</h1>
   </header>
   @if(!view.links().isEmpty())
-  @template.group.people.secret(page = "/people", title = view.links().size() == 1 ? "Send this link" : "Send each person their link", text = String.join("\n", view.links()), hint = "A link works once, for 14 days. Onsite can't show it again.")
+  @template.group.people.secret(
+      page = "/people",
+      title = view.links().size() == 1 ? "Send this link" : "Send each person their link",
+      text = String.join("\n", view.links()),
+      hint = "A link works once, for 14 days. Onsite can't show it again.")
   @endif
   <form method="post" action="/people/invitations">
     @template.group.people.roster(form = view.form(), label = "Who do you want to invite?")

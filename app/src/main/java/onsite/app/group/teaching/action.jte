@@ -4,6 +4,9 @@
 @if(action.fields().isEmpty())
 <a class="button" aria-label="${action.label()}: ${card.title()}" href="${action.address()}">${action.label()}</a>
 @else
-<form method="post" action="${action.address()}">@for(var field : action.fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor<button aria-label="${action.label()}: ${card.title()}">${action.label()}</button></form>
+<form method="post" action="${action.address()}">
+  @for(var field : action.fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor
+  <button aria-label="${action.label()}: ${card.title()}">${action.label()}</button>
+</form>
 @endif
 @endif

@@ -17,17 +17,37 @@
       @template.platform.web.field(form = view, name = "title", label = "Title (optional)", example = "Week 3", length = AssignmentForm.TITLE_MAX)
       @template.platform.web.field(form = view, name = "due", label = "Due date", example = "Friday")
       @if(!view.classrooms().isEmpty() || view.has("class"))
-      @template.platform.web.select(form = view, name = "class", label = "Who gets it", options = @`<option value="">The whole group</option>@for(var each : view.classrooms())<option value="${each.n()}" selected="${String.valueOf(each.n()).equals(view.value("class"))}">${each.name()}</option>@endfor`)
+      @template.platform.web.select(
+          form = view,
+          name = "class",
+          label = "Who gets it",
+          options = @`<option value="">The whole group</option>@for(var each : view.classrooms())<option value="${each.n()}" selected="${String.valueOf(each.n()).equals(view.value("class"))}">${each.name()}</option>@endfor`)
       @endif
       @if(view.type() != Type.LIST)
-      @template.platform.web.select(form = view, name = "company", label = "Company", options = @`@if(view.type() == Type.PLAN)<option value="">A typical company</option>@else<option value="">Choose a company</option>@endif@for(var company : view.companies())<option value="${company.slug().text()}" selected="${company.slug().text().equals(view.value("company"))}">${company.name()}</option>@endfor`)
-      @template.platform.web.select(form = view, name = "level", label = "Level", options = @`@for(var level : Level.values())<option value="${level.id()}" selected="${level.id().equals(view.value("level"))}">${level.label()}</option>@endfor`)
+      @template.platform.web.select(
+          form = view,
+          name = "company",
+          label = "Company",
+          options = @`
+            @if(view.type() == Type.PLAN)<option value="">A typical company</option>@else<option value="">Choose a company</option>@endif
+            @for(var company : view.companies())
+            <option value="${company.slug().text()}" selected="${company.slug().text().equals(view.value("company"))}">${company.name()}</option>
+            @endfor`)
+      @template.platform.web.select(
+          form = view,
+          name = "level",
+          label = "Level",
+          options = @`@for(var level : Level.values())<option value="${level.id()}" selected="${level.id().equals(view.value("level"))}">${level.label()}</option>@endfor`)
       @endif
       @if(view.type() == Type.PLAN)
       @template.platform.web.field(form = view, name = "hours", label = "Hours per day", hint = "People who have set their own hours keep them.")
       @endif
       @if(view.type() != Type.LOOP)
-      @template.platform.web.select(form = view, name = "list", label = "List", options = @`<option value="">No list</option>@for(var list : view.lists())<option value="${list.id()}" selected="${list.id().equals(view.value("list"))}">${list.name()}</option>@endfor`)
+      @template.platform.web.select(
+          form = view,
+          name = "list",
+          label = "List",
+          options = @`<option value="">No list</option>@for(var list : view.lists())<option value="${list.id()}" selected="${list.id().equals(view.value("list"))}">${list.name()}</option>@endfor`)
       @endif
     </div>
     @if(view.type() == Type.LOOP)<input type="hidden" name="seed" value="${view.value("seed")}">@endif

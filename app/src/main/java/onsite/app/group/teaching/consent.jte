@@ -5,14 +5,22 @@
   <p>${view.shares() ? "" : "If you agree, "}${view.teachers()}, and whoever becomes a teacher or administrator later, ${view.shares() ? "can" : "will"} see:</p>
   <ul>
     <li><b>Your name</b> when you're stuck on an assigned exercise, with the verdict and the test that fails.</li>
-    <li><b>Totals for the whole group:</b> how many people use an assigned plan, and how many have started or finished each exercise and mock loop. What you solved earlier counts, too. In a small group, they may be able to tell which one is you.</li>
-    @if(view.sharesCompletion())<li><b>What you've finished,</b> with your name: each assignment, and how many of its exercises you've done. You count in your classes' totals, too. They can download that list, and keep it after you stop sharing.</li>@endif
+    <li>
+      <b>Totals for the whole group:</b> how many people use an assigned plan, and how many have started or finished each exercise and mock loop. What you solved earlier counts, too. In a small group, they may be able to tell which one is you.
+    </li>
+    @if(view.sharesCompletion())
+    <li>
+      <b>What you've finished,</b> with your name: each assignment, and how many of its exercises you've done. You count in your classes' totals, too. They can download that list, and keep it after you stop sharing.
+    </li>
+    @endif
   </ul>
   <p>They never see your code, grades, times, notes, stories or offers, or anything that wasn't assigned. You get the assignments either way. You can stop sharing at any time, and it takes effect at once.</p>
   @if(view.shares())
   <form class="row" method="post" action="/assignments/completion">
     @if(view.sharesCompletion())<button name="share" value="no">Hide what I've finished</button>
-    @else<p class="completion">You can also let them see your name next to the assignments you've finished and the number of exercises you've done. They can download that list and keep it.</p><button name="share" value="yes">Show what I've finished</button>@endif
+    @else
+    <p class="completion">You can also let them see your name next to the assignments you've finished and the number of exercises you've done. They can download that list and keep it.</p>
+    <button name="share" value="yes">Show what I've finished</button>@endif
   </form>
   @endif
   <form class="row" method="post" action="/assignments/consent">

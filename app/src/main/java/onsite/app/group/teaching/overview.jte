@@ -31,18 +31,30 @@
     </div>
   </section>
   @elseif(view.assignments().isEmpty())
-  @template.platform.web.panel(eyebrow = view.chosen().isPresent() ? "No assignments" : view.group(), size = "whole", title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do", text = "People see assignments on their Today page. If they agree, you see here where they get stuck.", actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
+  @template.platform.web.panel(
+      eyebrow = view.chosen().isPresent() ? "No assignments" : view.group(),
+      size = "whole",
+      title = "Give your " + (view.chosen().isPresent() ? "class" : "group") + " something to do",
+      text = "People see assignments on their Today page. If they agree, you see here where they get stuck.",
+      actions = @`<a class="button primary big" href="/teaching/list${view.query()}">Assign exercises</a>`)
   @elseif(view.sharing() == 0)
-  <div class="whole">@template.platform.web.empty(title = "Nobody shares with you yet", text = "Onsite asks each person on their Today page. Until somebody agrees, there's nothing to see here.")</div>
+  <div class="whole">@template.platform.web.empty(
+      title = "Nobody shares with you yet",
+      text = "Onsite asks each person on their Today page. Until somebody agrees, there's nothing to see here.")</div>
   @else
-  <div class="whole">@template.platform.web.empty(title = "Nobody who shares with you is stuck", text = "When somebody is, this page names the exercise and the kind of mistake.")</div>
+  <div class="whole">@template.platform.web.empty(
+      title = "Nobody who shares with you is stuck",
+      text = "When somebody is, this page names the exercise and the kind of mistake.")</div>
   @endif
   <div class="stack wide">
     @for(var block : view.assignments())
     <section aria-labelledby="assignment-${block.n()}">
       <div class="list-head">
         <h2 id="assignment-${block.n()}">${block.title()}</h2>
-        <form class="row" method="post" action="/teaching/${block.n()}/withdraw"><a href="/teaching/${block.n()}/due" title="Change the due date">${block.due()}</a> <button class="small" aria-label="Withdraw ${block.title()}">Withdraw</button></form>
+        <form class="row" method="post" action="/teaching/${block.n()}/withdraw">
+          <a href="/teaching/${block.n()}/due" title="Change the due date">${block.due()}</a>
+          <button class="small" aria-label="Withdraw ${block.title()}">Withdraw</button>
+        </form>
       </div>
       <p class="about"><span class="muted">${block.about()}.</span> ${block.summary()} <a href="/teaching/${block.n()}/finished" aria-label="Who has finished ${block.title()}">Who has finished</a></p>
       @template.group.teaching.tallies(rows = block.rows())
@@ -54,7 +66,11 @@
   </div>
   <aside class="stack" aria-labelledby="assign">
     <h2 id="assign">Assign</h2>
-    <ul class="shortcuts"><li><a href="/teaching/list${view.query()}">A list of exercises</a></li><li><a href="/teaching/plan${view.query()}">A plan until a date</a></li><li><a href="/teaching/loop${view.query()}">A mock loop</a></li></ul>
+    <ul class="shortcuts">
+      <li><a href="/teaching/list${view.query()}">A list of exercises</a></li>
+      <li><a href="/teaching/plan${view.query()}">A plan until a date</a></li>
+      <li><a href="/teaching/loop${view.query()}">A mock loop</a></li>
+    </ul>
     <h2>Classes</h2>
     <ul class="shortcuts">
       @for(var each : view.classrooms())<li><a href="/teaching?class=${each.n()}" aria-current="${view.chosen().filter(it -> it.n() == each.n()).isPresent() ? "page" : null}">${each.name()}</a></li>@endfor

@@ -16,6 +16,9 @@
   <button form="notes-form" class="${finished ? "big" : "primary big"}" id="send-answer" title="Ctrl+Enter">${Icons.of("send")}Send</button>
   <button form="notes-form" class="big" name="aloud" value="yes" formnovalidate>I said it out loud</button>
   @endif
-  <form method="post" action="${view.address()}/${last ? "end" : "item"}" data-ask="${last ? "ending" : null}">@if(!last)<input type="hidden" name="item" value="${view.round().item() + 1}">@endif<button class="${finished ? "primary big" : "big"}">I'm done answering</button></form>
+  <form method="post" action="${view.address()}/${last ? "end" : "item"}" data-ask="${last ? "ending" : null}">
+    @if(!last)<input type="hidden" name="item" value="${view.round().item() + 1}">@endif
+    <button class="${finished ? "primary big" : "big"}">I'm done answering</button>
+  </form>
   <noscript><button form="notes-form" class="big" formaction="${view.address()}/notes" formnovalidate>Save</button></noscript>
 </div>

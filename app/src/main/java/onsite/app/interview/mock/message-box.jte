@@ -13,14 +13,23 @@
   </form>
   <div class="row">
   @if(box.hintsLeft() > 0)
-  <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify"><input type="hidden" name="item" value="${view.round().item()}"><button class="small" title="Hints cost points">${Icons.of("lightbulb")}Get a hint</button></form>
+  <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify">
+    <input type="hidden" name="item" value="${view.round().item()}">
+    <button class="small" title="Hints cost points">${Icons.of("lightbulb")}Get a hint</button>
+  </form>
   @endif
   @if(!box.suggestions().isEmpty())
   <details class="more" open="${box.browsing()}">
     <summary>Suggested questions</summary>
     <ul>
       @for(var question : box.suggestions())
-      <li><form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${question.number()}"><input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="question" value="${question.number()}"><button class="plain small" aria-label="Ask: ${question.question()}">${question.question()}</button></form></li>
+      <li>
+        <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${question.number()}">
+          <input type="hidden" name="item" value="${view.round().item()}">
+          <input type="hidden" name="question" value="${question.number()}">
+          <button class="plain small" aria-label="Ask: ${question.question()}">${question.question()}</button>
+        </form>
+      </li>
       @endfor
     </ul>
   </details>

@@ -12,7 +12,14 @@
     @if(!view.reasons().isEmpty())<p class="lead" id="reasons">${String.join(" ", view.reasons())}</p>@endif
     @if(current.isPresent())
     !{var next = current.get();}
-    @template.platform.web.panel(eyebrow = "Up next", note = next.minutes() + " min", size = "low", title = next.name(), sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"), text = next.action().equals("Start") ? "The clock starts right away." : "", actions = @`<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
+    @template.platform.web.panel(
+        eyebrow = "Up next",
+        note = next.minutes() + " min",
+        size = "low",
+        title = next.name(),
+        sketch = onsite.app.platform.web.ExerciseThumbnail.named("mock"),
+        text = next.action().equals("Start") ? "The clock starts right away." : "",
+        actions = @`<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
     @elseif(view.step().isPresent())
     @template.platform.practice.next(next = view.step().get(), size = "low")
     @endif
@@ -21,7 +28,11 @@
         ${Icons.of(round.icon())}
         <p><span class="name">@if(round.address().isEmpty())${round.name()}@else<a href="${round.address()}">${round.name()}</a>@endif</span> @for(String line : round.lines())<span class="hint-line">${line}</span> @endfor</p>
         <span class="time">${round.state()}</span>
-        @if(round.again())<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${round.number()}"><button class="small" name="again" value="yes" aria-label="Try again: round ${round.number()}">Try again</button></form>@endif
+        @if(round.again())
+        <form method="post" action="/mocks/${view.loop().id().text()}/rounds/${round.number()}">
+          <button class="small" name="again" value="yes" aria-label="Try again: round ${round.number()}">Try again</button>
+        </form>
+        @endif
       </div></li>
     @endfor</ol>
   </section>

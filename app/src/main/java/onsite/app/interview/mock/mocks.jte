@@ -7,13 +7,37 @@
 <div class="page beside">
   <h1 class="unseen">Mock interviews</h1>
   @if(view.round().isPresent())
-  @template.platform.web.panel(eyebrow = "From your plan", title = "Mock round: " + view.round().get().label(), text = "The clock starts when you do.", sketch = ExerciseThumbnail.named("mock"), actions = @`<form method="post" action="/mocks/single"><button class="primary big" name="type" value="${view.round().get().id()}">Start</button></form>`)
+  @template.platform.web.panel(
+      eyebrow = "From your plan",
+      title = "Mock round: " + view.round().get().label(),
+      text = "The clock starts when you do.",
+      sketch = ExerciseThumbnail.named("mock"),
+      actions = @`<form method="post" action="/mocks/single"><button class="primary big" name="type" value="${view.round().get().id()}">Start</button></form>`)
   @elseif(view.open().isPresent())
   !{var open = view.open().get();}
-  @template.platform.web.panel(eyebrow = "Up next", note = open.state(), title = open.name(), text = "Pick up your mock interview where you left off.", sketch = ExerciseThumbnail.named("mock"), actions = @`<a class="button primary big" href="${open.address()}">Continue</a>`)
+  @template.platform.web.panel(
+      eyebrow = "Up next",
+      note = open.state(),
+      title = open.name(),
+      text = "Pick up your mock interview where you left off.",
+      sketch = ExerciseThumbnail.named("mock"),
+      actions = @`<a class="button primary big" href="${open.address()}">Continue</a>`)
   @elseif(view.company().isPresent())
   !{var mine = view.company().get();}
-  @template.platform.web.panel(eyebrow = view.past().isEmpty() ? "Start here" : "Up next", note = mine.summary(), title = mine.company().name(), text = "A full interview, one timed round after another. A language model or a friend reads your answers.", sketch = ExerciseThumbnail.named("mock"), actions = @`<form method="post" action="/mocks"><input type="hidden" name="company" value="${mine.company().slug().text()}"><input type="hidden" name="level" value="${view.level()}"><input type="hidden" name="seed" value="${view.seed()}"><button class="primary big">Start</button></form><a class="or" href="#companies">Pick another company</a>`)
+  @template.platform.web.panel(
+      eyebrow = view.past().isEmpty() ? "Start here" : "Up next",
+      note = mine.summary(),
+      title = mine.company().name(),
+      text = "A full interview, one timed round after another. A language model or a friend reads your answers.",
+      sketch = ExerciseThumbnail.named("mock"),
+      actions = @`
+        <form method="post" action="/mocks">
+          <input type="hidden" name="company" value="${mine.company().slug().text()}">
+          <input type="hidden" name="level" value="${view.level()}">
+          <input type="hidden" name="seed" value="${view.seed()}">
+          <button class="primary big">Start</button>
+        </form>
+        <a class="or" href="#companies">Pick another company</a>`)
   @else
   @template.platform.web.empty(title = "No companies", text = "The content folder has no companies.", action = "See what's wrong", address = "/setup")
   @endif
@@ -50,7 +74,12 @@
         <button>Start</button>
       </form>
       <ol class="tasks rounds">@for(var line : shown.rounds())
-        <li><div><p><span class="name">${line.round().name()}</span> <small>${line.about()}</small> <span class="hint-line">${String.join(" ", line.round().lookedFor())}</span></p><span class="time">${line.round().minutes()} min</span></div></li>
+        <li>
+          <div>
+            <p><span class="name">${line.round().name()}</span> <small>${line.about()}</small> <span class="hint-line">${String.join(" ", line.round().lookedFor())}</span></p>
+            <span class="time">${line.round().minutes()} min</span>
+          </div>
+        </li>
       @endfor</ol>
       @if(!company.facts().isEmpty())
       <div><h3>What's reported</h3><ul class="plain-list">@for(var fact : company.facts())<li>${fact.says()} <span class="muted">(${fact.credit()})</span></li>@endfor</ul></div>

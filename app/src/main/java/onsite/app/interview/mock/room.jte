@@ -10,7 +10,13 @@
 @endif
 <div class="panes" id="session" data-id="${view.round().id().text()}" data-paused="${view.round().paused() ? "true" : null}" data-live="${view.live() ? "true" : null}">
   @if(view.round().paused())
-  <div class="page narrow">@template.platform.web.panel(eyebrow = "The clock has stopped", title = "Paused", text = "Your work is saved. You'll see the question again when you resume.", actions = @`<form method="post" action="${view.address()}/resume"><button class="primary big">Resume</button></form><a class="or" href="${view.round().plan().loop().map(id -> "/mocks/" + id).orElse("/mocks")}">Come back later</a>`)</div>
+  <div class="page narrow">@template.platform.web.panel(
+      eyebrow = "The clock has stopped",
+      title = "Paused",
+      text = "Your work is saved. You'll see the question again when you resume.",
+      actions = @`
+        <form method="post" action="${view.address()}/resume"><button class="primary big">Resume</button></form>
+        <a class="or" href="${view.round().plan().loop().map(id -> "/mocks/" + id).orElse("/mocks")}">Come back later</a>`)</div>
   @elseif(view.coding().isPresent())
   @template.interview.mock.coding(view = view, coding = view.coding().get())
   @elseif(!view.room().isEmpty())
@@ -33,7 +39,9 @@
     @template.interview.mock.answer(view = view, question = question)
   </section>
   @else
-  <div class="page narrow">@template.platform.web.empty(title = "Nothing to do here", text = "Onsite had no exercise for this round, or it no longer exists. End the round to continue.")</div>
+  <div class="page narrow">@template.platform.web.empty(
+      title = "Nothing to do here",
+      text = "Onsite had no exercise for this round, or it no longer exists. End the round to continue.")</div>
   @endif
   @if(view.conversation().isPresent() && !view.round().paused() && view.room().isEmpty())
   @template.interview.mock.talk(view = view, conversation = view.conversation().get())

@@ -6,6 +6,13 @@
 @template.platform.submissions.result(result = result.get())
 @endif
 @if(!coding.runs().isEmpty())
-<details class="more" open="${result.isEmpty()}"><summary>All runs</summary><ul class="shortcuts">@for(var run : coding.runs())<li><a href="/submissions/${run.id()}">${run.title()}</a> @template.platform.submissions.verdict(sign = run.verdict())</li>@endfor</ul></details>
+<details class="more" open="${result.isEmpty()}">
+  <summary>All runs</summary>
+  <ul class="shortcuts">
+    @for(var run : coding.runs())
+    <li><a href="/submissions/${run.id()}">${run.title()}</a> @template.platform.submissions.verdict(sign = run.verdict())</li>
+    @endfor
+  </ul>
+</details>
 @endif
 </div>

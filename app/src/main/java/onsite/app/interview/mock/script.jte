@@ -27,7 +27,9 @@
       @endif
       @if(!notes.clarifications().isEmpty())
       <h3>If the candidate asks</h3>
-      <ul>@for(int i = 0; i < notes.clarifications().size(); i++)!{var answer = notes.clarifications().get(i);}<li>@if(item.hasAsked(i))<span class="state solved">${Icons.of("check")}asked</span> @endif<span>${answer.question()}</span><div class="answer prose">${Markdown.render(answer.answer())}</div></li>@endfor</ul>
+      <ul>
+        @for(int i = 0; i < notes.clarifications().size(); i++)!{var answer = notes.clarifications().get(i);}<li>@if(item.hasAsked(i))<span class="state solved">${Icons.of("check")}asked</span> @endif<span>${answer.question()}</span><div class="answer prose">${Markdown.render(answer.answer())}</div></li>@endfor
+      </ul>
       @endif
       @if(!script.typed().isEmpty())
       <h3>In the candidate's own words</h3>
@@ -48,7 +50,13 @@
       <h3>Hints, smallest first</h3>
       <ol>@for(int i = 0; i < notes.hints().size(); i++)<li><div class="ask"><div class="prose">${Markdown.render(notes.hints().get(i))}</div>
         @if(item.hasHint(i))<span class="state solved">${Icons.of("check")}given</span>
-        @elseif(!state.ended())<form method="post" action="/interviewer/${view.token()}/hint" data-parts="scripts"><input type="hidden" name="round" value="${plan.number()}"><input type="hidden" name="item" value="${item.index()}"><input type="hidden" name="hint" value="${i}"><button class="small" aria-label="Give hint ${i + 1}">Give</button></form>
+        @elseif(!state.ended())
+        <form method="post" action="/interviewer/${view.token()}/hint" data-parts="scripts">
+          <input type="hidden" name="round" value="${plan.number()}">
+          <input type="hidden" name="item" value="${item.index()}">
+          <input type="hidden" name="hint" value="${i}">
+          <button class="small" aria-label="Give hint ${i + 1}">Give</button>
+        </form>
         @endif</div></li>@endfor</ol>
       @endif
       @if(!notes.followUps().isEmpty())

@@ -17,7 +17,11 @@
     <p class="notice bad" id="trouble" role="alert" hidden></p>
     <div class="folds">
       @if(view.rubric().isPresent())
-      @template.platform.rounds.fold(title = view.grades().isEmpty() ? "Grade the round" : "Change your grades", id = "grading", open = view.grades().isEmpty(), content = @`
+      @template.platform.rounds.fold(
+          title = view.grades().isEmpty() ? "Grade the round" : "Change your grades",
+          id = "grading",
+          open = view.grades().isEmpty(),
+          content = @`
       <form method="post" action="${seat.address()}/grade" class="stack">
         @template.interview.mock.grades(rubric = view.rubric().get(), chosen = view.grades())
         <label for="remark">Comment for ${seat.other()}</label>
@@ -28,11 +32,19 @@
       `)
       @endif
       @template.platform.rounds.fold(title = view.design() ? "The drawing" : "The code", open = !seat.interviews(), content = @`
-      <div id="work" data-follows>@if(view.picture().isPresent())@template.platform.drawing.canvas(canvas = view.picture().get())@endif<pre class="value" tabindex="0" role="group" aria-label="The shared text">${view.work()}</pre></div>
+      <div id="work" data-follows>
+        @if(view.picture().isPresent())@template.platform.drawing.canvas(canvas = view.picture().get())@endif
+        <pre class="value" tabindex="0" role="group" aria-label="The shared text">${view.work()}</pre>
+      </div>
       `)
       @template.platform.rounds.fold(title = "A strong answer", content = @`
       <ul class="plain-list">@for(String line : view.strong())<li>${line}</li>@endfor</ul>
-      @if(!view.followUps().isEmpty())<h2>Follow-up questions</h2><ul class="plain-list">@for(var each : view.followUps())<li><div class="prose">${each.question()}</div><div class="prose muted">${each.answer()}</div></li>@endfor</ul>@endif
+      @if(!view.followUps().isEmpty())
+      <h2>Follow-up questions</h2>
+      <ul class="plain-list">
+        @for(var each : view.followUps())<li><div class="prose">${each.question()}</div><div class="prose muted">${each.answer()}</div></li>@endfor
+      </ul>
+      @endif
       `)
     </div>
   </section>

@@ -32,7 +32,11 @@
       <li><b>One friend.</b> Whoever presses Start first. After that, it's no use to anyone else.</li>
       <li><b>This round only.</b> Not your journal, your settings, or other interviews.</li>
       <li><b>Until ${access.until()}.</b> Your friend can come back to the debrief for 30 days.</li>
-      @if(access.home())<li><b>${access.open() ? "Open to your network." : "Closed to your network."}</b> ${access.open() ? "It closes" : "If you open it, it closes again"} an hour after the round, or when you stop Onsite.</li>@endif
+      @if(access.home())
+      <li>
+        <b>${access.open() ? "Open to your network." : "Closed to your network."}</b> ${access.open() ? "It closes" : "If you open it, it closes again"} an hour after the round, or when you stop Onsite.
+      </li>
+      @endif
     </ul>
     <div class="row">
       @if(access.open())<form method="post" action="${seat.address()}/network"><button class="small">Close it to the network</button></form>@endif

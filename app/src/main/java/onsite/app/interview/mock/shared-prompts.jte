@@ -9,7 +9,12 @@
 <ul class="prompts" id="${what}s" data-follows>@for(var prompt : prompts)
   <li><div>@if(!what.equals("hint"))<div class="prose ${what.equals("answer") ? "muted" : ""}">${prompt.question()}</div>@endif<div class="prose ${what.equals("follow-up") ? "muted" : ""}">${prompt.answer()}</div></div>
   @if(prompt.shown())<span class="state solved">${Icons.of("check")}Shown</span>
-  @elseif(seat.phase().equals("running"))<form method="post" action="${seat.address()}/show" data-acts><input type="hidden" name="what" value="${what}"><input type="hidden" name="index" value="${prompt.index()}"><button class="small" aria-label="Show ${what} ${prompt.index() + 1}" title="${what.equals("follow-up") ? "Shows the question, without the answer" : null}">Show</button></form>
+  @elseif(seat.phase().equals("running"))
+  <form method="post" action="${seat.address()}/show" data-acts>
+    <input type="hidden" name="what" value="${what}">
+    <input type="hidden" name="index" value="${prompt.index()}">
+    <button class="small" aria-label="Show ${what} ${prompt.index() + 1}" title="${what.equals("follow-up") ? "Shows the question, without the answer" : null}">Show</button>
+  </form>
   @endif</li>
 @endfor</ul></details>
 @endif

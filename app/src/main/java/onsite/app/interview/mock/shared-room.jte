@@ -21,7 +21,11 @@
     <p class="only-you">${Icons.of("lock")}Only you see this</p>
     <div><h2 id="problem-title">${view.task().get().name()}</h2>
     <details class="more" open="${!running}"><summary>What ${seat.other()} ${running ? "reads" : "will read"}</summary>${task}</details>
-    <details class="more" open="${!running}"><summary>A strong answer</summary><ul class="plain-list">@for(String line : guide.strong())<li>${line}</li>@endfor</ul>@if(guide.reference().isPresent())@template.platform.drawing.canvas(canvas = guide.reference().get(), arrow = "reference-arrow")@endif</details>
+    <details class="more" open="${!running}">
+      <summary>A strong answer</summary>
+      <ul class="plain-list">@for(String line : guide.strong())<li>${line}</li>@endfor</ul>
+      @if(guide.reference().isPresent())@template.platform.drawing.canvas(canvas = guide.reference().get(), arrow = "reference-arrow")@endif
+    </details>
     @if(guide.rubric().isPresent())
     <details class="more"><summary>What the grades mean</summary>
     @for(var criterion : guide.rubric().get().criteria())<h3>${criterion.name()}</h3><dl class="anchors">@for(var grade : Grade.values())<div><dt>${grade.label()}</dt><dd>${criterion.anchor(grade)}</dd></div>@endfor</dl>@endfor
@@ -31,7 +35,11 @@
     <section id="looked-for" data-follows>@if(!guide.lookedFor().isEmpty())<h3>In this stage, look for</h3><ul class="plain-list">@for(String line : guide.lookedFor())<li>${line}</li>@endfor</ul>@endif</section>
     @template.interview.mock.shared-prompts(seat = seat, prompts = guide.answers(), what = "answer", title = "If " + seat.other() + " asks")
     @template.interview.mock.shared-prompts(seat = seat, prompts = guide.hints(), what = "hint", title = "If " + seat.other() + " is stuck")
-    @template.interview.mock.shared-prompts(seat = seat, prompts = guide.followUps(), what = "follow-up", title = coding ? "When the code runs, ask" : "When the design is done, ask")
+    @template.interview.mock.shared-prompts(
+        seat = seat,
+        prompts = guide.followUps(),
+        what = "follow-up",
+        title = coding ? "When the code runs, ask" : "When the design is done, ask")
   </section>
   @else
   <section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">
@@ -48,15 +56,30 @@
       <span class="presence" id="presence" role="status" data-there="${seat.there() ? "true" : "unknown"}">${seat.there() ? seat.other() + " is here" : "Connecting"}</span>
       @if(running)@template.platform.editor.settings(interview = true)@endif
     </div>
-    <div id="reopening" data-follows class="${view.access().home() && !view.access().open() ? "reopen" : null}">@if(view.access().home() && !view.access().open())<details class="more"><summary>Is ${seat.other()} on another computer? This round is closed to your network.</summary>@template.interview.mock.shared-network(seat = seat, access = view.access())</details>@endif</div>
+    <div id="reopening" data-follows class="${view.access().home() && !view.access().open() ? "reopen" : null}">
+      @if(view.access().home() && !view.access().open())
+      <details class="more">
+        <summary>Is ${seat.other()} on another computer? This round is closed to your network.</summary>
+        @template.interview.mock.shared-network(seat = seat, access = view.access())
+      </details>
+      @endif
+    </div>
     <p class="notice bad" id="trouble" role="alert" hidden></p>
     @if(!running)
-    <div class="empty"><strong>The clock hasn't started</strong><p>${seat.interviews() ? "Take a few minutes to read the script. " + seat.other() + " sees the question when you start the clock." : "You'll both work here."}</p></div>
+    <div class="empty">
+      <strong>The clock hasn't started</strong>
+      <p>${seat.interviews() ? "Take a few minutes to read the script. " + seat.other() + " sees the question when you start the clock." : "You'll both work here."}</p>
+    </div>
     @elseif(coding)
     <div id="editor"></div>
-    <div class="output" id="runs" data-follows>@if(view.result().isPresent())@if(view.result().get().verdict().isPresent())@template.platform.submissions.result(result = view.result().get())@else<p><span class="verdict v-wait">${Icons.of("circle-dashed")}Running</span></p>@endif@endif</div>
+    <div class="output" id="runs" data-follows>
+      @if(view.result().isPresent())@if(view.result().get().verdict().isPresent())@template.platform.submissions.result(result = view.result().get())@else<p><span class="verdict v-wait">${Icons.of("circle-dashed")}Running</span></p>@endif@endif
+    </div>
     <form method="post" action="${seat.address()}/run" class="actions" id="running" data-acts>
-      <details class="more"><summary>Run an input of your own</summary><textarea class="code" id="own-input" name="input" rows="2" maxlength="20000" spellcheck="false" aria-label="Your input. Leave it empty to run the examples." placeholder="${view.task().get().sampleInput()}"></textarea></details>
+      <details class="more">
+        <summary>Run an input of your own</summary>
+        <textarea class="code" id="own-input" name="input" rows="2" maxlength="20000" spellcheck="false" aria-label="Your input. Leave it empty to run the examples." placeholder="${view.task().get().sampleInput()}"></textarea>
+      </details>
       <span class="together"><button id="run" title="Ctrl+Enter">${Icons.of("play")}Run</button><button id="submit" class="${seat.interviews() ? null : "primary"}" name="scope" value="all" title="Ctrl+Shift+Enter">Run all tests</button></span>
     </form>
     @else

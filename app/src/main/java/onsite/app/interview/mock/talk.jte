@@ -20,10 +20,18 @@
       <b>${line.speaker()}</b>
       <div class="prose">${line.text()}</div>
       @for(var choice : conversation.choicesOf(line))
-      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${choice.number()}"><input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="question" value="${choice.number()}"><button id="${conversation.asksBackWith(choice) ? "did-you-mean" : null}">${choice.question()}</button></form>
+      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${choice.number()}">
+        <input type="hidden" name="item" value="${view.round().item()}">
+        <input type="hidden" name="question" value="${choice.number()}">
+        <button id="${conversation.asksBackWith(choice) ? "did-you-mean" : null}">${choice.question()}</button>
+      </form>
       @endfor
       @if(!conversation.correction(line).isEmpty())
-      <form method="post" action="${view.address()}/ask" data-parts="session-head talk-log explain" data-focus="did-you-mean own-question"><input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="correct" value="${line.seq()}"><button class="small" id="correct">${conversation.correction(line)}</button>@template.interview.mock.thinking(model = view.model())</form>
+      <form method="post" action="${view.address()}/ask" data-parts="session-head talk-log explain" data-focus="did-you-mean own-question">
+        <input type="hidden" name="item" value="${view.round().item()}">
+        <input type="hidden" name="correct" value="${line.seq()}">
+        <button class="small" id="correct">${conversation.correction(line)}</button>@template.interview.mock.thinking(model = view.model())
+      </form>
       @endif
       @if(conversation.offersHint(line) && view.messageBox().filter(it -> it.hintsLeft() > 0).isPresent())
       <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify" data-focus="own-question"><input type="hidden" name="item" value="${view.round().item()}"><button>Yes, give me a hint</button></form>
@@ -39,7 +47,11 @@
   @if(coding.askedForCosts())
   <form method="post" action="${view.address()}/complexity" class="stack" data-parts="talk-log final-costs" data-focus="follow-up">
     <input type="hidden" name="item" value="${view.round().item()}">
-    @template.interview.mock.costs(coding = coding, costs = coding.item().complexity().or(() -> coding.item().approach().map(each -> each.costs())), prefix = "final", required = true)
+    @template.interview.mock.costs(
+        coding = coding,
+        costs = coding.item().complexity().or(() -> coding.item().approach().map(each -> each.costs())),
+        prefix = "final",
+        required = true)
     <div class="row"><button class="${coding.item().complexity().isEmpty() ? "primary" : null}">${Icons.of("send")}Answer</button></div>
   </form>
   @endif

@@ -10,6 +10,10 @@
   @for(var part : view.reading().parts())
   <section class="stack"><div class="list-head"><h2>${part.answer().title()}</h2></div>@template.interview.reading.said(answer = part.whole())</section>
   @endfor
-  <form method="post" action="${view.address()}/confirm" class="row"><input type="hidden" name="version" value="${view.version()}"><button class="primary big">Yes, that's what I said</button><a class="or" href="/mocks">No, leave it</a></form>
+  <form method="post" action="${view.address()}/confirm" class="row">
+    <input type="hidden" name="version" value="${view.version()}">
+    <button class="primary big">Yes, that's what I said</button>
+    <a class="or" href="/mocks">No, leave it</a>
+  </form>
 </div>
 `)

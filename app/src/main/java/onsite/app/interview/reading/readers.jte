@@ -15,7 +15,10 @@
     <div class="list-head"><h2 id="by-server">The model in Setup</h2></div>
     <p>${server.isOnThisMachine() ? "Your answers go to " + server.host() + ", on this computer." : "Your answers leave this computer, and go to " + server.host() + "."} ${view.examined() ? "The model has passed the exam." : "First, the model takes an exam of 24 sample answers, in six more requests."}</p>
     <details class="more"><summary>See what Onsite sends</summary><pre class="value wrapped" tabindex="0" role="group" aria-label="What Onsite sends">${view.serverRequests()}</pre></details>
-    <form method="post" action="${view.address()}/server" class="row" data-once><input type="hidden" name="host" value="${server.host()}"><button class="${view.isCorrecting() ? null : "primary"}">Send to ${server.model()}</button></form>
+    <form method="post" action="${view.address()}/server" class="row" data-once>
+      <input type="hidden" name="host" value="${server.host()}">
+      <button class="${view.isCorrecting() ? null : "primary"}">Send to ${server.model()}</button>
+    </form>
   </section>
   @endif
   <section aria-labelledby="by-chat" class="stack">
@@ -25,7 +28,10 @@
     @else
     <p>Paste the request into a new chat with a capable model. It contains your answers, mixed with four samples that test the model.</p>
     @endif
-    <div class="row"><button type="button" class="${view.server().isEmpty() ? "primary" : null}" data-copy="request"><span class="words">${view.isCorrecting() ? "Copy the correction" : "Copy the request"}</span></button>@if(view.isCorrecting())<button type="button" class="link" data-copy="whole-request"><span class="words">Copy the request again</span></button><pre id="whole-request" hidden>${view.wholeRequest()}</pre>@endif</div>
+    <div class="row">
+      <button type="button" class="${view.server().isEmpty() ? "primary" : null}" data-copy="request"><span class="words">${view.isCorrecting() ? "Copy the correction" : "Copy the request"}</span></button>
+      @if(view.isCorrecting())<button type="button" class="link" data-copy="whole-request"><span class="words">Copy the request again</span></button><pre id="whole-request" hidden>${view.wholeRequest()}</pre>@endif
+    </div>
     <details class="more"><summary>See the text</summary><pre class="value wrapped" id="request" tabindex="0" role="group" aria-label="The text to copy">${view.request()}</pre></details>
     <form method="post" action="${view.address()}/reply" class="stack" data-once>
       <input type="hidden" name="attempt" value="${view.attempt()}">

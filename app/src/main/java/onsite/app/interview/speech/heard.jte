@@ -39,7 +39,12 @@
   </div>
   <aside class="stack wide" aria-label="Next">
     @if(view.isRehearsal())
-    @template.platform.web.panel(eyebrow = "Up next", note = "2 min", title = "Answer it again", size = "small", actions = @`<a class="button primary big" href="${view.back()}">Start</a>`)
+    @template.platform.web.panel(
+        eyebrow = "Up next",
+        note = "2 min",
+        title = "Answer it again",
+        size = "small",
+        actions = @`<a class="button primary big" href="${view.back()}">Start</a>`)
     @endif
     @if(view.report().isPresent())<dl class="numbers"><div><dt>spoken, of ${view.report().get().chart().end()}</dt><dd>${view.report().get().spoken()}</dd></div></dl>@endif
     <ul class="shortcuts">
@@ -48,7 +53,10 @@
       <li><a href="/transcripts">All transcripts</a></li>
     </ul>
     <details class="more"><summary>Delete this transcript</summary>
-      <form method="post" action="${view.delete()}" class="stack"><p class="hint-line">You can't undo this. A vote that's been counted stays, without its quotes from this transcript. Exports that you've already made keep their copy.</p><div><button>Delete it for good</button></div></form>
+      <form method="post" action="${view.delete()}" class="stack">
+        <p class="hint-line">You can't undo this. A vote that's been counted stays, without its quotes from this transcript. Exports that you've already made keep their copy.</p>
+        <div><button>Delete it for good</button></div>
+      </form>
     </details>
   </aside>
 </div>

@@ -9,7 +9,11 @@
   <p class="trail"><a href="/mocks">Mock interviews</a></p>
   <h1>Transcripts</h1>
   @if(view.isEmpty())
-  @template.platform.web.empty(title = "You have no transcripts", text = "Press Record in a mock round, or record yourself telling a story.", action = "Go to mock interviews", address = "/mocks")
+  @template.platform.web.empty(
+      title = "You have no transcripts",
+      text = "Press Record in a mock round, or record yourself telling a story.",
+      action = "Go to mock interviews",
+      address = "/mocks")
   @else
   <ul class="tasks">
     @for(var link : view)<li><a href="${link.address()}">${Icons.of("mic")}<span class="name">${link.name()}</span><span class="time">${link.at().words()}</span></a></li>@endfor

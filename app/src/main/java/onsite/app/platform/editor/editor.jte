@@ -67,7 +67,8 @@
       @endif
     </div>
   </section>
-  <div class="splitter upright" role="separator" tabindex="0" aria-orientation="vertical" aria-label="Width of the problem" aria-controls="pane-statement" data-pane="statement" aria-valuemin="20" aria-valuemax="70" aria-valuenow="42"></div>
+  <div class="splitter upright" role="separator" tabindex="0" aria-orientation="vertical" aria-label="Width of the problem" aria-controls="pane-statement" data-pane="statement" aria-valuemin="20" aria-valuemax="70" aria-valuenow="42">
+  </div>
   <div class="work">
     <section class="pane pane-editor" id="pane-editor" aria-label="Code">
       <div class="pane-head">
@@ -109,7 +110,8 @@
       </div>
       @if(hasSteps)@template.platform.editor.debugger()@endif
     </section>
-    <div class="splitter flat" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the result" aria-controls="pane-result" data-pane="result-below" aria-valuemin="10" aria-valuemax="80" aria-valuenow="40"></div>
+    <div class="splitter flat" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the result" aria-controls="pane-result" data-pane="result-below" aria-valuemin="10" aria-valuemax="80" aria-valuenow="40">
+    </div>
     <section class="pane pane-result" id="pane-result" aria-label="Result">
       <div class="pane-head">
         <div class="tabs" role="tablist" aria-label="About your code" id="result-tabs">

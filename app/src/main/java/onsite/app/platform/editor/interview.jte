@@ -12,7 +12,11 @@
       <li>
         <div class="ask">
           <span>${question.question()}</span>
-          @if(question.answer().isEmpty())<form method="post" action="${question.ask()}" data-parts="interview-panel" data-focus="clarification-${i}"><button class="small" aria-label="Ask: ${question.question()}">Ask</button></form>@endif
+          @if(question.answer().isEmpty())
+          <form method="post" action="${question.ask()}" data-parts="interview-panel" data-focus="clarification-${i}">
+            <button class="small" aria-label="Ask: ${question.question()}">Ask</button>
+          </form>
+          @endif
         </div>
         @if(question.answer().isPresent())<div class="answer prose" id="clarification-${i}" tabindex="-1">${question.answer().get()}</div>@endif
       </li>

@@ -3,13 +3,34 @@
 @import onsite.exercise.TestScope
 @param ResultView<?> view
 !{var stored = view.stored(); String scope = stored.counts() ? "all" : stored.scope() instanceof TestScope.Samples ? "samples" : "custom";}
-@template.platform.submissions.frame(id = stored.id().text(), language = stored.submission().language().id(), scope = scope, files = view.hasSeveralFiles(), verdict = view.report().map(Report::badge), pending = view.pending(), gist = view.report().map(Report::summary).orElse(""), messages = view.messages(), next = view.next(), solution = view.solution(), explaining = view.explaining(), evidence = @`
+@template.platform.submissions.frame(
+    id = stored.id().text(),
+    language = stored.submission().language().id(),
+    scope = scope,
+    files = view.hasSeveralFiles(),
+    verdict = view.report().map(Report::badge),
+    pending = view.pending(),
+    gist = view.report().map(Report::summary).orElse(""),
+    messages = view.messages(),
+    next = view.next(),
+    solution = view.solution(),
+    explaining = view.explaining(),
+    evidence = @`
 @if(view.nextStage().isPresent())
 !{int stage = view.nextStage().get();}
-@template.platform.web.panel(size = "low", eyebrow = "Up next", note = view.request().stageNoun() + " " + stage + " of " + view.request().attempt().stages(), title = view.title(stage), actions = @`<a class="button primary big" href="${view.editor(stage)}">Start ${view.request().stageNoun().toLowerCase(java.util.Locale.ROOT)} ${stage}</a>`)
+@template.platform.web.panel(
+    size = "low",
+    eyebrow = "Up next",
+    note = view.request().stageNoun() + " " + stage + " of " + view.request().attempt().stages(),
+    title = view.title(stage),
+    actions = @`<a class="button primary big" href="${view.editor(stage)}">Start ${view.request().stageNoun().toLowerCase(java.util.Locale.ROOT)} ${stage}</a>`)
 @elseif(view.finishedRound().isPresent())
 !{var round = view.finishedRound().get();}
-@template.platform.web.panel(size = "low", eyebrow = "Up next", title = round.following().isEmpty() ? "Your debrief" : "The next question", actions = @`@if(round.following().isEmpty())<form method="post" action="${round.address()}/end"><button class="primary big">End the round</button></form>@else<a class="button primary big" href="${round.address()}">Go to the round</a>@endif`)
+@template.platform.web.panel(
+    size = "low",
+    eyebrow = "Up next",
+    title = round.following().isEmpty() ? "Your debrief" : "The next question",
+    actions = @`@if(round.following().isEmpty())<form method="post" action="${round.address()}/end"><button class="primary big">End the round</button></form>@else<a class="button primary big" href="${round.address()}">Go to the round</a>@endif`)
 @endif
 @if(view.explaining().isEmpty())@template.platform.report.blocks(blocks = view.report().get().blocks(), figures = view::render)@endif
 `)

@@ -22,7 +22,10 @@
     <span class="row"><button type="button" class="small" data-copy="code-${file.name()}">${Icons.of("copy")}<span class="words">Copy</span></button>
     @if(view.history().isPresent() && file == view.files().getFirst())<a class="button small" id="load" href="${view.load()}">${Icons.of("upload")}Load into editor</a>@endif</span>
   </div>
-  <div class="framed numbered" data-name="${file.name()}"><pre class="numbers" aria-hidden="true">${file.numbers()}</pre><pre class="text" role="region" tabindex="0" aria-label="${file.name()}"><code id="code-${file.name()}" class="language-${file.name().matches(".*[.](txt|md)") ? "text" : view.language().id()}">${file.text()}</code></pre></div>
+  <div class="framed numbered" data-name="${file.name()}">
+    <pre class="numbers" aria-hidden="true">${file.numbers()}</pre>
+    <pre class="text" role="region" tabindex="0" aria-label="${file.name()}"><code id="code-${file.name()}" class="language-${file.name().matches(".*[.](txt|md)") ? "text" : view.language().id()}">${file.text()}</code></pre>
+  </div>
   @endfor
   @if(view.diff().isPresent())
   <div class="list-head last"><h2>Changes since <a href="/submissions/${view.previous()}">the previous submission</a></h2></div>

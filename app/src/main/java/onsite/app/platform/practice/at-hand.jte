@@ -5,7 +5,10 @@
   <p class="muted">Answer from memory first. Then write it down, and it'll be here next time.</p>
   @else
   <div class="folds">
-    @for(var story : stories.fitting())@template.platform.web.fold(title = story.title(), note = "Fits this question", content = @`@template.platform.practice.story(story = story)`)@endfor
+    @for(var story : stories.fitting())@template.platform.web.fold(
+        title = story.title(),
+        note = "Fits this question",
+        content = @`@template.platform.practice.story(story = story)`)@endfor
     @for(var story : stories.others())@template.platform.web.fold(title = story.title(), content = @`@template.platform.practice.story(story = story)`)@endfor
   </div>
   @endif

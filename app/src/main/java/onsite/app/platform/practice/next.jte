@@ -3,7 +3,15 @@
 @param String id = "next"
 @param boolean first = false
 @param gg.jte.Content also = null
-@template.platform.web.panel(eyebrow = first ? "Start here" : "Up next", note = next.aside(), title = next.title(), text = next.text(), sketch = next.sketch(), size = size, id = id, actions = @`
+@template.platform.web.panel(
+    eyebrow = first ? "Start here" : "Up next",
+    note = next.aside(),
+    title = next.title(),
+    text = next.text(),
+    sketch = next.sketch(),
+    size = size,
+    id = id,
+    actions = @`
   @template.platform.practice.start(next = next, label = next.button())
   @if(also != null)${also}@endif
 `)

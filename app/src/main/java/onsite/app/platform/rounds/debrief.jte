@@ -28,14 +28,23 @@
   </section>
   <div>@if(view.words().filter(it -> it.urgent()).isPresent())
     !{var words = view.words().get();}
-    @template.platform.web.panel(eyebrow = "Up next", size = "small", title = words.action(), text = "Your answers get a vote once somebody has read them. Ask a capable AI chat or a friend.", actions = @`<a class="button primary big" href="${words.address()}">${words.action()}</a>@if(later != null)<a class="or" href="${later}">Skip this for now</a>@endif`)
+    @template.platform.web.panel(
+        eyebrow = "Up next",
+        size = "small",
+        title = words.action(),
+        text = "Your answers get a vote once somebody has read them. Ask a capable AI chat or a friend.",
+        actions = @`<a class="button primary big" href="${words.address()}">${words.action()}</a>@if(later != null)<a class="or" href="${later}">Skip this for now</a>@endif`)
   @else${next}@endif</div>
   <section aria-labelledby="score">
     <div class="list-head"><h2 id="score">${view.result()}</h2><p class="muted" id="guessed">${view.guess()}</p></div>
     @if(!view.why().isEmpty())<p class="lead" id="why">${view.why()}</p>@endif
-    @if(view.words().isPresent())@template.platform.rounds.findings(view = view.words().get(), invitation = view.words().get().role() == onsite.app.platform.rounds.ReadingView.Role.OPTIONAL ? "Nobody has checked your explanation. A reader can lower this vote." : "This round gets no vote, but a reader can still give you feedback.")@endif
+    @if(view.words().isPresent())@template.platform.rounds.findings(
+        view = view.words().get(),
+        invitation = view.words().get().role() == onsite.app.platform.rounds.ReadingView.Role.OPTIONAL ? "Nobody has checked your explanation. A reader can lower this vote." : "This round gets no vote, but a reader can still give you feedback.")@endif
     @if(counts)@template.platform.rounds.scores(rows = view.rows())@endif
-    @if(more != null)<div class="folds">${more}@if(!counts && !view.rows().isEmpty())@template.platform.rounds.fold(title = "What Onsite recorded", content = @`@template.platform.rounds.scores(rows = view.rows())`)@endif</div>@endif
+    @if(more != null)<div class="folds">${more}@if(!counts && !view.rows().isEmpty())@template.platform.rounds.fold(
+        title = "What Onsite recorded",
+        content = @`@template.platform.rounds.scores(rows = view.rows())`)@endif</div>@endif
   </section>
   <aside aria-labelledby="back">
     <div class="list-head"><h2 id="back">Look back</h2></div>

@@ -3,7 +3,9 @@
 @param String id = "reading"
 <div class="findings" id="${id}">
   @for(var passage : view.steering())<p>This tells the reader how to grade you, so there's no vote:</p>@template.platform.rounds.quote(passage = passage)@endfor
-  @if(!view.action().isEmpty() && !view.urgent())<p class="row"><a class="button" href="${view.address()}">${view.action()}</a> <span class="hint-line">${view.reading().filter(it -> it.hasBegun()).isPresent() ? view.headline().getLast() : invitation}</span></p>@endif
+  @if(!view.action().isEmpty() && !view.urgent())
+  <p class="row"><a class="button" href="${view.address()}">${view.action()}</a> <span class="hint-line">${view.reading().filter(it -> it.hasBegun()).isPresent() ? view.headline().getLast() : invitation}</span></p>
+  @endif
   @if(!view.sections().isEmpty())
   <div class="folds">@for(var section : view.sections())
     @template.platform.web.fold(title = section.title(), note = section.result(), open = !section.passed() || !section.scope().isEmpty(), content = @`<div class="inside">

@@ -9,13 +9,30 @@
   <h1>${machine.headline(chrome.isolated())}</h1>
   <p class="lead">If something is missing, tell whoever runs this server.</p>
   <ul class="tasks checked">
-    @template.platform.setup.check(works = chrome.isolated(), name = "Sandbox", state = chrome.isolated() ? "No network or access to files" : "Missing", remarks = manages ? machine.here().warnings() : java.util.List.of())
+    @template.platform.setup.check(
+        works = chrome.isolated(),
+        name = "Sandbox",
+        state = chrome.isolated() ? "No network or access to files" : "Missing",
+        remarks = manages ? machine.here().warnings() : java.util.List.of())
     @for(var tool : machine.here().toolchains())
-    @template.platform.setup.check(works = tool.works(), name = tool.language().label(), state = tool.version().orElse("Missing"), remarks = manages ? onsite.app.platform.setup.SetupView.remarks(tool) : java.util.List.of())
+    @template.platform.setup.check(
+        works = tool.works(),
+        name = tool.language().label(),
+        state = tool.version().orElse("Missing"),
+        remarks = manages ? onsite.app.platform.setup.SetupView.remarks(tool) : java.util.List.of())
     @endfor
-    @template.platform.setup.check(id = "content", works = machine.broken().isEmpty(), name = "Content", state = machine.content(), remarks = manages ? machine.broken().stream().map(Object::toString).toList() : java.util.List.of())
+    @template.platform.setup.check(
+        id = "content",
+        works = machine.broken().isEmpty(),
+        name = "Content",
+        state = machine.content(),
+        remarks = manages ? machine.broken().stream().map(Object::toString).toList() : java.util.List.of())
     @for(var row : view.models().rows())
-    @template.platform.setup.check(works = row.installed(), name = row.name(), state = row.installed() ? "Installed" : "Missing", remarks = java.util.List.of(row.about()))
+    @template.platform.setup.check(
+        works = row.installed(),
+        name = row.name(),
+        state = row.installed() ? "Installed" : "Missing",
+        remarks = java.util.List.of(row.about()))
     @endfor
   </ul>
   @if(view.choice().server().isPresent())

@@ -2,15 +2,31 @@
 <div class="inside stack">
   <p>A language model of your own understands your questions, notices what you've already said, and digs into your answers. Facts still come from Onsite, word for word, and questions in the model's own words are marked. Once it has passed Onsite's exam, it can also read your answers, so that your words get a vote. It never changes a verdict or your measured points. Any server that speaks the OpenAI protocol works, such as Ollama, llama.cpp or LM Studio.</p>
   <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}"><strong>What Onsite sends:</strong> with each message that you send in a mock round or design interview, the exercise, the conversation, your code or drawing, and its results. When it reads your answers, those answers, their transcripts, your code, and the notes that it judges them by. Never audio, the solution to a coding problem, hidden tests, or hints that you haven't taken. ${choice.destination()}</p>
-  <details class="more" id="sample-request"><summary>A sample request</summary><pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.TurnDecision.sample().text()}</pre></details>
+  <details class="more" id="sample-request">
+    <summary>A sample request</summary>
+    <pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.TurnDecision.sample().text()}</pre>
+  </details>
   <form method="post" action="/setup/language-model#language-model" class="stack">
-    @template.platform.web.field(form = choice.form(), name = "address", label = "Address", example = onsite.app.platform.setup.LanguageModelForm.exampleAddress(), length = 500)
-    @template.platform.web.field(form = choice.form(), name = "model", label = "Model", example = "llama3.2", hint = "To read your answers, it needs a context of 16,384 tokens.")
+    @template.platform.web.field(
+        form = choice.form(),
+        name = "address",
+        label = "Address",
+        example = onsite.app.platform.setup.LanguageModelForm.exampleAddress(),
+        length = 500)
+    @template.platform.web.field(
+        form = choice.form(),
+        name = "model",
+        label = "Model",
+        example = "llama3.2",
+        hint = "To read your answers, it needs a context of 16,384 tokens.")
     @template.platform.web.field(form = choice.form(), name = "key", label = "Key, if the server needs one", type = "password", length = 2000, hint = choice.keyHint())
     <div class="row"><button>${choice.server().isPresent() ? "Save" : "Turn it on"}</button>@if(choice.server().isPresent())<button form="test-model">Test it</button><button form="model-off">Turn it off</button>@endif</div>
   </form>
   @if(choice.server().isPresent())
   <form method="post" action="/setup/language-model/off" id="model-off" hidden></form>
-  <form method="post" action="/setup/language-model/test" id="test-model" data-parts="tested" data-say="#tested"><p class="hint-line while-busy">Waiting for a reply. This can take a few minutes.</p><p class="while-idle" id="tested">${choice.tested()}</p></form>
+  <form method="post" action="/setup/language-model/test" id="test-model" data-parts="tested" data-say="#tested">
+    <p class="hint-line while-busy">Waiting for a reply. This can take a few minutes.</p>
+    <p class="while-idle" id="tested">${choice.tested()}</p>
+  </form>
   @endif
 </div>

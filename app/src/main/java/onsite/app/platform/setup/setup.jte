@@ -9,19 +9,40 @@
     <p class="muted">Setup</p>
     <h1 id="state">${machine.headline(chrome.isolated())}</h1>
     <ul class="tasks checked">
-      @template.platform.setup.check(works = chrome.isolated(), name = "Sandbox", state = chrome.isolated() ? "No network or access to your files" : "Missing", remarks = machine.here().warnings())
+      @template.platform.setup.check(
+          works = chrome.isolated(),
+          name = "Sandbox",
+          state = chrome.isolated() ? "No network or access to your files" : "Missing",
+          remarks = machine.here().warnings())
       @for(var tool : machine.here().toolchains())
       @template.platform.setup.check(works = tool.works(), name = tool.language().label(), state = tool.version().orElse("Missing"), remarks = SetupView.remarks(tool))
       @endfor
-      @template.platform.setup.check(id = "content", works = machine.broken().isEmpty(), name = "Content", state = machine.content(), remarks = machine.broken().stream().map(Object::toString).toList())
+      @template.platform.setup.check(
+          id = "content",
+          works = machine.broken().isEmpty(),
+          name = "Content",
+          state = machine.content(),
+          remarks = machine.broken().stream().map(Object::toString).toList())
     </ul>
     @if(chrome.protection() == onsite.app.platform.web.SandboxStatus.WAIVED)
     <form method="post" action="/setup/sandbox/require"><p><button>Stop running code without a sandbox</button></p></form>
     @endif
     <div class="folds">
-    @template.platform.web.fold(id = "models", title = "Embedding and speech models", open = !view.models().complete() || view.folder().has("folder"), content = @`@template.platform.setup.models(view = view.models(), form = view.folder())`)
-    @template.platform.web.fold(id = "language-model", title = "Your own language model", note = view.choice().note(), open = view.choice().form().hasComplaints() || !view.choice().tested().isEmpty(), content = @`@template.platform.setup.language-model(choice = view.choice())`)
-    @template.platform.web.fold(id = "assistant", title = "Let your AI assistant interview you", content = @`@template.platform.setup.assistant(snippets = machine.assistant())`)
+    @template.platform.web.fold(
+        id = "models",
+        title = "Embedding and speech models",
+        open = !view.models().complete() || view.folder().has("folder"),
+        content = @`@template.platform.setup.models(view = view.models(), form = view.folder())`)
+    @template.platform.web.fold(
+        id = "language-model",
+        title = "Your own language model",
+        note = view.choice().note(),
+        open = view.choice().form().hasComplaints() || !view.choice().tested().isEmpty(),
+        content = @`@template.platform.setup.language-model(choice = view.choice())`)
+    @template.platform.web.fold(
+        id = "assistant",
+        title = "Let your AI assistant interview you",
+        content = @`@template.platform.setup.assistant(snippets = machine.assistant())`)
     @template.platform.setup.backups(view = view.backups())
     @template.platform.web.fold(title = "Where things are", note = view.choice().leaves(), content = @`
       <dl class="inside pairs">

@@ -7,7 +7,18 @@
 <p class="say">@if(result.line().isPresent())<button type="button" class="small at" data-line="${result.line().get()}" data-column="0" data-severity="error" data-text="${result.message()}">Line ${result.line().get()}</button> @endif${result.message()}</p>
 @endif
 `;}
-@template.platform.submissions.frame(id = result.id(), scope = result.scope(), language = result.language(), verdict = result.verdict(), pending = result.pending(), explaining = result.explaining(), gist = result.gist(), messages = result.messages(), next = result.next().filter(it -> !result.hasFinding()), solution = result.solved() ? result.address() : "", evidence = @`
+@template.platform.submissions.frame(
+    id = result.id(),
+    scope = result.scope(),
+    language = result.language(),
+    verdict = result.verdict(),
+    pending = result.pending(),
+    explaining = result.explaining(),
+    gist = result.gist(),
+    messages = result.messages(),
+    next = result.next().filter(it -> !result.hasFinding()),
+    solution = result.solved() ? result.address() : "",
+    evidence = @`
 !{boolean showsAnswer = result.verdict().get().tone().equals("v-wa") && !result.evidence().isEmpty() && result.explaining().isEmpty();}
 @if(!showsAnswer)${said}@endif
 @if(result.explaining().isEmpty())

@@ -7,7 +7,11 @@
 @elseif(passage instanceof StatementSection.Story story)
 <table class="story"><tbody>
   @for(var step : story.steps())
-  <tr>@if(!step.time().isEmpty())<td class="when">${step.time()}</td>@endif<td colspan="${1 + (step.time().isEmpty() ? 1 : 0) + (step.note().isEmpty() ? 1 : 0)}">${step.what()}</td>@if(!step.note().isEmpty())<td class="muted">${step.note()}</td>@endif</tr>
+  <tr>
+    @if(!step.time().isEmpty())<td class="when">${step.time()}</td>@endif
+    <td colspan="${1 + (step.time().isEmpty() ? 1 : 0) + (step.note().isEmpty() ? 1 : 0)}">${step.what()}</td>
+    @if(!step.note().isEmpty())<td class="muted">${step.note()}</td>@endif
+  </tr>
   @endfor
 </tbody></table>
 @endif

@@ -13,7 +13,10 @@
     @if(unsolved.size() == view.entries().size())
     @for(var entry : unsolved)@template.study.guide.approach(entry = entry)@endfor
     @elseif(!unsolved.isEmpty())
-    @template.platform.web.fold(title = "Not solved yet", note = String.valueOf(unsolved.size()), content = @`<div class="inside"><div class="folds">@for(var entry : unsolved)@template.study.guide.approach(entry = entry)@endfor</div></div>`)
+    @template.platform.web.fold(
+        title = "Not solved yet",
+        note = String.valueOf(unsolved.size()),
+        content = @`<div class="inside"><div class="folds">@for(var entry : unsolved)@template.study.guide.approach(entry = entry)@endfor</div></div>`)
     @endif
   </div>
 </div>

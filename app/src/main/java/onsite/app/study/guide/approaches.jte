@@ -8,11 +8,17 @@
   <h1>When to use which</h1>
   <p class="lead">Compare the approaches to each problem: what they cost, and when to choose each one. Solutions to problems you haven't solved stay hidden until you open them.</p>
   @if(view.isEmpty())
-  @template.platform.web.empty(title = "Nothing to compare", text = "No editorial in the content folder has a table of approaches.", action = "Open Setup", address = "/setup#content")
+  @template.platform.web.empty(
+      title = "Nothing to compare",
+      text = "No editorial in the content folder has a table of approaches.",
+      action = "Open Setup",
+      address = "/setup#content")
   @else
   <ul class="tiles" aria-label="Chapters">
     @for(var row : view.categories())
-    <li><a href="${row.address()}">@template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.exercise.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a></li>
+    <li>
+      <a href="${row.address()}">@template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.exercise.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a>
+    </li>
     @endfor
   </ul>
   <div class="folds guide">@template.platform.web.fold(title = "By topic", content = @`

@@ -4,7 +4,15 @@
   <div class="table-frame">
   <table class="dense">
     <caption class="unseen">Solved and available problems by category@if(bars.targeted()), and how many the guide recommends@endif</caption>
-    <thead><tr><th scope="col">Category</th><th scope="col" class="number">Solved</th><th scope="col" class="number"><abbr title="In the catalog">Total</abbr></th>@if(bars.targeted())<th scope="col" class="number"><abbr title="How many the guide recommends">Guide</abbr></th>@endif<th scope="col" class="wide-only"><span class="unseen">As a bar</span></th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">Category</th>
+        <th scope="col" class="number">Solved</th>
+        <th scope="col" class="number"><abbr title="In the catalog">Total</abbr></th>
+        @if(bars.targeted())<th scope="col" class="number"><abbr title="How many the guide recommends">Guide</abbr></th>@endif
+        <th scope="col" class="wide-only"><span class="unseen">As a bar</span></th>
+      </tr>
+    </thead>
     <tbody>
     @for(var row : bars.categories())
     <tr>
@@ -28,7 +36,16 @@
   <div class="table-frame">
   <table class="dense">
     <caption class="unseen">Solved and available problems by difficulty, with their shares</caption>
-    <thead><tr><th scope="col">Difficulty</th><th scope="col" class="number">Solved</th><th scope="col" class="number">Share</th>@if(bars.targeted())<th scope="col" class="number"><abbr title="The share that the guide recommends">Guide</abbr></th>@endif<th scope="col" class="number"><abbr title="In the catalog">Total</abbr></th><th scope="col" class="number">Share</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">Difficulty</th>
+        <th scope="col" class="number">Solved</th>
+        <th scope="col" class="number">Share</th>
+        @if(bars.targeted())<th scope="col" class="number"><abbr title="The share that the guide recommends">Guide</abbr></th>@endif
+        <th scope="col" class="number"><abbr title="In the catalog">Total</abbr></th>
+        <th scope="col" class="number">Share</th>
+      </tr>
+    </thead>
     <tbody>
     @for(var share : bars.difficulties())
     <tr>

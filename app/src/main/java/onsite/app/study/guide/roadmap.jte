@@ -7,18 +7,32 @@
   @template.platform.practice.progress-tabs(current = "roadmap")
   <h1>Topics</h1>
   @if(view.broken())
-  @template.platform.web.empty(title = "The roadmap can't be read", text = "Its file contains a mistake. You can still solve problems.", action = "See what to fix", address = "/setup#content")
+  @template.platform.web.empty(
+      title = "The roadmap can't be read",
+      text = "Its file contains a mistake. You can still solve problems.",
+      action = "See what to fix",
+      address = "/setup#content")
   @elseif(view.topics().isEmpty())
-  @template.platform.web.empty(title = "No roadmap", text = "The content folder has no roadmap.yaml. You can still solve problems.", action = "See all problems", address = "/problems")
+  @template.platform.web.empty(
+      title = "No roadmap",
+      text = "The content folder has no roadmap.yaml. You can still solve problems.",
+      action = "See all problems",
+      address = "/problems")
   @else
   <p class="lead">${view.summary()} Choose one to see its problems, or start with a <a href="/lessons">lesson</a>.</p>
   @if(view.next().isPresent())@template.platform.practice.next(next = view.next().get(), size = "low")@endif
   <div class="folds guide topic-rows">
     @for(var standing : java.util.List.of(TopicStatus.BEGUN, TopicStatus.READY, TopicStatus.LATER, TopicStatus.DONE))
     !{var topics = view.those(standing);}
-    @if(!topics.isEmpty())@template.platform.web.fold(title = standing.label(), note = HumanFormat.count(topics.size(), "topic", "topics"), open = view.isOpen(standing), content = @`<ul class="tasks">
+    @if(!topics.isEmpty())@template.platform.web.fold(
+        title = standing.label(),
+        note = HumanFormat.count(topics.size(), "topic", "topics"),
+        open = view.isOpen(standing),
+        content = @`<ul class="tasks">
       @for(var topic : topics)
-      <li class="${topic.id().equals(view.current()) ? "now" : standing.id()}"><a href="${topic.address()}" aria-label="${topic.spokenRow()}">${standing.svg()}<span class="name">${topic.name()}</span> <small>@if(!topic.importance().isEmpty())<b>${topic.importance()}</b> @endif${standing == TopicStatus.LATER ? "Builds on " + topic.needs() + "." : topic.sentence()}</small>@if(topic.solved() > 0)<progress max="${topic.total()}" value="${topic.solved()}" aria-hidden="true"></progress>@endif<span class="time">${topic.tally()}</span></a></li>
+      <li class="${topic.id().equals(view.current()) ? "now" : standing.id()}">
+        <a href="${topic.address()}" aria-label="${topic.spokenRow()}">${standing.svg()}<span class="name">${topic.name()}</span> <small>@if(!topic.importance().isEmpty())<b>${topic.importance()}</b> @endif${standing == TopicStatus.LATER ? "Builds on " + topic.needs() + "." : topic.sentence()}</small>@if(topic.solved() > 0)<progress max="${topic.total()}" value="${topic.solved()}" aria-hidden="true"></progress>@endif<span class="time">${topic.tally()}</span></a>
+      </li>
       @endfor
     </ul>`)@endif
     @endfor

@@ -12,7 +12,11 @@
     <input type="hidden" name="line" value="${claim.line()}">
     @if(claim.ask().isPresent())
     <label for="${id}-predicted">${claim.ask().get()}</label>
-    <div class="row"><input type="text" id="${id}-predicted" name="predicted" required maxlength="200" placeholder="Your prediction" autocomplete="off"><button>Predict and run</button><button class="plain" name="skip" value="true" formnovalidate>Just run it</button></div>
+    <div class="row">
+      <input type="text" id="${id}-predicted" name="predicted" required maxlength="200" placeholder="Your prediction" autocomplete="off">
+      <button>Predict and run</button>
+      <button class="plain" name="skip" value="true" formnovalidate>Just run it</button>
+    </div>
     @else
     <div><button>Run it</button></div>
     @endif

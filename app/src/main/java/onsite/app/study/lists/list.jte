@@ -10,7 +10,11 @@
   <p class="notice warn">Some problems are missing because their files contain ${view.mistakes() == 1 ? "a mistake" : view.mistakes() + " mistakes"}. <a href="/setup#content">See what to fix</a></p>
   @endif
   @if(view.area().exercises().isEmpty())
-  @template.platform.web.empty(title = "No exercises yet", text = "The content folder has none of this kind. Setup shows what Onsite found there.", action = "Open Setup", address = "/setup")
+  @template.platform.web.empty(
+      title = "No exercises yet",
+      text = "The content folder has none of this kind. Setup shows what Onsite found there.",
+      action = "Open Setup",
+      address = "/setup")
   @else
   <div class="listing">
     @if(problems != null)@template.study.lists.filters(list = problems)@endif

@@ -6,12 +6,20 @@
   @if(!view.meant().equals(view.typed()))<p class="lead">You typed “${view.typed()}”.</p>@endif
   @if(view.partial())<p class="lead">Search by meaning is still getting ready. Reload in a few seconds for more results.</p>@endif
   @if(view.items().isEmpty())
-  @template.platform.web.empty(title = view.typed().isEmpty() ? "What are you looking for?" : "Try fewer words", text = "Search by name, topic, company or LeetCode number.", action = "Browse all exercises", address = "/practice")
+  @template.platform.web.empty(
+      title = view.typed().isEmpty() ? "What are you looking for?" : "Try fewer words",
+      text = "Search by name, topic, company or LeetCode number.",
+      action = "Browse all exercises",
+      address = "/practice")
   @else
   <div class="folds">
     @for(var group : view.groups().entrySet())
     !{var first = group.getValue().getFirst();}
-    @template.platform.web.fold(title = group.getKey(), note = String.valueOf(group.getValue().size()), open = first.equals(view.items().getFirst()) || !first.brief(), content = @`@template.study.lists.some(items = group.getValue(), most = 5)`)
+    @template.platform.web.fold(
+        title = group.getKey(),
+        note = String.valueOf(group.getValue().size()),
+        open = first.equals(view.items().getFirst()) || !first.brief(),
+        content = @`@template.study.lists.some(items = group.getValue(), most = 5)`)
     @endfor
   </div>
   @endif

@@ -6,7 +6,9 @@
   <div class="list-head"><h2 id="fixed">Interviews and deadlines</h2></div>
   <ol class="tasks">
     @for(var each : dates.all())
-    <li><a href="/applications/${each.application().id()}">${Icons.of("calendar")}<span class="name">${each.title()}</span> <small>${each.appointment().map(Appointment::words).orElse("")}</small> <span class="time">${each.when(dates.today())}</span></a></li>
+    <li>
+      <a href="/applications/${each.application().id()}">${Icons.of("calendar")}<span class="name">${each.title()}</span> <small>${each.appointment().map(Appointment::words).orElse("")}</small> <span class="time">${each.when(dates.today())}</span></a>
+    </li>
     @endfor
   </ol>
 </section>

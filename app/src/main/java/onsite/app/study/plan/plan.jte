@@ -38,7 +38,11 @@
   !{var lessons = view.lessons(plan);}
   <div class="folds" id="weeks">
     @for(var week : PlanView.weeks(plan).entrySet())
-    @template.platform.web.fold(title = PlanView.week(plan, week.getKey()), note = PlanView.phases(week.getValue()), open = week.getValue().contains(plan.days().getFirst()), content = @`
+    @template.platform.web.fold(
+        title = PlanView.week(plan, week.getKey()),
+        note = PlanView.phases(week.getValue()),
+        open = week.getValue().contains(plan.days().getFirst()),
+        content = @`
       @for(var day : week.getValue())
       !{var steps = view.steps(plan, day);}
       <section class="part">
@@ -46,7 +50,9 @@
         <ul class="tasks">
           @for(var step : steps)
           @if(lessons.containsKey(step))@template.platform.practice.lesson-row(lesson = lessons.remove(step))@endif
-          <li><a href="${step.address()}">!{var why = view.reasons().of(step);}<span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span> <small>${view.kind(step)}</small> <span class="time">${step.minutes()} min</span></a></li>
+          <li>
+            <a href="${step.address()}">!{var why = view.reasons().of(step);}<span class="name">${step.title()}@if(!why.isEmpty())<small class="why">${why}</small>@endif</span> <small>${view.kind(step)}</small> <span class="time">${step.minutes()} min</span></a>
+          </li>
           @endfor
           @if(steps.isEmpty())<li class="done"><div>${Icons.of("circle-check")}<span class="name">You're done for the day</span></div></li>@endif
         </ul>
@@ -56,7 +62,13 @@
     @endfor
   </div>
   @else
-  @template.platform.web.panel(eyebrow = "Start here", note = "1 min", title = "When's your interview?", text = outcome instanceof PlanOutcome.Refused refused ? refused.sentence() : "Answer five questions, and get a plan for every day until then.", sketch = ExerciseThumbnail.named("appointment"), actions = @`<a class="button primary big" href="/welcome">Make a plan</a>`)
+  @template.platform.web.panel(
+      eyebrow = "Start here",
+      note = "1 min",
+      title = "When's your interview?",
+      text = outcome instanceof PlanOutcome.Refused refused ? refused.sentence() : "Answer five questions, and get a plan for every day until then.",
+      sketch = ExerciseThumbnail.named("appointment"),
+      actions = @`<a class="button primary big" href="/welcome">Make a plan</a>`)
   @endif
 
   <div class="folds">
@@ -80,7 +92,15 @@
     @template.platform.web.fold(title = "Add another interview", open = adding.has("on"), content = @`
     <form method="post" action="/plan/interviews" class="inside" novalidate>
       <div class="fields">
-        @template.platform.web.select(form = adding, name = "with", label = "Where", options = @`<option value="">A typical company</option>@for(var option : view.form().companies())<option value="${option.value()}" selected="${adding.has("with") && option.value().equals(adding.value("with"))}">${option.label()}</option>@endfor`)
+        @template.platform.web.select(
+            form = adding,
+            name = "with",
+            label = "Where",
+            options = @`
+              <option value="">A typical company</option>
+              @for(var option : view.form().companies())
+              <option value="${option.value()}" selected="${adding.has("with") && option.value().equals(adding.value("with"))}">${option.label()}</option>
+              @endfor`)
         @template.platform.web.field(form = adding, name = "on", label = "When", example = "Mar 19")
       </div>
       <button class="big">Add interview</button>
@@ -89,19 +109,35 @@
     @template.platform.web.fold(title = outcome instanceof Plan ? "Change your plan" : "Set every detail yourself", open = fields.hasComplaints(), content = @`
     <form method="post" action="/plan" class="inside" id="target" novalidate>
       <div class="fields">
-        @template.platform.web.select(form = fields, name = "company", label = "Company", options = @`<option value="">A typical company</option>@for(var option : view.form().companies())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
-        @template.platform.web.select(form = fields, name = "level", label = "Level", options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+        @template.platform.web.select(
+            form = fields,
+            name = "company",
+            label = "Company",
+            options = @`<option value="">A typical company</option>@for(var option : view.form().companies())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+        @template.platform.web.select(
+            form = fields,
+            name = "level",
+            label = "Level",
+            options = @`@for(var option : view.form().levels())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
         @template.platform.web.field(form = fields, name = "date", label = "Interview date", example = "Mar 12")
         @template.platform.web.field(form = fields, name = "hours", label = "Hours per day")
         @template.platform.web.field(form = fields, name = "dates-off", label = "Dates off", example = "Dec 24, Dec 31", length = 2000)
-        @template.platform.web.select(form = fields, name = "list", label = "Work through a list", options = @`<option value="">No list</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
+        @template.platform.web.select(
+            form = fields,
+            name = "list",
+            label = "Work through a list",
+            options = @`<option value="">No list</option>@for(var option : view.form().lists())<option value="${option.value()}" selected="${option.chosen()}">${option.label()}</option>@endfor`)
       </div>
       @template.study.plan.options(options = view.form().daysOff(), name = "off", legend = "Days off")
       @template.study.plan.options(options = view.form().languages(), name = "language", legend = "Languages")
       <details class="more"><summary>Skip topics you already know</summary>@template.study.plan.options(options = view.form().known(), name = "known", legend = "Topics")</details>
       <button class="big last">Save plan</button>
     </form>`)
-    @template.platform.web.fold(title = "Exercises from other sites", note = view.own().isEmpty() ? "" : view.own().size() + " added", open = adding.hasComplaints() && !adding.has("on"), content = @`
+    @template.platform.web.fold(
+        title = "Exercises from other sites",
+        note = view.own().isEmpty() ? "" : view.own().size() + " added",
+        open = adding.hasComplaints() && !adding.has("on"),
+        content = @`
     <div class="inside" id="own">
       <p class="muted">They go into your plan. After you do one, open it here and say how it went.</p>
       <ul class="tasks">
@@ -114,8 +150,16 @@
         <div class="fields">
           @template.platform.web.field(form = adding, name = "name", label = "Name", length = 120)
           @template.platform.web.field(form = adding, name = "link", label = "Link", example = "https://…", length = 500)
-          @template.platform.web.select(form = adding, name = "topic", label = "Topic", options = @`<option value="">None</option>@for(var option : view.form().known())<option value="${option.value()}" selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>@endfor`)
-          @template.platform.web.select(form = adding, name = "difficulty", label = "Difficulty", options = @`@for(var each : Difficulty.values())<option value="${each.id()}" selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>@endfor`)
+          @template.platform.web.select(
+              form = adding,
+              name = "topic",
+              label = "Topic",
+              options = @`<option value="">None</option>@for(var option : view.form().known())<option value="${option.value()}" selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>@endfor`)
+          @template.platform.web.select(
+              form = adding,
+              name = "difficulty",
+              label = "Difficulty",
+              options = @`@for(var each : Difficulty.values())<option value="${each.id()}" selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>@endfor`)
           @template.platform.web.field(form = adding, name = "minutes", label = "Minutes")
         </div>
         <button class="big">Add</button>

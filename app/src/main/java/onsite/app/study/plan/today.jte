@@ -14,9 +14,18 @@
     @if(!view.why().isEmpty())<p class="hint-line why-now">Why now? ${view.why()}</p>@endif
   `)
   @elseif(view.next().isPresent())
-  @template.platform.web.panel(eyebrow = "Today", title = view.rest(), text = "Want more? Up next: " + view.next().get().title() + ".", sketch = view.next().get().sketch(), actions = @`@template.platform.practice.start(next = view.next().get(), label = "Keep going")`)
+  @template.platform.web.panel(
+      eyebrow = "Today",
+      title = view.rest(),
+      text = "Want more? Up next: " + view.next().get().title() + ".",
+      sketch = view.next().get().sketch(),
+      actions = @`@template.platform.practice.start(next = view.next().get(), label = "Keep going")`)
   @else
-  @template.platform.web.panel(eyebrow = "Today", title = view.rest(), text = "You've done every exercise, and no cards are due. Enjoy your day.", actions = @`<a class="button primary big" href="/progress">See your progress</a>`)
+  @template.platform.web.panel(
+      eyebrow = "Today",
+      title = view.rest(),
+      text = "You've done every exercise, and no cards are due. Enjoy your day.",
+      actions = @`<a class="button primary big" href="/progress">See your progress</a>`)
   @endif
 
   @if(view.countdown().isPresent())
@@ -32,7 +41,11 @@
   </aside>
   @else
   <aside aria-label="Your interview">
-    @template.platform.web.empty(title = view.isInterviewDay() ? "Another one coming up?" : "When's your interview?", text = "Answer five questions, and get a plan for every day until then.", action = "Make a plan", address = "/welcome")
+    @template.platform.web.empty(
+        title = view.isInterviewDay() ? "Another one coming up?" : "When's your interview?",
+        text = "Answer five questions, and get a plan for every day until then.",
+        action = "Make a plan",
+        address = "/welcome")
   </aside>
   @endif
 
