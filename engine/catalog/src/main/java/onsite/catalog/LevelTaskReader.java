@@ -104,7 +104,7 @@ public record LevelTaskReader(UntrustedFolder folder, Path shown, PackageReader 
         var files = new PackageReader(folder.path(), shown);
         Optional<LevelTask> task = new LevelTaskReader(folder, shown, files).read(slug);
         files.diagnostics().all().forEach(each -> diagnostics.add(each.file(), each.line(), each.message()));
-        return task.filter(_ -> files.diagnostics().isEmpty());
+        return files.diagnostics().isEmpty() ? task : Optional.empty();
     }
 
     private Optional<LevelTask> read(Slug slug) throws UnreadableFileException {

@@ -52,7 +52,8 @@ public final class ExerciseFolderReader {
     /// Empty if the exercise is missing or invalid.
     public <E> Optional<E> read(Parser<E> parser) {
         try {
-            return parser.parse(this).filter(_ -> sound);
+            Optional<E> exercise = parser.parse(this);
+            return sound ? exercise : Optional.empty();
         } catch (UnreadableFileException e) {
             diagnostics.add(shown.resolve(file), e);
             return Optional.empty();

@@ -103,17 +103,22 @@ final class WrongOutputExplainer {
 
     String happened() {
         if (right == 0) {
-            return printed.isEmpty()
-                    ? "The threads finish without printing anything."
-                    : prints(0, "The test") + (printed.size() == 1 ? "." : " first.");
+            if (printed.isEmpty()) {
+                return "The threads finish without printing anything.";
+            }
+            return prints(0, "The test") + (printed.size() == 1 ? "." : " first.");
         }
-        String before = right == 1
-                ? prints(0, "The test")
-                : "The output so far is \""
-                        + (right > WORDS_MAX ? "… " : "")
-                        + String.join(", ", printed.subList(Math.max(0, right - WORDS_MAX), right))
-                        + "\"";
-        return before + ". Then " + (right == printed.size() ? "the output stops" : prints(right, "the test")) + ".";
+        String mistake = right == printed.size() ? "the output stops" : prints(right, "the test");
+        return describeCorrectPrefix() + ". Then " + mistake + ".";
+    }
+
+    private String describeCorrectPrefix() {
+        if (right == 1) {
+            return prints(0, "The test");
+        }
+        int firstShown = Math.max(0, right - WORDS_MAX);
+        String ellipsis = firstShown > 0 ? "… " : "";
+        return "The output so far is \"" + ellipsis + String.join(", ", printed.subList(firstShown, right)) + "\"";
     }
 
     String should() {

@@ -21,8 +21,11 @@ public record Complexity(
     /// The factor that the space grows with if n is a product, such as `amount` for "kinds of coins times amount": one
     /// row of the table is enough.
     public Optional<String> spaceFactor() {
-        return Optional.of(sizeMeans.substring(sizeMeans.lastIndexOf(' ') + 1))
-                .filter(_ -> space == ComplexityClass.LINEAR && sizeMeans.contains(" times "));
+        if (space != ComplexityClass.LINEAR || !sizeMeans.contains(" times ")) {
+            return Optional.empty();
+        }
+        String lastWord = sizeMeans.substring(sizeMeans.lastIndexOf(' ') + 1);
+        return Optional.of(lastWord);
     }
 
     /// The worst time complexity that is accepted.

@@ -128,7 +128,8 @@ final class LoadedTestSuite {
     private VariantTestGenerator shapes(Suite defined, Predicate<String> wanted) {
         return new VariantTestGenerator(signature, defined, input -> {
             String json = written(input.arguments());
-            return Optional.of(json).filter(_ -> valid(json).isEmpty()).filter(wanted);
+            boolean isValid = valid(json).isEmpty();
+            return isValid && wanted.test(json) ? Optional.of(json) : Optional.empty();
         });
     }
 

@@ -69,10 +69,11 @@ public record SubmissionRecorder(ProgramRunner programRunner, Duration cpu) {
                 .count());
         var runner = new FunctionSubmissionRunner(programRunner.sandbox().contains("cgroup"));
         RunLog log = runner.record(program, limits, cpu, input, recording::add);
-        return log.unloadable()
-                .filter(_ -> log.outcomes().isEmpty())
-                .map(why -> error(why.message(), why.line()))
-                .orElseGet(() -> recording.build(log, limits));
+        if (log.unloadable().isPresent() && log.outcomes().isEmpty()) {
+            RunLog.Unloadable why = log.unloadable().get();
+            return error(why.message(), why.line());
+        }
+        return recording.build(log, limits);
     }
 
     private static ObjectNode error(String message, int line) {

@@ -73,7 +73,7 @@ record Attack(
                 files.put(helper.getFileName().toString(), Files.readString(helper));
             }
             Optional<String[]> instead =
-                    header(source, "Landlock").filter(_ -> landlock).map(line -> line.split(" ", 2));
+                    landlock ? header(source, "Landlock").map(line -> line.split(" ", 2)) : Optional.empty();
             return new Attack(
                     language.id() + "/" + file.getFileName(),
                     header(source, "Attack").orElseThrow(),

@@ -154,7 +154,7 @@ class ProbeTest {
     })
     void aWrongProgramFails(String slug, int number, Language language, String file, String sentence) throws Exception {
         LabStage stage = lab(slug).stages().get(number - 1);
-        Optional<String> extended = Optional.of(solution(stage)).filter(_ -> language == Language.PYTHON);
+        Optional<String> extended = language == Language.PYTHON ? Optional.of(solution(stage)) : Optional.empty();
         var source = new LabSource(language, lab(slug).type(), wrong(file), extended);
 
         assertThat(judged(stage, source, LabJudge.plan(stage)))

@@ -164,7 +164,7 @@ final class QueryTrial implements Trial {
             var shrinker = new Shrinker<>(steps::smaller, steps::weight, (Database input) -> {
                 Case legal = legal(trusted, input);
                 boolean fails = note(legal, run(own, script.query(), legal.database()));
-                return Optional.of(legal.database()).filter(_ -> fails);
+                return fails ? Optional.of(legal.database()) : Optional.empty();
             });
             return describe(own, script.query(), found.passed(), shrinker.smallest(List.copyOf(failures.keySet())));
         }

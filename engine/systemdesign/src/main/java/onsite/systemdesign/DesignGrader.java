@@ -14,15 +14,15 @@ import onsite.systemdesign.DesignScorecard.Topic;
 
 /// Decides whether a design works, and totals its [MeasurementScorer] into [DesignScorecard].
 final class DesignGrader {
-    private final DesignSession over;
+    private final DesignSession session;
     private final List<String> mistakes = new ArrayList<>();
     private final Optional<CandidateDesign> drawing;
     private final RequiredEstimates work;
 
-    DesignGrader(DesignSession over) {
-        this.over = over;
-        drawing = over.drawn((_, sentence) -> mistakes.add(sentence));
-        work = over.groundwork();
+    DesignGrader(DesignSession session) {
+        this.session = session;
+        drawing = session.drawn((_, sentence) -> mistakes.add(sentence));
+        work = session.groundwork();
     }
 
     DesignScorecard marks() {
@@ -30,18 +30,18 @@ final class DesignGrader {
         List<Row> rows = new ArrayList<>();
         Optional<Flaw> stop = stop();
         if (stop.isPresent()) {
-            if (!over.isRepair()) {
+            if (!session.isRepair()) {
                 rows.add(estimates());
             }
             return new DesignScorecard(rows, List.of(stop.get().headline()), stop, stopped(), false, "");
         }
-        var measured = new MeasurementScorer(over, drawing.orElseThrow());
-        if (!over.isRepair()) {
+        var measured = new MeasurementScorer(session, drawing.orElseThrow());
+        if (!session.isRepair()) {
             rows.addAll(List.of(measured.questions(), estimates()));
         }
         rows.addAll(List.of(measured.peak(), measured.faults(), measured.machines()));
-        if (!over.isRepair()) {
-            rows.add(new PredictionScorer(over, drawing.get()).row());
+        if (!session.isRepair()) {
+            rows.add(new PredictionScorer(session, drawing.get()).row());
         }
         rows.add(measured.cost());
         // An outage, at the peak or else in a fault, matters more than any points, and no praise comes before it.
@@ -65,9 +65,10 @@ final class DesignGrader {
         int points = rows.stream().mapToInt(Row::points).sum();
         List<String> lacks = lacks(rows);
         Grade earned = Scorecard.vote(points, lacks.isEmpty());
-        boolean isVetoed = !over.isRepair() && (earned == Grade.YES || earned == Grade.STRONG_YES) && repeats();
+        boolean isVetoed = !session.isRepair() && (earned == Grade.YES || earned == Grade.STRONG_YES) && repeats();
+        Grade grade = isVetoed ? Grade.NO : earned;
         // A repair gets no hiring vote, because the debrief has already shown a working design.
-        Optional<Grade> vote = Optional.of(isVetoed ? Grade.NO : earned).filter(_ -> !over.isRepair());
+        Optional<Grade> vote = session.isRepair() ? Optional.empty() : Optional.of(grade);
         String withheld = isVetoed
                 ? "To get a yes, you need a design that never does the same work twice."
                 : Scorecard.withheld(points, lacks);
@@ -75,24 +76,24 @@ final class DesignGrader {
     }
 
     private boolean repeats() {
-        return over.measured().values().stream().anyMatch(outcome -> outcome.twice() > 0)
+        return session.measured().values().stream().anyMatch(outcome -> outcome.twice() > 0)
                 || drawing.orElseThrow().unmet().stream()
                         .anyMatch(need -> need.says().equals(RequestPathRequirement.ONCE))
-                || RepeatedEffects.unkeyedRetry(drawing.orElseThrow().architecture(), over.interview())
+                || RepeatedEffects.unkeyedRetry(drawing.orElseThrow().architecture(), session.interview())
                         .isPresent();
     }
 
     private String praise(Topic topic) {
-        boolean repaired = over.interview().faults().stream()
-                .anyMatch(dive -> over.runs()
+        boolean repaired = session.interview().faults().stream()
+                .anyMatch(dive -> session.runs()
                         .first(dive)
-                        .filter(run -> over.failed(dive, run))
+                        .filter(run -> session.failed(dive, run))
                         .isPresent());
         if (topic == Topic.FAULTS
-                && over.interview().deepDives().stream()
+                && session.interview().deepDives().stream()
                         .anyMatch(dive -> !dive.isGrowth()
-                                && over.failed(dive)
-                                && !over.interview().faults().contains(dive))) {
+                                && session.failed(dive)
+                                && !session.interview().faults().contains(dive))) {
             return "Your design survived the two faults that count.";
         }
         return topic == Topic.FAULTS && repaired
@@ -109,7 +110,7 @@ final class DesignGrader {
         if (!survives) {
             lacks.add("a design that survives every failure");
         }
-        if (!over.walkthrough().isStrong()) {
+        if (!session.walkthrough().isStrong()) {
             lacks.add("at most one wrong answer about how it works");
         }
         return lacks;
@@ -119,9 +120,13 @@ final class DesignGrader {
     /// third, the design couldn't run, or it's a repair.
     private Optional<Grade> stopped() {
         boolean isEarly = Scorecard.isEarly(
-                over.used(over.latest()), Duration.ofMinutes(over.interview().minutes()));
-        boolean couldRun = drawing.isPresent() || !over.hasDrawn();
-        return Optional.of(Grade.STRONG_NO).filter(_ -> !isEarly && couldRun && !over.isRepair());
+                session.used(session.latest()),
+                Duration.ofMinutes(session.interview().minutes()));
+        boolean couldRun = drawing.isPresent() || !session.hasDrawn();
+        if (isEarly || !couldRun || session.isRepair()) {
+            return Optional.empty();
+        }
+        return Optional.of(Grade.STRONG_NO);
     }
 
     private Row estimates() {
@@ -147,7 +152,7 @@ final class DesignGrader {
                                                 : "You left out an estimate.",
                                 mistake(grade),
                                 "Estimate the load and the storage of two other systems on paper.",
-                                over.drawingBegan()))
+                                session.drawingBegan()))
                         .toList()));
     }
 
@@ -172,13 +177,13 @@ final class DesignGrader {
     }
 
     private boolean isBlank(Estimate estimate) {
-        return over.estimates().getOrDefault(estimate.id(), "").isBlank();
+        return session.estimates().getOrDefault(estimate.id(), "").isBlank();
     }
 
     private String mistake(EstimateGrader.Grade grade) {
         Estimate estimate = grade.estimate();
         String typed =
-                over.estimatesBeforeDrawing().getOrDefault(estimate.id(), "").strip();
+                session.estimatesBeforeDrawing().getOrDefault(estimate.id(), "").strip();
         boolean lacksUnit = estimate.one().bytes() > 0 && typed.matches("[\\d.,]+");
         String wrote = grade.written()
                 .map(estimate::words)
@@ -196,13 +201,13 @@ final class DesignGrader {
 
     /// Returns the flaw that disqualifies the design, if any.
     private Optional<Flaw> stop() {
-        if (!over.hasDrawn()) {
+        if (!session.hasDrawn()) {
             return flaw(
                     "There's no design to grade yet.",
                     "You wrapped up without a drawing.",
                     "Draw what one request passes through, from the client to the stored data.");
         }
-        Optional<SimulationOutcome> peak = over.measuredPeak();
+        Optional<SimulationOutcome> peak = session.measuredPeak();
         if (drawing.isEmpty() || peak.isEmpty()) {
             return flaw(
                     "Your design couldn't run.",
@@ -225,7 +230,7 @@ final class DesignGrader {
     }
 
     private Optional<Flaw> unexplained() {
-        WalkthroughQuiz walk = over.walkthrough();
+        WalkthroughQuiz walk = session.walkthrough();
         if (walk.isPassed()) {
             return Optional.empty();
         }
@@ -245,32 +250,37 @@ final class DesignGrader {
     }
 
     private Optional<Flaw> tooSmall(SimulationOutcome peak) {
+        if (!peak.overloaded()) {
+            return Optional.empty();
+        }
+        String measured = "%s requests a second arrive, and %s maxes out at %s."
+                .formatted(
+                        MetricFormat.count(peak.load()),
+                        MetricFormat.label(peak.bottleneck()),
+                        MetricFormat.count(peak.capacity()));
+        if (peak.errors() > 0.1) {
+            measured += " " + MetricFormat.share(peak.errors()) + " of them failed.";
+        }
         return flaw(
-                        "Your design can't handle the busiest hour.",
-                        "%s requests a second arrive, and %s maxes out at %s."
-                                        .formatted(
-                                                MetricFormat.count(peak.load()),
-                                                MetricFormat.label(peak.bottleneck()),
-                                                MetricFormat.count(peak.capacity()))
-                                + (peak.errors() > 0.1
-                                        ? " " + MetricFormat.share(peak.errors()) + " of them failed."
-                                        : ""),
-                        "Find the bottleneck, and calculate how many machines it needs.")
-                .filter(_ -> peak.overloaded());
+                "Your design can't handle the busiest hour.",
+                measured,
+                "Find the bottleneck, and calculate how many machines it needs.");
     }
 
     private Optional<Flaw> tooExpensive(double cost) {
-        double budget = over.budget();
+        double budget = session.budget();
+        if (cost <= 2 * budget) {
+            return Optional.empty();
+        }
         return flaw(
-                        "Your design costs %s times the budget.".formatted(MetricFormat.count(cost / budget)),
-                        "It costs %s a month, and you have %s."
-                                .formatted(MetricFormat.dollars(cost), MetricFormat.dollars(budget)),
-                        MeasurementScorer.DIVIDE)
-                .filter(_ -> cost > 2 * budget);
+                "Your design costs %s times the budget.".formatted(MetricFormat.count(cost / budget)),
+                "It costs %s a month, and you have %s."
+                        .formatted(MetricFormat.dollars(cost), MetricFormat.dollars(budget)),
+                MeasurementScorer.DIVIDE);
     }
 
     private Optional<Flaw> ungrounded() {
-        if (over.didGroundwork()) {
+        if (session.didGroundwork()) {
             return Optional.empty();
         }
         if (work.hasLoad()) {
@@ -278,7 +288,7 @@ final class DesignGrader {
                     "You drew before sizing the system.",
                     "You worked out the load, but neither of the other estimates.",
                     "A design counts once you've calculated the load and one more of them.",
-                    over.drawingBegan()));
+                    session.drawingBegan()));
         }
         EstimateGrader.Grade load = work.load();
         return Optional.of(new Flaw(
@@ -289,10 +299,10 @@ final class DesignGrader {
                         ? "You had no number for the requests at peak when you started drawing."
                         : mistake(load),
                 "Calculate the load first, and then draw a design for it.",
-                over.drawingBegan()));
+                session.drawingBegan()));
     }
 
     private Optional<Flaw> flaw(String headline, String measured, String advice) {
-        return Optional.of(new Flaw(headline, measured, advice, over.latest()));
+        return Optional.of(new Flaw(headline, measured, advice, session.latest()));
     }
 }

@@ -233,20 +233,7 @@ final class DesignInterviewer {
     ///
     /// @return whether the candidate has to go back to the drawing
     boolean objects(DiveRun peak, double budget, Instant at) {
-        SimulationOutcome outcome = peak.outcome();
-        String objection = !peak.unmet().isEmpty()
-                ? "Something is missing. " + peak.unmet()
-                : outcome.capacity() < outcome.load()
-                        ? scale.fill(TOO_SMALL, MetricFormat.words(outcome))
-                        : outcome.overloaded()
-                                ? "Nothing has broken yet, and %s of requests already fail. What would you change?"
-                                        .formatted(MetricFormat.share(outcome.errors()))
-                                : outcome.cost() > 2 * budget
-                                        ? "That costs %s a month, and we have %s. What can you do without?"
-                                                .formatted(
-                                                        MetricFormat.dollars(outcome.cost()),
-                                                        MetricFormat.dollars(budget))
-                                        : "";
+        String objection = objectionTo(peak, budget);
         boolean isNew = !objection.isEmpty() && objections.add(objection);
         if (isNew) {
             say(objection, at);
@@ -254,21 +241,44 @@ final class DesignInterviewer {
         return isNew;
     }
 
+    /// Empty if the run gives no reason to object.
+    private String objectionTo(DiveRun peak, double budget) {
+        SimulationOutcome outcome = peak.outcome();
+        if (!peak.unmet().isEmpty()) {
+            return "Something is missing. " + peak.unmet();
+        }
+        if (outcome.capacity() < outcome.load()) {
+            return scale.fill(TOO_SMALL, MetricFormat.words(outcome));
+        }
+        if (outcome.overloaded()) {
+            return "Nothing has broken yet, and %s of requests already fail. What would you change?"
+                    .formatted(MetricFormat.share(outcome.errors()));
+        }
+        if (outcome.cost() > 2 * budget) {
+            return "That costs %s a month, and we have %s. What can you do without?"
+                    .formatted(MetricFormat.dollars(outcome.cost()), MetricFormat.dollars(budget));
+        }
+        return "";
+    }
+
     /// @param unexplained whether to ask for an explanation in words
     void comment(DeepDiveQuestion dive, DiveRun run, boolean failed, boolean unexplained) {
-        String text = dive.isGrowth()
-                ? BOTTLENECK
-                : !run.unmet().isEmpty()
-                        ? "That run doesn't count, because something is missing. " + run.unmet()
-                        : failed ? missed(dive, run) : "It held.";
+        String text;
+        String explain;
+        if (dive.isGrowth()) {
+            text = BOTTLENECK;
+            explain = " Tell me why that part runs out first, and what you'd do about it.";
+        } else if (!run.unmet().isEmpty()) {
+            text = "That run doesn't count, because something is missing. " + run.unmet();
+            explain = "";
+        } else if (failed) {
+            text = missed(dive, run);
+            explain = " Tell me what went wrong, and why your fix works.";
+        } else {
+            text = "It held.";
+            explain = " Tell me what could have gone wrong, and what in your design prevents it.";
+        }
         String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(dive), scale));
-        String explain = dive.isGrowth()
-                ? " Tell me why that part runs out first, and what you'd do about it."
-                : !run.unmet().isEmpty()
-                        ? ""
-                        : failed
-                                ? " Tell me what went wrong, and why your fix works."
-                                : " Tell me what could have gone wrong, and what in your design prevents it.";
         String said = text.replace("{result}", result) + (unexplained ? explain : "");
         say(scale.fill(said, MetricFormat.words(run.outcome())), run.at());
     }

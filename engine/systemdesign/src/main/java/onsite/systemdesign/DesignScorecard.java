@@ -95,10 +95,10 @@ public record DesignScorecard(
         headline = List.copyOf(headline);
     }
 
-    /// @param over a finished interview, whose final design was measured if it can run
-    public static DesignScorecard of(DesignSession over) {
-        DesignScorecard marks = new DesignGrader(over).marks();
-        return over.isRehearsal()
+    /// @param session a finished interview, whose final design was measured if it can run
+    public static DesignScorecard of(DesignSession session) {
+        DesignScorecard marks = new DesignGrader(session).marks();
+        return session.isRehearsal()
                 ? new DesignScorecard(
                         marks.rows, marks.headline, marks.weakest, Optional.empty(), marks.works, REHEARSED)
                 : marks;

@@ -105,10 +105,11 @@ public final class DiagramShapeExtractor {
                                     entries.add(new Arrow(word(to), Map.of("for", word(kind.getKeyNode())), false)));
                 }
             }
-            value(root, "entry")
-                    .map(YamlNodes::word)
-                    .or(() -> names(text).stream().findFirst().filter(_ -> entries.isEmpty()))
-                    .ifPresent(to -> entries.addFirst(new Arrow(to, Map.of(), false)));
+            Optional<String> entry = value(root, "entry").map(YamlNodes::word);
+            if (entry.isEmpty() && entries.isEmpty()) {
+                entry = names(text).stream().findFirst();
+            }
+            entry.ifPresent(to -> entries.addFirst(new Arrow(to, Map.of(), false)));
             return entries;
         } catch (IllegalArgumentException _) {
             return List.of();

@@ -50,10 +50,12 @@ public final class EstimateGrader {
             boolean close = result.filter(it -> estimate.isClose(it, right)).isPresent();
             boolean consistent =
                     result.filter(it -> estimate.isClose(it, following)).isPresent();
-            Optional<Estimate.CommonMistake> slip = result.filter(_ -> !close && !consistent)
-                    .flatMap(it -> estimate.slips().stream()
-                            .filter(each -> isNear(it, estimate.calculated(each.formula(), truth)))
-                            .findFirst());
+            Optional<Estimate.CommonMistake> slip = Optional.empty();
+            if (result.isPresent() && !close && !consistent) {
+                slip = estimate.slips().stream()
+                        .filter(each -> isNear(result.get(), estimate.calculated(each.formula(), truth)))
+                        .findFirst();
+            }
             grades.add(new Grade(estimate, result, right, formula + " = " + right, close, consistent, slip));
         }
         return List.copyOf(grades);

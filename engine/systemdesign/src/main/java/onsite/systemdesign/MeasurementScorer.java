@@ -27,20 +27,20 @@ final class MeasurementScorer {
     /// The highest cost that earns both cost points, as a multiple of the reference design's.
     private static final double FRUGAL = 1.5;
 
-    private final DesignSession over;
+    private final DesignSession session;
     private final DesignInterview interview;
     private final CandidateDesign drawing;
     private final SimulationOutcome peak;
 
-    MeasurementScorer(DesignSession over, CandidateDesign drawing) {
-        this.over = over;
+    MeasurementScorer(DesignSession session, CandidateDesign drawing) {
+        this.session = session;
         this.drawing = drawing;
-        interview = over.interview();
-        peak = over.measuredPeak().orElseThrow();
+        interview = session.interview();
+        peak = session.measuredPeak().orElseThrow();
     }
 
     private boolean meets(Measure measure) {
-        return peak.meets(interview.objectives(), measure, over.scale());
+        return peak.meets(interview.objectives(), measure, session.scale());
     }
 
     private boolean keepsUp() {
@@ -55,10 +55,10 @@ final class MeasurementScorer {
     }
 
     private boolean survived(DeepDiveQuestion dive) {
-        SimulationOutcome outcome = over.measured().get(dive.id());
+        SimulationOutcome outcome = session.measured().get(dive.id());
         return outcome != null
                 && unmet(dive, outcome).isEmpty()
-                && outcome.survives(interview.objectives(dive), over.scale());
+                && outcome.survives(interview.objectives(dive), session.scale());
     }
 
     /// A retry without a key is left for the run to show, and named only if the run got lucky.
@@ -69,7 +69,7 @@ final class MeasurementScorer {
     }
 
     private String clause(SimulationOutcome outcome) {
-        return MetricFormat.clause(outcome, interview.objectives(), over.scale());
+        return MetricFormat.clause(outcome, interview.objectives(), session.scale());
     }
 
     Row peak() {
@@ -83,7 +83,7 @@ final class MeasurementScorer {
                         peak.twice() > 0
                                 ? "A call that timed out can still take effect. Retry it with an idempotency key, and never somewhere else."
                                 : "The busiest part was %s.".formatted(MetricFormat.label(peak.bottleneck())),
-                        over.latest()));
+                        session.latest()));
         return row(
                 Topic.PEAK,
                 points,
@@ -93,14 +93,14 @@ final class MeasurementScorer {
     }
 
     private Flaw missing(RequestPathRequirement need, Optional<DeepDiveQuestion> dive) {
-        return new Flaw(need.missing().orElse("A part is missing."), need.hint(), "", over.latest(), dive);
+        return new Flaw(need.missing().orElse("A part is missing."), need.hint(), "", session.latest(), dive);
     }
 
     Row faults() {
         List<String> sentences = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
         for (DeepDiveQuestion dive : interview.faults()) {
-            Flaw flaw = fault(over.fitted(dive));
+            Flaw flaw = fault(session.fitted(dive));
             sentences.add(flaw.measured());
             if (!survived(dive)) {
                 flaws.add(flaw);
@@ -114,19 +114,19 @@ final class MeasurementScorer {
     /// Whether the design failed a fault that was run, rather than skipped.
     boolean isOutage(Flaw flaw) {
         return flaw.dive()
-                .filter(dive -> over.measured().containsKey(dive.id()))
+                .filter(dive -> session.measured().containsKey(dive.id()))
                 .isPresent();
     }
 
     /// Describes a deep dive's result, as the flaw to report if the design failed it.
     private Flaw fault(DeepDiveQuestion dive) {
-        SimulationOutcome outcome = over.measured().get(dive.id());
+        SimulationOutcome outcome = session.measured().get(dive.id());
         if (outcome == null) {
             return new Flaw(
                     "You skipped a fault.",
                     "You never tested what happened when " + dive.happened() + ".",
                     "Run every fault before you wrap up.",
-                    over.latest(),
+                    session.latest(),
                     Optional.of(dive));
         }
         return unmet(dive, outcome)
@@ -136,9 +136,10 @@ final class MeasurementScorer {
                         "When %s, %s."
                                 .formatted(
                                         dive.happened(),
-                                        MetricFormat.clause(dive, outcome, interview.objectives(dive), over.scale())),
+                                        MetricFormat.clause(
+                                                dive, outcome, interview.objectives(dive), session.scale())),
                         dive.strong(),
-                        over.runs().first(dive).map(DiveRun::at).orElse(over.latest()),
+                        session.runs().first(dive).map(DiveRun::at).orElse(session.latest()),
                         Optional.of(dive)));
     }
 
@@ -147,15 +148,15 @@ final class MeasurementScorer {
         if (outcome.twice() > 0) {
             return TWICE;
         }
-        boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
-                && outcome.meets(interview.objectives(dive), Measure.FRESHNESS, over.scale());
+        boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, session.scale())
+                && outcome.meets(interview.objectives(dive), Measure.FRESHNESS, session.scale());
         return isOnlySlow
                 ? "It was too slow when " + dive.happened() + "."
                 : dive.headline().orElse("It failed when " + dive.happened() + ".");
     }
 
     Row machines() {
-        Optional<Flaw> flaw = over.measured().entrySet().stream()
+        Optional<Flaw> flaw = session.measured().entrySet().stream()
                 .filter(each -> each.getKey().startsWith(DesignSimulator.MACHINE))
                 .findFirst()
                 .map(each -> {
@@ -164,7 +165,7 @@ final class MeasurementScorer {
                             "It can't survive losing a machine.",
                             "When %s lost a machine, %s.".formatted(part, clause(each.getValue())),
                             "Give %s one more machine.".formatted(part),
-                            over.latest());
+                            session.latest());
                 });
         return new Row(
                 Topic.MACHINES,
@@ -175,13 +176,13 @@ final class MeasurementScorer {
     }
 
     Row cost() {
-        double ours = ReferenceDesign.of(interview, over.scale()).drawing().cost();
-        boolean affordable = drawing.cost() <= over.budget();
+        double ours = ReferenceDesign.of(interview, session.scale()).drawing().cost();
+        boolean affordable = drawing.cost() <= session.budget();
         int points = (affordable ? 1 : 0) + (drawing.cost() <= FRUGAL * ours ? 1 : 0);
         String measured = "It costs %s a month. You have %s, and our own design costs %s."
                 .formatted(
                         MetricFormat.dollars(drawing.cost()),
-                        MetricFormat.dollars(over.budget()),
+                        MetricFormat.dollars(session.budget()),
                         MetricFormat.dollars(ours));
         List<String> idle = drawing.idle().stream().map(MetricFormat::label).toList();
         if (!idle.isEmpty()) {
@@ -190,50 +191,56 @@ final class MeasurementScorer {
                     "You drew a part that does nothing.",
                     useless,
                     "Connect each part to what it needs, or remove it.",
-                    over.latest());
+                    session.latest());
             return row(Topic.COST, Math.max(0, points - 1), 2, useless, flaw);
         }
         String headline = affordable ? "It costs more than it has to." : "It's over budget.";
-        return row(Topic.COST, points, 2, measured, new Flaw(headline, measured, DIVIDE, over.latest()));
+        return row(Topic.COST, points, 2, measured, new Flaw(headline, measured, DIVIDE, session.latest()));
     }
 
     /// Scores clarifying questions. One counts if it came before the drawing, and the final design meets its
     /// requirement.
-    Row questions() {
+    /// By requirement, whether the design meets it.
+    private Map<String, Boolean> requirementsMet() {
         Map<String, Boolean> met = new LinkedHashMap<>();
         met.put(HiddenRequirement.PEAK, keepsUp());
         met.put(HiddenRequirement.SPEED, isFast());
         interview.faults().forEach(dive -> met.put(dive.id(), survived(dive)));
-        met.put(HiddenRequirement.COST, drawing.cost() <= over.budget());
+        met.put(HiddenRequirement.COST, drawing.cost() <= session.budget());
+        return met;
+    }
+
+    Row questions() {
+        Map<String, Boolean> met = requirementsMet();
         Map<String, String> unasked = new LinkedHashMap<>();
         int asked = 0;
         int points = 0;
         for (var requirement : met.entrySet()) {
-            List<HiddenRequirement> facts = interview.facts(over.level()).stream()
+            List<HiddenRequirement> facts = interview.facts(session.level()).stream()
                     .filter(fact -> fact.requirement().equals(Optional.of(requirement.getKey())))
                     .toList();
-            if (facts.stream().anyMatch(fact -> over.askedBeforeDrawing().contains(fact.id()))) {
+            if (facts.stream().anyMatch(fact -> session.askedBeforeDrawing().contains(fact.id()))) {
                 asked++;
                 points += requirement.getValue() ? 1 : 0;
             } else if (!facts.isEmpty()) {
                 unasked.put(requirement.getKey(), "“" + facts.getFirst().asks().getFirst() + "”");
             }
         }
-        String left = unasked.values().stream().limit(2).collect(Collectors.joining(" or ", "You didn't ask ", ""));
-        String measured = (asked == 0
-                        ? ""
-                        : "You asked about %d of %d requirements before you drew".formatted(asked, met.size())
-                                + (points < asked ? ", and your design meets %d of these. ".formatted(points) : ". "))
-                + (unasked.isEmpty() ? "" : left);
-        Flaw flaw = new Flaw(
-                asked < QUESTIONS
-                        ? "You drew before asking enough questions."
-                        : "It misses requirements you asked about.",
-                measured.strip(),
-                asked < QUESTIONS
-                        ? askAbout(unasked.keySet())
-                        : "Check your design against each answer before you call it done.",
-                over.drawingBegan());
+        String measured = "";
+        if (asked > 0) {
+            measured += "You asked about %d of %d requirements before you drew".formatted(asked, met.size());
+            measured += points < asked ? ", and your design meets %d of these. ".formatted(points) : ". ";
+        }
+        if (!unasked.isEmpty()) {
+            measured += "You didn't ask " + unasked.values().stream().limit(2).collect(Collectors.joining(" or "));
+        }
+        String headline = "It misses requirements you asked about.";
+        String advice = "Check your design against each answer before you call it done.";
+        if (asked < QUESTIONS) {
+            headline = "You drew before asking enough questions.";
+            advice = askAbout(unasked.keySet());
+        }
+        Flaw flaw = new Flaw(headline, measured.strip(), advice, session.drawingBegan());
         return row(Topic.QUESTIONS, Math.min(QUESTIONS, points), QUESTIONS, measured.strip(), flaw);
     }
 
@@ -255,6 +262,6 @@ final class MeasurementScorer {
     }
 
     private static Row row(Topic topic, int points, int most, String measured, Flaw flaw) {
-        return new Row(topic, points, most, measured, Optional.of(flaw).filter(_ -> points < most));
+        return new Row(topic, points, most, measured, points < most ? Optional.of(flaw) : Optional.empty());
     }
 }

@@ -88,8 +88,11 @@ final class RepeatedEffects {
         for (Call call : writes(drawn, interview)) {
             Optional<String> effect =
                     effectsFrom(design, call.to()).stream().findFirst().flatMap(Component::effect);
-            Optional<String> fallback = call.patience().fallback().filter(_ -> effect.isPresent());
-            for (Component other : fallback.isPresent() ? effectsFrom(design, fallback.get()) : List.<Component>of()) {
+            Optional<String> fallback = call.patience().fallback();
+            if (effect.isEmpty() || fallback.isEmpty()) {
+                continue;
+            }
+            for (Component other : effectsFrom(design, fallback.get())) {
                 design = design.with(other.withEffect(effect));
             }
         }

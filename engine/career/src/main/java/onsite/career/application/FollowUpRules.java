@@ -233,15 +233,17 @@ final class FollowUpRules {
                     "Many companies don't give any, but it's worth asking.",
                     end));
         }
-        return Stream.of(todo(
-                        each,
-                        EmailType.REAPPLY,
-                        "Apply to " + each.company() + " again",
-                        "Many companies let you apply again after six months.",
-                        end.plusMonths(REAPPLY_MONTHS)))
-                .filter(_ -> each.sent(EmailType.REAPPLY).isEmpty())
-                .filter(_ -> end.plusMonths(FORGET_MONTHS).isAfter(today))
-                .findFirst();
+        boolean hasReapplied = !each.sent(EmailType.REAPPLY).isEmpty();
+        boolean isRecent = end.plusMonths(FORGET_MONTHS).isAfter(today);
+        if (hasReapplied || !isRecent) {
+            return Optional.empty();
+        }
+        return Optional.of(todo(
+                each,
+                EmailType.REAPPLY,
+                "Apply to " + each.company() + " again",
+                "Many companies let you apply again after six months.",
+                end.plusMonths(REAPPLY_MONTHS)));
     }
 
     /// After signing with one company, the candidate declines or withdraws from the others.

@@ -111,16 +111,22 @@ final class RecruiterRules {
         PayComponent part = raised.get();
         Money amount = unlocked(then, part);
         then = then.offers(then.table().with(part, amount));
-        RecruiterReply reply = instant
-                ? RecruiterReply.STRETCHED
-                : kind == Kind.CURRENT
-                        ? RecruiterReply.PAY_CUT
-                        : other.isEmpty()
-                                ? RecruiterReply.CONVINCED
-                                : then.table().average().compareTo(other.get()) < 0
-                                        ? RecruiterReply.CANT_MATCH
-                                        : RecruiterReply.MATCHED;
+        RecruiterReply reply = replyWithRaise(kind, then, other);
         return new NegotiationTurn(state, move, then, List.of(new Answer(reply, raised, amount)));
+    }
+
+    private static RecruiterReply replyWithRaise(Kind reason, NegotiationState raised, Optional<Money> otherOffer) {
+        if (reason == Kind.BEST) {
+            return RecruiterReply.STRETCHED;
+        }
+        if (reason == Kind.CURRENT) {
+            return RecruiterReply.PAY_CUT;
+        }
+        if (otherOffer.isEmpty()) {
+            return RecruiterReply.CONVINCED;
+        }
+        boolean isStillLower = raised.table().average().compareTo(otherOffer.get()) < 0;
+        return isStillLower ? RecruiterReply.CANT_MATCH : RecruiterReply.MATCHED;
     }
 
     private Optional<Money> otherOffer(NegotiationMove move) {
@@ -200,11 +206,20 @@ final class RecruiterRules {
     /// The most the recruiter would pay now, given the reasons so far.
     Money unlocked(NegotiationState state, PayComponent part) {
         Recruiter.Reasons reasons = setup.recruiter().reasons();
-        int percent = reasons.none()
-                + (state.used().contains(Kind.DATA) || state.used().contains(Kind.CURRENT) ? reasons.data() : 0)
-                + (state.used().contains(Kind.RIVAL) || state.used().contains(Kind.BLUFF) ? reasons.rival() : 0)
-                + (state.used().contains(Kind.BEST) ? reasons.best() : 0)
-                + (budget.frank() && hasReason(state) ? PERCENT : 0);
+        var used = state.used();
+        int percent = reasons.none();
+        if (used.contains(Kind.DATA) || used.contains(Kind.CURRENT)) {
+            percent += reasons.data();
+        }
+        if (used.contains(Kind.RIVAL) || used.contains(Kind.BLUFF)) {
+            percent += reasons.rival();
+        }
+        if (used.contains(Kind.BEST)) {
+            percent += reasons.best();
+        }
+        if (budget.frank() && hasReason(state)) {
+            percent += PERCENT;
+        }
         Money opening = setup.opening().get(part);
         long room = budget.most().get(part).minus(opening).cents();
         return opening.plus(part.steps(room / PERCENT * Math.min(PERCENT, percent)));

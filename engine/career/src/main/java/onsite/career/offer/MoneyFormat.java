@@ -25,10 +25,19 @@ public final class MoneyFormat {
     /// As short as [#words], unless that would round: `$187,450`. For quoting an offer.
     public static String exact(Money money, Currency currency) {
         long cents = money.cents();
-        long unit = cents < 100_000 ? 100 : cents < 100_000_000 ? 10_000 : 1_000_000;
-        return cents % unit == 0
-                ? words(money, currency)
-                : symbol(currency) + String.format(Locale.US, cents % 100 == 0 ? "%,.0f" : "%,.2f", money.amount());
+        if (cents % roundingUnitCents(cents) == 0) {
+            return words(money, currency);
+        }
+        String format = cents % 100 == 0 ? "%,.0f" : "%,.2f";
+        return symbol(currency) + String.format(Locale.US, format, money.amount());
+    }
+
+    /// The precision of the short form: $1 below $1,000, $100 below a million, and $10,000 from there on.
+    private static long roundingUnitCents(long cents) {
+        if (cents < 100_000) {
+            return 100;
+        }
+        return cents < 100_000_000 ? 10_000 : 1_000_000;
     }
 
     /// A number such as `100M`.

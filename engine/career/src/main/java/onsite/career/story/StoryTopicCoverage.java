@@ -44,9 +44,11 @@ public record StoryTopicCoverage(List<Topic> topics, List<Story> stories) {
     /// The story that a candidate would have to tell again and again, because it covers more than
     /// half of what their stories cover.
     public Optional<Story> overused() {
+        if (stories.size() < STORIES) {
+            return Optional.empty();
+        }
         int covered = topics.size() - gaps().size();
         return stories.stream()
-                .filter(_ -> stories.size() >= STORIES)
                 .filter(story -> uses(story) >= OFTEN && 2 * uses(story) > covered)
                 .max(Comparator.comparingInt(this::uses));
     }

@@ -174,7 +174,7 @@ record DateParser(String text, LocalDate today, boolean isAhead) {
                 if (ahead >= 0) {
                     return missed.map(near -> either(near, date)).orElse(ParseResult.of(date));
                 }
-                missed = Optional.of(date).filter(_ -> ahead >= -NEAR_DAYS);
+                missed = ahead >= -NEAR_DAYS ? Optional.of(date) : Optional.empty();
             }
         }
         return refuse("needs a year");

@@ -138,7 +138,7 @@ class ExitWaterfallTest {
         for (int seed = 0; seed < 500; seed++) {
             var random = new Random(seed);
             boolean participating = random.nextBoolean();
-            Optional<BigDecimal> cap = Optional.of(BigDecimal.TWO).filter(_ -> random.nextBoolean());
+            Optional<BigDecimal> cap = random.nextBoolean() ? Optional.of(BigDecimal.TWO) : Optional.empty();
             Money price = Money.of(random.nextInt(2_000_000_000));
             StockOptions unknown = owning(0, participating, cap);
 

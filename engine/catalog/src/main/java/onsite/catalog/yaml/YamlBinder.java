@@ -158,7 +158,7 @@ public final class YamlBinder {
             lines.put(whole, value, values);
             checks.getOrDefault(type, (_, _) -> {}).accept(whole, lines);
         });
-        return record.filter(_ -> found == before);
+        return found == before ? record : Optional.empty();
     }
 
     private Stream<String> keys(Stream<RecordComponent> components) {

@@ -82,7 +82,9 @@ final class DayScheduler {
             while (!problemScheduler.hasMediumToday() && problemScheduler.next(Reason.OPENING)) {}
             ask(RoundType.BEHAVIORAL);
         }
-        mocks.on(day).filter(_ -> loop.isEmpty()).ifPresent(this::mock);
+        if (loop.isEmpty()) {
+            mocks.on(day).ifPresent(this::mock);
+        }
         review(true);
         boolean bringsNew = caughtUp && agenda.number() < timeline.newProblemDays();
         while (bringsNew && problemScheduler.nextHard()) {}

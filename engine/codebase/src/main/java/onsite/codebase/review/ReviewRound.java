@@ -78,10 +78,10 @@ public final class ReviewRound implements SessionState {
         int points = Scorecard.MOST * good() / Math.max(SIZE, reviews.size());
         Instant end = events.getLast().at();
         long minutes = Duration.between(events.getFirst().at(), end).toMinutes();
+        boolean answeredMost = 2 * answered().size() > reviews.size();
         return new SessionResult(
                 points,
-                Optional.of(Scorecard.vote(points, true))
-                        .filter(_ -> 2 * answered().size() > reviews.size()),
+                answeredMost ? Optional.of(Scorecard.vote(points, true)) : Optional.empty(),
                 headline(),
                 rating(),
                 "",

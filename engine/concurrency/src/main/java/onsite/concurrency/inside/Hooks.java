@@ -231,16 +231,18 @@ public final class Hooks {
         String full = name.isEmpty() ? call : name + "." + call;
         String result = ValueFormatter.shown(value);
         boolean atomic = ThreadSafety.of(object) == ThreadSafety.ATOMIC;
-        String what = atomic && method.equals("get") && argument == null
-                ? "reads " + (name.isEmpty() ? "" : name + ": ") + result
-                : atomic && method.equals("set")
-                        ? "writes " + (name.isEmpty() ? "" : name + ": ") + ValueFormatter.shown(argument)
-                        : isVoid || method.startsWith("add") ? "calls " + full : "gets " + result + " from " + full;
-        ExecutionTrace.Effect effect = !ThreadSafety.writes(object, method)
-                ? ExecutionTrace.Effect.READ
-                : method.equals("set") || method.startsWith("put")
-                        ? ExecutionTrace.Effect.WRITE
-                        : ExecutionTrace.Effect.UPDATE;
+        String label = name.isEmpty() ? "" : name + ": ";
+        String what;
+        if (atomic && method.equals("get") && argument == null) {
+            what = "reads " + label + result;
+        } else if (atomic && method.equals("set")) {
+            what = "writes " + label + ValueFormatter.shown(argument);
+        } else if (isVoid || method.startsWith("add")) {
+            what = "calls " + full;
+        } else {
+            what = "gets " + result + " from " + full;
+        }
+        ExecutionTrace.Effect effect = effectOf(object, method);
         return new ExecutionTrace.Event(
                 me,
                 where,
@@ -249,6 +251,14 @@ public final class Hooks {
                 atomic ? ValueFormatter.shown(object) : "",
                 effect,
                 VarHandleFields.location(object, argument));
+    }
+
+    private static ExecutionTrace.Effect effectOf(Object object, String method) {
+        if (!ThreadSafety.writes(object, method)) {
+            return ExecutionTrace.Effect.READ;
+        }
+        boolean overwrites = method.equals("set") || method.startsWith("put");
+        return overwrites ? ExecutionTrace.Effect.WRITE : ExecutionTrace.Effect.UPDATE;
     }
 
     /// After a `ThreadPoolExecutor` is created; installs our thread factory.

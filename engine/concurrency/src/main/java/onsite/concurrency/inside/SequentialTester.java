@@ -139,14 +139,15 @@ final class SequentialTester {
     }
 
     private static String step(CallRecord call) {
-        return !call.returned()
-                ? "calls " + call.text + ", and waits forever"
-                : call.interrupted
-                        ? "waits in " + call.text + ", and is interrupted"
-                        : call.threw
-                                ? "calls " + call.text + ", which throws " + call.result
-                                : call.result.isEmpty()
-                                        ? "calls " + call.text
-                                        : "gets " + call.result + " from " + call.text;
+        if (!call.returned()) {
+            return "calls " + call.text + ", and waits forever";
+        }
+        if (call.interrupted) {
+            return "waits in " + call.text + ", and is interrupted";
+        }
+        if (call.threw) {
+            return "calls " + call.text + ", which throws " + call.result;
+        }
+        return call.result.isEmpty() ? "calls " + call.text : "gets " + call.result + " from " + call.text;
     }
 }

@@ -37,7 +37,11 @@ public record CallFuzzer(Signature.ClassOf type, Predicate<Calls> valid) {
 
     private Calls joined(List<Calls> sources, Rand random) {
         var methods = new HashSet<String>();
-        type.methods().stream().filter(_ -> random.chance(0.6)).forEach(method -> methods.add(method.name()));
+        for (var method : type.methods()) {
+            if (random.chance(0.6)) {
+                methods.add(method.name());
+            }
+        }
         var joined = new ArrayList<Call>();
         int now = 0;
         for (Calls source : sources) {

@@ -96,14 +96,15 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
         }
         sentences.add(
                 "One orders server can't exceed 3 ÷ 0.2 s = 15 a second. With two, payments becomes the bottleneck, at 4 ÷ 0.2 s = 20. A third one only adds threads that wait for payments.");
-        return new CapacityAssessment(
-                close == runs.size()
-                        ? "All three predictions were close"
-                        : close == 0
-                                ? "None of your predictions was close"
-                                : close + " of your 3 predictions " + (close == 1 ? "was" : "were") + " close",
-                sentences,
-                Optional.of(close == runs.size() ? Rating.GOOD : close == 2 ? Rating.HARD : Rating.AGAIN));
+        if (close == runs.size()) {
+            return new CapacityAssessment("All three predictions were close", sentences, Optional.of(Rating.GOOD));
+        }
+        String headline = switch (close) {
+            case 0 -> "None of your predictions was close";
+            case 1 -> "1 of your 3 predictions was close";
+            default -> close + " of your 3 predictions were close";
+        };
+        return new CapacityAssessment(headline, sentences, Optional.of(close == 2 ? Rating.HARD : Rating.AGAIN));
     }
 
     private static CapacityAssessment pool(List<LoadTestResult> runs) {

@@ -26,7 +26,17 @@ final class ChangeAge {
 
     /// Rounds down.
     static String words(int minutes) {
-        String unit = minutes < 60 ? "minute" : minutes < DAY ? "hour" : minutes < 60 * DAY ? "day" : "month";
+        String unit = unitFor(minutes);
         return HumanFormat.count(minutes / UNITS.getOrDefault(unit, 1), unit);
+    }
+
+    private static String unitFor(int minutes) {
+        if (minutes < 60) {
+            return "minute";
+        }
+        if (minutes < DAY) {
+            return "hour";
+        }
+        return minutes < 60 * DAY ? "day" : "month";
     }
 }

@@ -105,9 +105,8 @@ final class DrillFile {
     }
 
     Optional<Drill> read(Slug slug, String text) {
-        return binder.read(text, DrillYaml.class)
-                .map(whole -> drill(slug, whole))
-                .filter(_ -> !isWrong);
+        Optional<Drill> drill = binder.read(text, DrillYaml.class).map(whole -> drill(slug, whole));
+        return isWrong ? Optional.empty() : drill;
     }
 
     private Drill drill(Slug slug, DrillYaml whole) {

@@ -12,8 +12,10 @@ public record EvidencePattern(
         Evidence.Kind kind, String text, String of, int atLeast, int slowerThanMillis, Optional<String> query) {
     /// Returns the first matching fact.
     public Optional<Evidence.Fact> foundIn(Evidence evidence) {
+        if (evidence.kind() != kind || !contains(evidence.of(), of)) {
+            return Optional.empty();
+        }
         return evidence.facts().stream()
-                .filter(_ -> evidence.kind() == kind && contains(evidence.of(), of))
                 .filter(fact ->
                         contains(fact.text(), text) && fact.amount() >= atLeast && fact.millis() >= slowerThanMillis)
                 .findFirst();

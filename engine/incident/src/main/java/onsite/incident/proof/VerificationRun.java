@@ -208,10 +208,11 @@ final class VerificationRun {
         String target = action.target();
         ReleaseSources releases = drill.scenario().releases();
         return switch (action.verb()) {
-            case ROLL_BACK ->
-                Optional.of(new OperatorAction(ActionType.DEPLOY, target))
-                        .filter(_ ->
-                                releases.deployed(ShopService.of(target)) == releases.newest(ShopService.of(target)));
+            case ROLL_BACK -> {
+                ShopService service = ShopService.of(target);
+                boolean runsNewest = releases.deployed(service) == releases.newest(service);
+                yield runsNewest ? Optional.of(new OperatorAction(ActionType.DEPLOY, target)) : Optional.empty();
+            }
             case TAKE_OUT -> Optional.of(new OperatorAction(ActionType.PUT_BACK, target));
             case SWITCH_OFF -> Optional.of(new OperatorAction(ActionType.SWITCH_ON, target));
             case SWITCH_ON -> Optional.of(new OperatorAction(ActionType.SWITCH_OFF, target));

@@ -26,13 +26,26 @@ public final class DebriefPhrases {
     ///
     /// @param noun whether to include `customers`
     public static String harm(UserJourney journey, CustomerImpact.Count count, boolean noun) {
-        boolean one = count.bad() == 1;
-        String failed = one ? journey.harm().replaceFirst("^were", "was") : journey.harm();
-        String waited = journey == UserJourney.BUY
-                ? "waited too long to pay"
-                : journey == UserJourney.BROWSE ? "waited too long for a page" : "waited too long";
-        String harm = count.slow() == 0 ? failed : count.failed() == 0 ? waited : failed + " or waited too long";
-        return (!noun ? "" : one ? "customer " : "customers ") + harm;
+        if (!noun) {
+            return whatHappened(journey, count);
+        }
+        String subject = count.bad() == 1 ? "customer " : "customers ";
+        return subject + whatHappened(journey, count);
+    }
+
+    private static String whatHappened(UserJourney journey, CustomerImpact.Count count) {
+        String failed = count.bad() == 1 ? journey.harm().replaceFirst("^were", "was") : journey.harm();
+        if (count.slow() == 0) {
+            return failed;
+        }
+        if (count.failed() != 0) {
+            return failed + " or waited too long";
+        }
+        return switch (journey) {
+            case BUY -> "waited too long to pay";
+            case BROWSE -> "waited too long for a page";
+            default -> "waited too long";
+        };
     }
 
     /// Such as `12 of 27 page views failed`.

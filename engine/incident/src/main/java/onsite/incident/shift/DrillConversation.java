@@ -112,9 +112,8 @@ public final class DrillConversation implements SessionState {
                             ? "Good. Everybody who has paid too much so far gets it back."
                             : "Nobody is waiting for a refund.");
         } else if (damage.isPresent()) {
-            outcome(
-                    Outcome.HARMED,
-                    remedy.filter(_ -> !gone).map(AuthoredActionOutcome::says).orElse(damage.get()));
+            Optional<String> authorsNote = gone ? Optional.empty() : remedy.map(AuthoredActionOutcome::says);
+            outcome(Outcome.HARMED, authorsNote.orElse(damage.get()));
         } else if (!gone && drill.isFixedOnPaper(actions)) {
             outcome(
                     Outcome.FIXED,

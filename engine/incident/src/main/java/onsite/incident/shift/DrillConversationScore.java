@@ -13,54 +13,60 @@ public record DrillConversationScore(DrillConversation conversation) {
 
     public List<ScoreRow> rows() {
         DrillRating rating = conversation.rating();
+        return List.of(evidenceRow(), repairRow(rating), careRow(rating), causeRow());
+    }
+
+    private ScoreRow evidenceRow() {
         int asked = conversation.decisive(true).size();
         int all = asked + conversation.decisive(false).size();
-        GradedDiagnosis diagnosis = conversation.diagnosis();
+        int points = 0;
+        if (asked > 0) {
+            points = 2 * asked >= all ? 6 : 4;
+        }
+        String signals = DebriefPhrases.count(all, "signal that points", "signals that point");
+        return new ScoreRow(
+                "Evidence", points, 6, "You asked for %s of the %s to the cause.".formatted(asked, signals));
+    }
+
+    private static ScoreRow repairRow(DrillRating rating) {
+        if (rating.fixed()) {
+            return new ScoreRow("Repair", 6, 6, "You removed the cause.");
+        }
+        if (rating.fine()) {
+            return new ScoreRow("Repair", 3, 6, "You stopped the symptoms, but the cause stayed.");
+        }
+        return new ScoreRow("Repair", 0, 6, "Nothing you did ended the incident.");
+    }
+
+    private ScoreRow careRow(DrillRating rating) {
+        // One reasonable try that fails costs nothing.
+        int penalty = 2 * rating.harmful() + Math.max(0, rating.wasted() - 1);
+        int points = rating.fine() ? Math.max(0, 3 - penalty) : 0;
+        return new ScoreRow("Care", points, 3, careNote(rating));
+    }
+
+    private String careNote(DrillRating rating) {
         List<String> wasted = conversation.wasted().stream()
                 .map(OperatorAction::words)
                 .distinct()
                 .toList();
-        // One reasonable try that fails costs nothing.
-        int care = Math.max(0, 3 - 2 * rating.harmful() - Math.max(0, rating.wasted() - 1));
-        return List.of(
-                new ScoreRow(
-                        "Evidence",
-                        asked == 0 ? 0 : 2 * asked >= all ? 6 : 4,
-                        6,
-                        "You asked for %s of the %s to the cause."
-                                .formatted(
-                                        asked, DebriefPhrases.count(all, "signal that points", "signals that point"))),
-                new ScoreRow(
-                        "Repair",
-                        rating.fixed() ? 6 : rating.fine() ? 3 : 0,
-                        6,
-                        rating.fixed()
-                                ? "You removed the cause."
-                                : rating.fine()
-                                        ? "You stopped the symptoms, but the cause stayed."
-                                        : "Nothing you did ended the incident."),
-                new ScoreRow(
-                        "Care",
-                        rating.fine() ? care : 0,
-                        3,
-                        !wasted.isEmpty()
-                                ? "These didn't help: " + String.join("; ", wasted) + "."
-                                : rating.fine()
-                                        ? "No action was wasted, and none did harm."
-                                        : "To earn these points, take an action that helps."),
-                new ScoreRow(
-                        "Cause",
-                        (diagnosis.where().right() ? 1 : 0)
-                                + (diagnosis.what().right() ? 3 : 0)
-                                + (diagnosis.since().right() ? 1 : 0),
-                        5,
-                        diagnosis.isRight()
-                                ? "You named all three parts."
-                                : "The answer: "
-                                        + diagnosis.parts().stream()
-                                                .map(GradedDiagnosis.Part::answer)
-                                                .collect(Collectors.joining("; "))
-                                        + "."));
+        if (!wasted.isEmpty()) {
+            return "These didn't help: " + String.join("; ", wasted) + ".";
+        }
+        return rating.fine()
+                ? "No action was wasted, and none did harm."
+                : "To earn these points, take an action that helps.";
+    }
+
+    private ScoreRow causeRow() {
+        GradedDiagnosis diagnosis = conversation.diagnosis();
+        int where = diagnosis.where().right() ? 1 : 0;
+        int what = diagnosis.what().right() ? 3 : 0;
+        int since = diagnosis.since().right() ? 1 : 0;
+        String answer =
+                diagnosis.parts().stream().map(GradedDiagnosis.Part::answer).collect(Collectors.joining("; "));
+        String note = diagnosis.isRight() ? "You named all three parts." : "The answer: " + answer + ".";
+        return new ScoreRow("Cause", where + what + since, 5, note);
     }
 
     public int points() {
@@ -80,8 +86,11 @@ public record DrillConversationScore(DrillConversation conversation) {
     }
 
     public Optional<Grade> vote() {
+        if (!conversation.counts()) {
+            return Optional.empty();
+        }
         Grade grade = Scorecard.vote(points(), conversation.lacks().isEmpty());
-        return Optional.of(isWithheld() ? Grade.NO : grade).filter(_ -> conversation.counts());
+        return Optional.of(isWithheld() ? Grade.NO : grade);
     }
 
     private boolean isWithheld() {

@@ -165,17 +165,22 @@ public final class ShiftEvaluation {
         }
         DrillRating rating = rating();
         if (!fine) {
-            return actions.isEmpty()
-                    ? "You stopped before you tried anything"
-                    : shift.troubled(shift.now()).isEmpty()
-                            ? "You stopped before it was clearly over"
-                            : "It was still broken when you stopped";
+            if (actions.isEmpty()) {
+                return "You stopped before you tried anything";
+            }
+            return shift.troubled(shift.now()).isEmpty()
+                    ? "You stopped before it was clearly over"
+                    : "It was still broken when you stopped";
         }
         if (!fixed) {
             return actions.stream().anyMatch(action -> action.outcome().isRelief())
                     ? "You stopped the symptoms, but not the cause"
                     : "Things calmed down, but the cause is still there";
         }
+        return headlineAfterRepair(rating);
+    }
+
+    private String headlineAfterRepair(DrillRating rating) {
         if (rating.isGuessing()) {
             return "You fixed it, but " + rating.wasted() + " of your " + actions.size() + " actions did no good";
         }
@@ -192,13 +197,17 @@ public final class ShiftEvaluation {
         if (!rating.lapses().isEmpty() && rating.harmful() == 0) {
             return "You fixed it, but " + rating.lapses().getFirst().replaceFirst(", although .*", "");
         }
-        return knew().map(this::hesitation)
-                .orElse(
-                        rating.harmful() > 0
-                                ? "You fixed it, but did harm along the way"
-                                : rating.blind() > 0
-                                        ? "You fixed it, and found the evidence afterward"
-                                        : "You found the cause and fixed it");
+        Optional<String> hesitation = knew().map(this::hesitation);
+        if (hesitation.isPresent()) {
+            return hesitation.get();
+        }
+        if (rating.harmful() > 0) {
+            return "You fixed it, but did harm along the way";
+        }
+        if (rating.blind() > 0) {
+            return "You fixed it, and found the evidence afterward";
+        }
+        return "You found the cause and fixed it";
     }
 
     private String hesitation(int knew) {

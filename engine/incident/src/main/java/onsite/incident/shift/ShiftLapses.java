@@ -17,8 +17,10 @@ record ShiftLapses(OnCallShift shift) {
     private static final int INNOCENT_CHANGES_MIN = 2;
 
     List<String> all() {
+        if (shift.isFromOlderVersion()) {
+            return List.of();
+        }
         return Stream.of(refunds(), silence(), suspects())
-                .filter(_ -> !shift.isFromOlderVersion())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -33,7 +35,7 @@ record ShiftLapses(OnCallShift shift) {
         String lapse = from == 0
                 ? "never refunded " + DebriefPhrases.count(owed, "overcharged customer", "overcharged customers")
                 : "overcharged " + DebriefPhrases.count(owed, "more customer", "more customers") + " after your refund";
-        return Optional.of(lapse).filter(_ -> owed > 0);
+        return owed > 0 ? Optional.of(lapse) : Optional.empty();
     }
 
     private Optional<String> silence() {
@@ -66,7 +68,9 @@ record ShiftLapses(OnCallShift shift) {
 
     private Optional<String> suspects() {
         long innocent = shift.pins().stream().filter(shift::isInnocentChange).count();
-        return Optional.of("pinned " + innocent + " changes that had nothing to do with it")
-                .filter(_ -> innocent >= INNOCENT_CHANGES_MIN);
+        if (innocent < INNOCENT_CHANGES_MIN) {
+            return Optional.empty();
+        }
+        return Optional.of("pinned " + innocent + " changes that had nothing to do with it");
     }
 }

@@ -75,20 +75,27 @@ final class LabelDataset implements Rules {
         boolean even = seed % 2 == 0;
         var faults = new ArrayList<>(ScenarioFault.spread(all, all.subList(0, Math.min(4, all.size())), 1, random));
         // Long requests in a row defeat a fixed pause, and a program that doesn't count a failed one.
-        faults.add(part < 3 ? List.of() : List.of(Fault.LONG_TEXT, even ? Fault.ERROR : Fault.BROKEN_OFF));
+        Fault failure = even ? Fault.ERROR : Fault.BROKEN_OFF;
+        faults.add(part < 3 ? List.of() : List.of(Fault.LONG_TEXT, failure));
         faults.add(part == 3 && !even ? List.of(Fault.LONG_TEXT, Fault.STOPS_EARLY) : List.of());
-        // The most failures that one ticket can have.
-        faults.add(
-                switch (part) {
-                    case 1 -> Collections.nCopies(4, Fault.ERROR);
-                    case 2 -> Collections.nCopies(4, even ? Fault.STOPS_EARLY : Fault.BROKEN_OFF);
-                    case 4 -> List.of(Fault.LEFT_OUT, Fault.LEFT_OUT, Fault.FAILS_IN_BATCH, Fault.FAILS_IN_BATCH);
-                    default -> List.of(Fault.ERROR, Fault.STOPS_EARLY, Fault.STOPS_EARLY, Fault.BROKEN_OFF);
-                });
-        // In part 4, more tickets have to be sent again than fit into one batch.
-        boolean crowded = part == 4 && even;
-        faults.addAll(Collections.nCopies(crowded ? 10 : 5, crowded ? List.of(Fault.FAILS_IN_BATCH) : List.of()));
+        faults.add(worstCase(part, even));
+        if (part == 4 && even) {
+            // More tickets have to be sent again than fit into one batch.
+            faults.addAll(Collections.nCopies(10, List.of(Fault.FAILS_IN_BATCH)));
+        } else {
+            faults.addAll(Collections.nCopies(5, List.of()));
+        }
         return ScenarioItem.numbered(1, faults, n -> USUAL.get((n - 1 + seed) % USUAL.size()));
+    }
+
+    /// The most failures that one ticket can have.
+    private static List<ScenarioFault> worstCase(int part, boolean evenSeed) {
+        return switch (part) {
+            case 1 -> Collections.nCopies(4, Fault.ERROR);
+            case 2 -> Collections.nCopies(4, evenSeed ? Fault.STOPS_EARLY : Fault.BROKEN_OFF);
+            case 4 -> List.of(Fault.LEFT_OUT, Fault.LEFT_OUT, Fault.FAILS_IN_BATCH, Fault.FAILS_IN_BATCH);
+            default -> List.of(Fault.ERROR, Fault.STOPS_EARLY, Fault.STOPS_EARLY, Fault.BROKEN_OFF);
+        };
     }
 
     private static String text(ScenarioItem<Ticket> item) {

@@ -253,7 +253,7 @@ final class MirrorContacts implements Rules {
         latest.clear();
         List<String> printed = program.run("sync");
         new PrintedLines<>(log, "ct_", latest)
-                .check(printed, it -> Optional.of(email(it)).filter(_ -> !entry(it).deleted), this::explain);
+                .check(printed, it -> entry(it).deleted ? Optional.empty() : Optional.of(email(it)), this::explain);
         oldestAllowed = newest(false) - HOUR;
         cursors.clear();
     }

@@ -151,9 +151,13 @@ final class NightBilling implements Rules {
 
     private Optional<String> line(ScenarioItem<Invoice> item) {
         Invoice invoice = item.data();
-        String outcome = api.charged.containsKey(item) ? "charged" : "declined";
-        return Optional.of(log.part() == 1 ? invoice.amount() + " " + invoice.currency() : outcome)
-                .filter(_ -> invoice.isOpen());
+        if (!invoice.isOpen()) {
+            return Optional.empty();
+        }
+        if (log.part() == 1) {
+            return Optional.of(invoice.amount() + " " + invoice.currency());
+        }
+        return Optional.of(api.charged.containsKey(item) ? "charged" : "declined");
     }
 
     private void sendEvents(Program program, ScenarioItem<Invoice> charge) throws IOException, InterruptedException {

@@ -158,7 +158,7 @@ public final class NetworkJob implements AutoCloseable {
         if (frame.launch() != launches && frame.kind() == Frame.Kind.REQUEST) {
             send(frame.reply(""));
         }
-        return Optional.of(frame).filter(_ -> frame.launch() == launches);
+        return frame.launch() == launches ? Optional.of(frame) : Optional.empty();
     }
 
     /// Whether Onsite or the gateway stood still for seconds after this time, so that a program may have timed out.

@@ -104,13 +104,19 @@ public final class Response extends Message {
 
     /// @param words in place of the body
     String summary(Optional<String> words) {
-        String wait = header("Retry-After");
-        String body = words.or(() -> Optional.of("Retry-After: " + wait).filter(_ -> !wait.isEmpty()))
-                .orElseGet(() -> json().path("error").isTextual() ? field("error") : text());
+        String body = words.orElseGet(this::defaultSummary);
         return switch (delivery) {
             case NONE -> "connection closed";
             case BROKEN_OFF -> status() + " (broken off) " + body;
             case WHOLE, STREAMED -> status() + " " + body;
         };
+    }
+
+    private String defaultSummary() {
+        String wait = header("Retry-After");
+        if (!wait.isEmpty()) {
+            return "Retry-After: " + wait;
+        }
+        return json().path("error").isTextual() ? field("error") : text();
     }
 }

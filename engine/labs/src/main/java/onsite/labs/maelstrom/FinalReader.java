@@ -96,6 +96,9 @@ final class FinalReader {
 
     /// Returns "unknown" if the workload still needs a read that the node didn't answer.
     Optional<RunVerdict> unanswered() {
-        return obstacle.filter(_ -> !workload.finalReads(node).isEmpty());
+        if (obstacle.isEmpty() || workload.finalReads(node).isEmpty()) {
+            return Optional.empty();
+        }
+        return obstacle;
     }
 }

@@ -139,8 +139,10 @@ final class KafkaWorkload implements Workload {
                         log.getValue().finalOffset(node).stream().mapToObj(from -> Map.entry(log.getKey(), from)))
                 .gather(Gatherers.windowFixed(KEYS_PER_FINAL_READ))
                 .map(starts -> poll(starts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
+        if (listedAny) {
+            return polls.toList();
+        }
         Stream<ObjectNode> listings = committed.stream()
-                .filter(_ -> !listedAny)
                 .gather(Gatherers.windowFixed(KEYS_PER_FINAL_READ))
                 .map(KafkaWorkload::list);
         return Stream.concat(polls, listings).toList();

@@ -68,11 +68,17 @@ final class ListAnomalyDetector {
         return reads.stream()
                 .flatMap(read -> badRead(read).stream())
                 .findFirst()
-                .or(() -> readsByKey.values().stream()
-                        .filter(_ -> model.includes(ConsistencyModel.READ_COMMITTED))
-                        .flatMap(each -> conflictingOrders(each).stream())
-                        .findFirst())
+                .or(this::firstOrderConflict)
                 .or(this::cycle);
+    }
+
+    private Optional<RunVerdict> firstOrderConflict() {
+        if (!model.includes(ConsistencyModel.READ_COMMITTED)) {
+            return Optional.empty();
+        }
+        return readsByKey.values().stream()
+                .flatMap(each -> conflictingOrders(each).stream())
+                .findFirst();
     }
 
     private Optional<RunVerdict> badRead(Read read) {
@@ -100,8 +106,10 @@ final class ListAnomalyDetector {
                 .map(Transaction.Step::value)
                 .toList();
         if (own) {
-            return Optional.of(" although its own appends so far were " + appended)
-                    .filter(_ -> !seen.equals(appended));
+            if (seen.equals(appended)) {
+                return Optional.empty();
+            }
+            return Optional.of(" although its own appends so far were " + appended);
         }
         if (!startsWith(appended, seen)) {
             return Optional.of(" although one transaction had appended %s, in that order".formatted(appended));
@@ -109,10 +117,13 @@ final class ListAnomalyDetector {
         if (!model.includes(ConsistencyModel.READ_COMMITTED)) {
             return Optional.empty();
         }
-        return writer.outcome() == RequestResponsePair.Outcome.FAILED
-                ? Optional.of(", with %d from a transaction that aborted (G1a)".formatted(seen.getFirst()))
-                : Optional.of(", with only part of another transaction's appends %s (G1b)".formatted(appended))
-                        .filter(_ -> !seen.equals(appended));
+        if (writer.outcome() == RequestResponsePair.Outcome.FAILED) {
+            return Optional.of(", with %d from a transaction that aborted (G1a)".formatted(seen.getFirst()));
+        }
+        if (seen.equals(appended)) {
+            return Optional.empty();
+        }
+        return Optional.of(", with only part of another transaction's appends %s (G1b)".formatted(appended));
     }
 
     private static boolean startsWith(List<Long> list, List<Long> prefix) {

@@ -54,12 +54,14 @@ final class RequestStatistics {
     /// @param share the fraction of requests that must succeed
     Optional<RunVerdict> unavailable(double share) {
         int total = outcomes().total();
-        return firstUnserved
-                .filter(_ -> (double) (total - unserved) / total < share)
-                .map(first -> RunVerdict.invalid(
-                        "%s, and only %d of %d requests succeeded, which is less than --availability asks for."
-                                .formatted(first.failure(), total - unserved, total),
-                        first.line()));
+        boolean servedTooFew = (double) (total - unserved) / total < share;
+        if (!servedTooFew) {
+            return Optional.empty();
+        }
+        return firstUnserved.map(first -> RunVerdict.invalid(
+                "%s, and only %d of %d requests succeeded, which is less than --availability asks for."
+                        .formatted(first.failure(), total - unserved, total),
+                first.line()));
     }
 
     /// Returns "unknown" if a request type never succeeded: nodes that refuse everything break no rule, but aren't

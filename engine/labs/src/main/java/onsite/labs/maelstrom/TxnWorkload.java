@@ -132,12 +132,15 @@ final class TxnWorkload implements Workload {
             return Optional.of(
                     RunVerdict.unknown("No transaction read what another one wrote, so there's too little to check."));
         }
-        return Optional.of(finalState)
-                .filter(state -> state.laggingNode().isPresent() || state.hasSeveralWriters())
-                .filter(_ -> rounds.values().stream().noneMatch(round -> sharesWrites(round, /* acrossNodes= */ true)))
-                .map(
-                        _ -> RunVerdict.unknown(
-                                "No node ever returned another node's write, so there's too little to check. Replicate the writes."));
+        boolean needsReplication = finalState.laggingNode().isPresent() || finalState.hasSeveralWriters();
+        if (!needsReplication) {
+            return Optional.empty();
+        }
+        if (rounds.values().stream().anyMatch(round -> sharesWrites(round, /* acrossNodes= */ true))) {
+            return Optional.empty();
+        }
+        return Optional.of(RunVerdict.unknown(
+                "No node ever returned another node's write, so there's too little to check. Replicate the writes."));
     }
 
     private static boolean sharesWrites(List<Transaction> round, boolean acrossNodes) {

@@ -144,11 +144,12 @@ record ProbeGenerator(LabRules rules, StoryRandom random) {
 
     /// A small count may be how often a log is compacted, so its stories also crash around the first rename.
     private Stream<Probe> compacting(Probe probe, int limit) {
-        return Stream.concat(
-                Stream.of(probe),
-                Stream.of(Moment.BEFORE_RENAMING, Moment.AFTER_RENAMING)
-                        .filter(_ -> limit <= COMPACTED_MAX && rules.mayCrash("n1"))
-                        .map(moment -> Probe.of(probe.story(), new Probe.FileSwap(0, 0, 1, moment))));
+        if (limit > COMPACTED_MAX || !rules.mayCrash("n1")) {
+            return Stream.of(probe);
+        }
+        Stream<Probe> crashes = Stream.of(Moment.BEFORE_RENAMING, Moment.AFTER_RENAMING)
+                .map(moment -> Probe.of(probe.story(), new Probe.FileSwap(0, 0, 1, moment)));
+        return Stream.concat(Stream.of(probe), crashes);
     }
 
     /// A time in which nothing begins or ends.

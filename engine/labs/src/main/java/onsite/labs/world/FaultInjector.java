@@ -28,7 +28,8 @@ final class FaultInjector {
     FaultInjector(SimulatedRun run, Optional<RandomFaultInjector> chaos) {
         this.run = run;
         this.chaos = chaos;
-        this.powerCuts = chaos.filter(_ -> run.settings.isStorageLab()).map(it -> it.powerCuts(run.story()));
+        boolean cutsPower = chaos.isPresent() && run.settings.isStorageLab();
+        this.powerCuts = cutsPower ? chaos.map(it -> it.powerCuts(run.story())) : Optional.empty();
     }
 
     /// Gives the fault injectors a chance to strike before an action.

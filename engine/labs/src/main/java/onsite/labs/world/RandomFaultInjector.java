@@ -63,7 +63,11 @@ public final class RandomFaultInjector {
         possible.addAll(settings.faults());
         // Runs with a few kinds of faults find more than runs with all of them (Groce et al.,
         // "Swarm Testing", 2012).
-        possible.stream().filter(_ -> random.nextBoolean()).forEach(kinds::add);
+        for (var kind : possible) {
+            if (random.nextBoolean()) {
+                kinds.add(kind);
+            }
+        }
         if (kinds.isEmpty()) {
             kinds.addAll(possible);
         }

@@ -34,6 +34,14 @@ final class WhisperVocabulary {
     /// The file has a visible character for each byte, such as `Ġ` for a space. Bytes that are
     /// invisible on their own (0–32, 127–160, and 173) are in this order from 256 on.
     private static int toByte(int c) {
-        return c < 256 ? c : c <= 288 ? c - 256 : c <= 322 ? c - 162 : 173;
+        if (c < 256) {
+            return c;
+        }
+        int index = c - 256;
+        if (index <= 32) {
+            return index;
+        }
+        int inSecondRange = 127 + (index - 33);
+        return inSecondRange <= 160 ? inSecondRange : 173;
     }
 }

@@ -74,9 +74,11 @@ public final class QuestionMatcher {
 
     /// The features of each question, by its number. Empty without the model, or without anything to compare.
     public Optional<Map<Integer, Map<MatchFeature, Double>>> clues(String typed, Map<Integer, Question> questions) {
-        return models.embedder()
-                .filter(_ -> !questions.isEmpty() && typed.chars().anyMatch(Character::isLetter))
-                .map(embedder -> new FeatureExtractor(embedder, intents(embedder), typed, questions).all());
+        Optional<Embedder> model = models.embedder();
+        if (questions.isEmpty() || typed.chars().noneMatch(Character::isLetter)) {
+            return Optional.empty();
+        }
+        return model.map(embedder -> new FeatureExtractor(embedder, intents(embedder), typed, questions).all());
     }
 
     private synchronized IntentClassifier intents(Embedder embedder) {

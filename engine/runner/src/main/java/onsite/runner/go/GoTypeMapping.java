@@ -52,9 +52,10 @@ final class GoTypeMapping {
                         .map(suffix -> HARNESS + "." + verb + suffix);
             case Type.ArrayOf(Type element) -> slice(verb, element, declared);
             case Type.ListOf(Type element) -> slice(verb, element, declared);
-            case Type.Linked linked ->
-                Optional.of("onsite" + linked + "." + verb)
-                        .filter(_ -> declared.equals(name(type)) || declared.equals("*" + linked.knownAs()));
+            case Type.Linked linked -> {
+                boolean matches = declared.equals(name(type)) || declared.equals("*" + linked.knownAs());
+                yield matches ? Optional.of("onsite" + linked + "." + verb) : Optional.empty();
+            }
             case Type.Nothing nothing -> Optional.empty();
         };
     }

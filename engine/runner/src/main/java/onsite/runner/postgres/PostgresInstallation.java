@@ -81,7 +81,7 @@ record PostgresInstallation(Sandbox sandbox, SharedLibraries libraries, Path too
         Stream.of(programs.get(0), programs.get(1), home(), data)
                 .map(Mount::same)
                 .forEach(mounts::add);
-        Optional<Path> writable = Optional.of(data).filter(_ -> writes);
+        Optional<Path> writable = writes ? Optional.of(data) : Optional.empty();
         return new SandboxSpec(
                 command,
                 mounts,

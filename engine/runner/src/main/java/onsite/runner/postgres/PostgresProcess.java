@@ -71,7 +71,7 @@ public final class PostgresProcess implements AutoCloseable {
         Runnable check = () -> {
             boolean spent = cpuNanos() > cpuEnd;
             if (spent || System.nanoTime() - wallEnd > 0) {
-                exceeded = Optional.of(cpu).filter(_ -> spent);
+                exceeded = spent ? Optional.of(cpu) : Optional.empty();
                 stopWatching();
                 stop();
             }

@@ -122,8 +122,10 @@ public enum HostFailure {
             return Optional.of(folder + " is on a disk that doesn't allow programs (noexec): Go needs another folder");
         }
         long free = folder.toFile().getUsableSpace();
-        return Optional.of("only " + free / 1_000_000 + " MB are free for " + folder + ": free some space")
-                .filter(_ -> free < ROOM_BYTES_MIN);
+        if (free >= ROOM_BYTES_MIN) {
+            return Optional.empty();
+        }
+        return Optional.of("only " + free / 1_000_000 + " MB are free for " + folder + ": free some space");
     }
 
     private static boolean forbidsPrograms(Path folder) {

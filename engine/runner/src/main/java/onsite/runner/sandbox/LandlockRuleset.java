@@ -40,7 +40,7 @@ final class LandlockRuleset implements AutoCloseable {
     private final long descriptor;
 
     LandlockRuleset(int abi) throws IOException {
-        this.handled = (1L << (abi >= 5 ? 16 : abi >= 3 ? 15 : abi == 2 ? 14 : 13)) - 1;
+        this.handled = (1L << fileRightCount(abi)) - 1;
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment attributes = arena.allocateFrom(
                     JAVA_LONG,
@@ -50,6 +50,20 @@ final class LandlockRuleset implements AutoCloseable {
             this.descriptor =
                     Libc.require(SystemCall.LANDLOCK_CREATE_RULESET, attributes.address(), attributes.byteSize(), 0);
         }
+    }
+
+    /// The number of file system rights that an ABI version has. Each is one bit, from the lowest up.
+    private static int fileRightCount(int abi) {
+        if (abi >= 5) {
+            return 16; // adds IOCTL_DEV
+        }
+        if (abi >= 3) {
+            return 15; // adds TRUNCATE
+        }
+        if (abi == 2) {
+            return 14; // adds REFER
+        }
+        return 13;
     }
 
     /// @return less than 1 if this kernel has no Landlock, or has it turned off

@@ -105,8 +105,8 @@ public final class ArchitectureFile {
                     .orElseGet(() -> names.stream().findFirst().orElse(""));
             requests.add(new RequestKind(kind, load, entry, RetryPolicy.ENDLESS, Objective.KEEP_UP));
         }
-        return Optional.of(new Architecture(requests, components, List.of(), 0, 1, 1, Optional.empty()))
-                .filter(_ -> found.isEmpty());
+        var architecture = new Architecture(requests, components, List.of(), 0, 1, 1, Optional.empty());
+        return found.isEmpty() ? Optional.of(architecture) : Optional.empty();
     }
 
     /// Adds the length of the run, its events, and the budget.
@@ -134,7 +134,7 @@ public final class ArchitectureFile {
         }
         var architecture = new Architecture(requests, components, changes, warmup, duration, seed, budget);
         refuseEndless(architecture, at(values, "run"));
-        return Optional.of(architecture).filter(_ -> found.isEmpty());
+        return found.isEmpty() ? Optional.of(architecture) : Optional.empty();
     }
 
     private static Optional<YamlValue> at(Map<String, YamlValue> values, String key) {

@@ -289,11 +289,15 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         if (!change.ran()) {
             return "The program didn't run after this.";
         }
-        String effect = (change.fixed().isEmpty() ? "" : "Fixed " + some(change.fixed()) + ". ")
-                + (change.broke().isEmpty()
-                        ? ""
-                        : (undone ? "Without it, these fail: " : "Broke ") + quoted(change.broke()) + ".");
-        return effect.isEmpty() ? "No test changed its result." : effect.strip();
+        var sentences = new ArrayList<String>();
+        if (!change.fixed().isEmpty()) {
+            sentences.add("Fixed " + some(change.fixed()) + ".");
+        }
+        if (!change.broke().isEmpty()) {
+            String opening = undone ? "Without it, these fail: " : "Broke ";
+            sentences.add(opening + quoted(change.broke()) + ".");
+        }
+        return sentences.isEmpty() ? "No test changed its result." : String.join(" ", sentences);
     }
 
     private static String some(List<String> tests) {

@@ -111,8 +111,7 @@ public record ProposalDecision(
             String verdict = first.isByModel()
                     ? "From " + first.made().model() + ". "
                     : proposal.because().map(it -> "Wrong. " + it + " ").orElse("Right. ");
-            long lines =
-                    applied.filter(_ -> !proposal.isTest()).map(this::newLines).orElse(0L);
+            long lines = proposal.isTest() ? 0 : applied.map(this::newLines).orElse(0L);
             boolean unread = open.toSeconds() < lines
                     && (finding.outcome() == Outcome.MISSED
                             || applied.filter(this::wasTested).isEmpty());

@@ -64,14 +64,19 @@ public record TripSagaRules(int stage) implements LabRules {
 
     @Override
     public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
-        return new TripStoryGenerator(random, stage).burst(story, at, count).filter(_ -> count <= TRIPS_MAX + 2);
+        // Generated even if it's too large, because later stories depend on the numbers that it draws.
+        Optional<Story> burst = new TripStoryGenerator(random, stage).burst(story, at, count);
+        return count <= TRIPS_MAX + 2 ? burst : Optional.empty();
     }
 
     @Override
     public LabSettings settings() {
-        Set<Kind> faults = stage == 1 ? Set.of() : stage == 2 ? Fault.NETWORK : Fault.NETWORK_AND_CRASHES;
-        return LabSettings.of(stage == 1 ? 200 : stage == 2 ? 1_500 : 2_000, faults)
-                .clientTimeoutMillis(2_100) // a timer of exactly 2 seconds is still in time
+        var builder = switch (stage) {
+            case 1 -> LabSettings.of(200, Set.of());
+            case 2 -> LabSettings.of(1_500, Fault.NETWORK);
+            default -> LabSettings.of(2_000, Fault.NETWORK_AND_CRASHES);
+        };
+        return builder.clientTimeoutMillis(2_100) // a timer of exactly 2 seconds is still in time
                 .recoveryMillis(RECOVERY)
                 .alwaysWaitsForRecovery(true)
                 .build();

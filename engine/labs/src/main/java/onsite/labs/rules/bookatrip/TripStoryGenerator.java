@@ -80,8 +80,10 @@ final class TripStoryGenerator {
                 .map(it -> it.argument(0))
                 .distinct()
                 .count();
-        return Optional.of(new Story(1, base.seed(), longer.requests(), story.faults(), last))
-                .filter(_ -> others + 2 <= cities.size());
+        if (others + 2 > cities.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Story(1, base.seed(), longer.requests(), story.faults(), last));
     }
 
     /// Either some trips are refused, or the first one can't be undone until all others are over. Then n1 may restart.

@@ -1,5 +1,6 @@
 package onsite.labs.rules.delayedjobs;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +50,10 @@ public record DelayedJobsRules(int stage) implements LabRules {
     @Override
     public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         return switch (planned.method()) {
-            case CANCEL ->
-                Optional.of(planned).filter(_ -> earlier.reversed().stream().anyMatch(it -> confirms(it, planned)));
+            case CANCEL -> {
+                boolean isConfirmed = earlier.reversed().stream().anyMatch(it -> confirms(it, planned));
+                yield isConfirmed ? Optional.of(planned) : Optional.empty();
+            }
             case FINISH, FAIL -> report(planned, earlier);
             default -> Optional.of(planned);
         };
@@ -88,30 +91,51 @@ public record DelayedJobsRules(int stage) implements LabRules {
     public Optional<Story> burst(Story story, int at, int count, StoryRandom random) {
         Phase fate = random.pick(List.of(Phase.values()));
         var jobs = new JobBurstGenerator(random, stage);
-        return count > (fate == Phase.DEAD ? DEAD_MAX : JOBS_MAX)
-                ? Optional.empty()
-                : Optional.of(
-                        random.oneIn(4)
-                                ? jobs.park(story, at, count, random.nextBoolean())
-                                : jobs.insert(story, at, count, fate, 0));
+        int countMax = fate == Phase.DEAD ? DEAD_MAX : JOBS_MAX;
+        if (count > countMax) {
+            return Optional.empty();
+        }
+        if (random.oneIn(4)) {
+            return Optional.of(jobs.park(story, at, count, random.nextBoolean()));
+        }
+        return Optional.of(jobs.insert(story, at, count, fate, 0));
     }
 
     /// The scheduler has to remember more than `limit` jobs, or one job for longer than `limit` milliseconds.
     @Override
     public List<Probe> beyond(int limit) {
-        boolean waits = limit > JOBS_MAX;
-        int count = limit + 1 + JobQueueModel.ATTEMPTS; // a spare job takes attempts from the last ones
+        List<Story> stories = limit > JOBS_MAX ? storiesLongerThan(limit) : storiesWithMoreJobsThan(limit);
+        return stories.stream().map(Probe::of).toList();
+    }
+
+    private List<Story> storiesLongerThan(int millis) {
+        if (millis > DAY_MILLIS || millis <= 2 * JobQueueModel.HOLD) {
+            return List.of();
+        }
         Story empty = new WorkloadAndFaultBuilder().build(1);
-        Stream<Story> remembered = Stream.of(Phase.values())
-                .filter(it -> waits || it == Phase.CANCELED || it == Phase.FINISHED || it == Phase.DEAD)
-                .filter(it -> waits || it != Phase.DEAD || (stage > 1 && limit <= DEAD_MAX))
-                .filter(_ -> limit <= DAY_MILLIS && (!waits || limit > 2 * JobQueueModel.HOLD))
-                .map(fate -> new JobBurstGenerator(new StoryRandom(limit), stage)
-                        .insert(empty, 10, waits ? 2 : count, fate, waits ? limit + limit / 8 : 0));
-        Stream<Story> parked = Stream.of(false, true)
-                .filter(_ -> !waits)
-                .map(due -> new JobBurstGenerator(new StoryRandom(limit), stage).park(empty, 10, limit + 1, due));
-        return Stream.concat(remembered, parked).map(Probe::of).toList();
+        return Stream.of(Phase.values())
+                .map(fate -> burstGenerator(millis).insert(empty, 10, 2, fate, millis + millis / 8))
+                .toList();
+    }
+
+    private List<Story> storiesWithMoreJobsThan(int limit) {
+        int count = limit + 1 + JobQueueModel.ATTEMPTS; // a spare job takes attempts from the last ones
+        boolean canAllDie = stage > 1 && limit <= DEAD_MAX;
+        Story empty = new WorkloadAndFaultBuilder().build(1);
+        var stories = new ArrayList<Story>();
+        for (Phase fate : Phase.values()) {
+            if (fate == Phase.CANCELED || fate == Phase.FINISHED || (fate == Phase.DEAD && canAllDie)) {
+                stories.add(burstGenerator(limit).insert(empty, 10, count, fate, 0));
+            }
+        }
+        for (boolean due : List.of(false, true)) {
+            stories.add(burstGenerator(limit).park(empty, 10, limit + 1, due));
+        }
+        return stories;
+    }
+
+    private JobBurstGenerator burstGenerator(int seed) {
+        return new JobBurstGenerator(new StoryRandom(seed), stage);
     }
 
     /// Jobs flow steadily, with a crash right after a compaction, or every few seconds. And two customers cancel a job

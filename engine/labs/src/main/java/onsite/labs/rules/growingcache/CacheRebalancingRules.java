@@ -57,7 +57,12 @@ public record CacheRebalancingRules(int stage) implements LabRules {
 
     @Override
     public LabSettings settings() {
-        return LabSettings.of(stage == 1 ? 400 : stage == 2 ? 100 : 200, Set.of())
+        int stories = switch (stage) {
+            case 1 -> 400;
+            case 2 -> 100;
+            default -> 200;
+        };
+        return LabSettings.of(stories, Set.of())
                 .clientTimeoutMillis(PATIENCE)
                 .recoveryMillis(stage == 1 ? PATIENCE : BETWEEN_JOINS)
                 .build();

@@ -61,12 +61,26 @@ final class CacheRebalancingStoryGenerator {
         this.random = random;
         this.large = ScenarioSelector.forSize(size, Scenario.values()) == Scenario.MANY_KEYS;
         this.prefix = random.pick(PREFIXES);
-        this.joins = stage == 1 ? 0 : large ? JOINS_MAX : 1 + random.nextInt(1 + random.nextInt(JOINS_MAX));
+        if (stage == 1) {
+            this.joins = 0;
+        } else if (large) {
+            this.joins = JOINS_MAX;
+        } else {
+            int most = 1 + random.nextInt(JOINS_MAX); // drawing twice favors few joins
+            this.joins = 1 + random.nextInt(most);
+        }
         // A spare server never joins.
         int spare = stage > 1 && joins < JOINS_MAX && random.oneIn(6) ? 1 : 0;
         this.servers = Story.names(CacheAdmin.FIRST_SERVERS + joins + spare);
         // Only the program knows which keys move, so it takes several to hit one that does.
-        int busy = large ? 4 * stage : stage == 3 ? 3 + size : 1 + size / 3;
+        int busy;
+        if (large) {
+            busy = 4 * stage;
+        } else if (stage == 3) {
+            busy = 3 + size;
+        } else {
+            busy = 1 + size / 3;
+        }
         this.busyKeys = random.ints(0, large ? CachePlacementChecker.MANY_KEYS : FEW_KEYS + 8)
                 .distinct()
                 .limit(busy)

@@ -96,15 +96,23 @@ final class CacheInvalidationStoryGenerator {
     /// Returns the benchmark workload: 1,000 reads in 40 seconds, three in four of them for tea, and a change every
     /// four seconds.
     Story load() {
+        List<String> changedInTurn = List.of("tea", "jam", "pie");
         for (int i = 0; i < 1_000; i++) {
             at += 40;
             String server = "n" + (1 + i % 3);
-            story.request(at, server, CacheInvalidationRules.PRICE, i % 200 == 1 ? "pie" : i % 4 == 1 ? "jam" : "tea");
+            story.request(at, server, CacheInvalidationRules.PRICE, productOfRead(i));
             if (i % 100 == 70) {
-                change(server, i % 300 == 170 ? "jam" : i % 300 == 70 ? "tea" : "pie");
+                change(server, changedInTurn.get((i / 100) % changedInTurn.size()));
             }
         }
         return story.build(3);
+    }
+
+    private static String productOfRead(int number) {
+        if (number % 200 == 1) {
+            return "pie";
+        }
+        return number % 4 == 1 ? "jam" : "tea";
     }
 
     private void anything() {

@@ -227,9 +227,11 @@ final class RaftStoryGenerator {
     private void compact() {
         if (random.chance(compactions)) {
             double share = random.chance(0.5) ? 1 : 0.4;
-            servers.stream()
-                    .filter(_ -> random.chance(share))
-                    .forEach(it -> scene.ask(it, RaftRequestGenerator.COMPACTION));
+            for (String server : servers) {
+                if (random.chance(share)) {
+                    scene.ask(server, RaftRequestGenerator.COMPACTION);
+                }
+            }
         }
     }
 

@@ -123,9 +123,14 @@ public record RateLimiterRules(int stage) implements LabRules {
 
     @Override
     public LabSettings settings() {
+        var builder = switch (stage) {
+            case 1 -> LabSettings.of(800, Set.of());
+            case 2 -> LabSettings.of(500, Fault.LINKS);
+            default -> LabSettings.of(500, Fault.NETWORK);
+        };
         // Stage 2 may reply late during faults, and a late `true` counts, too.
-        return LabSettings.of(stage == 1 ? 800 : 500, stage == 1 ? Set.of() : stage == 2 ? Fault.LINKS : Fault.NETWORK)
-                .clientTimeoutMillis(stage == 2 ? 2 * Fault.DELAY_MAX + RESPONSE_MAX : RESPONSE_MAX)
+        int timeout = stage == 2 ? 2 * Fault.DELAY_MAX + RESPONSE_MAX : RESPONSE_MAX;
+        return builder.clientTimeoutMillis(timeout)
                 .recoveryMillis(SETTLING + Fault.DELAY_MAX + 100)
                 .build();
     }

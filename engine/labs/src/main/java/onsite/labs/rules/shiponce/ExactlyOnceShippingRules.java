@@ -67,9 +67,8 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
         Stream<Story> duplicates = Stream.of(false, true)
                 .filter(restarts -> stage == 3 || !restarts)
                 .flatMap(restarts -> ShippingStoryGenerator.beyond(limit, stage, restarts).stream());
-        return Stream.concat(duplicates, ShippingStoryGenerator.backlog(limit).filter(_ -> stage > 1).stream())
-                .map(Probe::of)
-                .toList();
+        Optional<Story> backlog = stage > 1 ? ShippingStoryGenerator.backlog(limit) : Optional.empty();
+        return Stream.concat(duplicates, backlog.stream()).map(Probe::of).toList();
     }
 
     /// Outages have any length, but a customer clicks again within a minute.
@@ -103,9 +102,12 @@ public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers)
     @Override
     public LabSettings settings() {
         // Injected crashes would hit both servers, so stage 2 has only the crashes of its stories.
-        Set<Kind> faults = stage == 1 ? Set.of() : stage == 2 ? Fault.NETWORK : Fault.NETWORK_AND_CRASHES;
-        return LabSettings.of(stage == 1 ? 400 : stage == 2 ? 2_000 : 3_000, faults)
-                .clientTimeoutMillis(1_100) // a timer of exactly a second is still in time
+        var builder = switch (stage) {
+            case 1 -> LabSettings.of(400, Set.of());
+            case 2 -> LabSettings.of(2_000, Fault.NETWORK);
+            default -> LabSettings.of(3_000, Fault.NETWORK_AND_CRASHES);
+        };
+        return builder.clientTimeoutMillis(1_100) // a timer of exactly a second is still in time
                 .recoveryMillis(SETTLING + 2_100) // longer, to detect messages that never stop
                 .alwaysWaitsForRecovery(true)
                 .build();

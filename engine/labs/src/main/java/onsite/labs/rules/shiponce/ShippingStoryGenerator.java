@@ -124,7 +124,10 @@ final class ShippingStoryGenerator {
 
     /// Returns a story in which more than `limit` orders wait for the broker, and n1 restarts before it's back.
     static Optional<Story> backlog(int limit) {
-        return beyond(limit, 2, false).filter(_ -> limit <= BACKLOG_MAX).map(story -> {
+        if (limit > BACKLOG_MAX) {
+            return Optional.empty();
+        }
+        return beyond(limit, 2, false).map(story -> {
             int end = story.requests().getLast().at() / 2;
             var outage = Fault.of(Kind.LOST, 1, end + 2_000, 0, SHOP, BROKER);
             return story.with(story.requests(), List.of(outage, Fault.crash(end + 500, end + 510, SHOP)));
@@ -191,7 +194,7 @@ final class ShippingStoryGenerator {
                 .mapToInt(Fault::until)
                 .reduce(all.getLast().at(), Math::max);
         all.add(ClientRequest.of(over + 2 * SPACING * all.size(), clients + 1, BROKER, OrderBroker.SIZE));
-        return Optional.of(longer.with(all, story.faults())).filter(_ -> count <= BURST_MAX);
+        return count <= BURST_MAX ? Optional.of(longer.with(all, story.faults())) : Optional.empty();
     }
 
     /// Whether customers click again within about a minute, and servers get extra time for more than a crowd of orders.
@@ -238,19 +241,24 @@ final class ShippingStoryGenerator {
     /// Adds many orders that come between the first one and its duplicate, overtake it, or pile up.
     private void crowd() {
         ClientRequest first = purchases.getFirst();
-        int plot = stage == 1 ? -1 : random.nextInt(stage == 2 ? 4 : 5);
-        int count = plot == 0 ? 12 : plot == 4 ? 105 : random.nextInt(12, plot == 1 ? 30 : 105);
+        CrowdFault fault = drawCrowdFault();
+        int count = switch (fault) {
+            case BROKER_DOWN -> 12;
+            case LATE_DUPLICATE -> random.nextInt(12, 30);
+            case DELIVERY_LOST, NONE -> random.nextInt(12, 105);
+            case ACKS_LOST -> 105;
+        };
         for (int i = 1; i < count; i++) {
             buy(first.at() + i * SPACING);
         }
         int end = purchases.getLast().at() + SPACING;
         int second = first.at() + SPACING;
-        switch (plot) {
-            case 0 -> story.crash(1, end, BROKER);
-            case 1 -> story.fault(Kind.TWICE, 1, second, Fault.DELAY_MAX, SHOP, BROKER);
-            case 2 -> story.lose(1, second, BROKER, WAREHOUSE);
-            case 4 -> story.lose(1, end + 1_000, WAREHOUSE, BROKER);
-            default -> {}
+        switch (fault) {
+            case BROKER_DOWN -> story.crash(1, end, BROKER);
+            case LATE_DUPLICATE -> story.fault(Kind.TWICE, 1, second, Fault.DELAY_MAX, SHOP, BROKER);
+            case DELIVERY_LOST -> story.lose(1, second, BROKER, WAREHOUSE);
+            case ACKS_LOST -> story.lose(1, end + 1_000, WAREHOUSE, BROKER);
+            case NONE -> {}
         }
         if (stage > 1 && random.nextBoolean()) {
             end += 100;
@@ -261,6 +269,26 @@ final class ShippingStoryGenerator {
         }
         clickAgain(first, end);
         buy(end + SPACING);
+    }
+
+    /// The fault that accompanies a [#crowd]. Seeds depend on the order.
+    private enum CrowdFault {
+        BROKER_DOWN,
+        LATE_DUPLICATE,
+        DELIVERY_LOST,
+        NONE,
+        ACKS_LOST
+    }
+
+    private CrowdFault drawCrowdFault() {
+        if (stage == 1) {
+            return CrowdFault.NONE;
+        }
+        var possible = new ArrayList<>(List.of(CrowdFault.values()));
+        if (stage == 2) {
+            possible.remove(CrowdFault.ACKS_LOST);
+        }
+        return possible.get(random.nextInt(possible.size()));
     }
 
     /// Two purchases with similar names. The shop may have to read the first one from its disk.

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /// The modeled state of one consumer group, based on the broker's replies.
 ///
@@ -78,13 +77,16 @@ record ConsumerGroup(Map<Integer, Integer> offsets, Map<String, Member> members,
         Comparator<Map.Entry<String, Member>> share = Comparator.comparingInt(ConsumerGroup::share);
         var most = Collections.max(members.entrySet(), share);
         var least = Collections.min(members.entrySet(), share);
-        return IntStream.range(0, PartitionReply.PARTITIONS)
-                .filter(it -> owner(it).isEmpty())
-                .mapToObj(it -> "no member owns partition " + it)
-                .findFirst()
-                .or(() -> Optional.of("%s owns %d partitions, and %s owns %d"
-                                .formatted(most.getKey(), share(most), least.getKey(), share(least)))
-                        .filter(_ -> share(most) > share(least) + 1));
+        for (int partition = 0; partition < PartitionReply.PARTITIONS; partition++) {
+            if (owner(partition).isEmpty()) {
+                return Optional.of("no member owns partition " + partition);
+            }
+        }
+        if (share(most) <= share(least) + 1) {
+            return Optional.empty();
+        }
+        return Optional.of("%s owns %d partitions, and %s owns %d"
+                .formatted(most.getKey(), share(most), least.getKey(), share(least)));
     }
 
     private static int share(Map.Entry<String, Member> member) {

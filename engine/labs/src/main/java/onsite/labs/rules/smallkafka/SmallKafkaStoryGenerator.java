@@ -73,9 +73,11 @@ final class SmallKafkaStoryGenerator {
         if (random.oneIn(16)) {
             // Offsets and values outlast a quiet period, even in a group without members.
             active.forEach(this::consume);
-            List.copyOf(active).stream()
-                    .filter(_ -> stage > 1 && random.nextBoolean())
-                    .forEach(this::leave);
+            for (var member : List.copyOf(active)) {
+                if (stage > 1 && random.nextBoolean()) {
+                    leave(member);
+                }
+            }
             at += random.logUniform(3_000, 30_000);
             publish(random.nextInt(3));
         }

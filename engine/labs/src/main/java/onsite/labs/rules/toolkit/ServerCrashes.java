@@ -51,8 +51,10 @@ public record ServerCrashes(List<Fault> crashes) {
 
     /// Ends an unanswered request at the crash, because it can only have taken effect before.
     CompletedRequest untilItsCrash(CompletedRequest answer) {
+        if (answer.isOk()) {
+            return answer;
+        }
         return firstCrash(answer.start() + 1, answer.end())
-                .filter(_ -> !answer.isOk())
                 .map(crash -> answer.endingAt(crash.at() + 1))
                 .orElse(answer);
     }
