@@ -130,8 +130,13 @@ final class TestProgramGenerator {
         boolean quoted = false;
         var call = new StringBuilder();
         for (char c : (text.strip() + ";").toCharArray()) {
-            quoted ^= c == '"';
-            depth += quoted ? 0 : "({".indexOf(c) >= 0 ? 1 : ")}".indexOf(c) >= 0 ? -1 : 0;
+            if (c == '"') {
+                quoted = !quoted;
+            } else if (!quoted && (c == '(' || c == '{')) {
+                depth++;
+            } else if (!quoted && (c == ')' || c == '}')) {
+                depth--;
+            }
             if (c == ';' && depth == 0 && !quoted) {
                 if (!call.toString().isBlank()) {
                     calls.add(call.toString().strip());

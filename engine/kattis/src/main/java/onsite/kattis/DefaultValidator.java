@@ -1,6 +1,7 @@
 package onsite.kattis;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -128,11 +129,14 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
     }
 
     private String tolerances() {
-        return " (within "
-                + (absolute >= 0 ? absolute + " absolutely" : "")
-                + (absolute >= 0 && relative >= 0 ? " or " : "")
-                + (relative >= 0 ? relative + " relatively" : "")
-                + ")";
+        var tolerances = new ArrayList<String>();
+        if (absolute >= 0) {
+            tolerances.add(absolute + " absolutely");
+        }
+        if (relative >= 0) {
+            tolerances.add(relative + " relatively");
+        }
+        return " (within " + String.join(" or ", tolerances) + ")";
     }
 
     /// Lowercases only A to Z, because the characters are raw bytes.

@@ -41,12 +41,14 @@ record DatabaseGenerator(SqlExercise exercise) {
     /// @param seed from 1 to [#SEEDS]; later ones are larger
     Database draw(int seed) {
         var random = new Random(seed * 0x9E3779B97F4A7C15L);
-        int size = seed <= 30 ? 3 : seed <= 170 ? 6 : 12;
+        int size = tableSize(seed);
         var database = new Database(new ArrayList<>(), new LinkedHashMap<>());
         for (Table table : exercise.schema().tables()) {
             boolean child =
                     table.columns().stream().anyMatch(column -> column.parent().isPresent());
-            int count = random.nextInt(25) == 0 ? 0 : 1 + random.nextInt(child ? 2 * size : size);
+            int rowsMax = child ? 2 * size : size;
+            boolean staysEmpty = random.nextInt(25) == 0;
+            int count = staysEmpty ? 0 : 1 + random.nextInt(rowsMax);
             fill(database, table, seed == SEEDS ? MANY : count, random);
         }
         for (String name : exercise.settings().parameters().keySet()) {
@@ -59,6 +61,14 @@ record DatabaseGenerator(SqlExercise exercise) {
             return new Database(withTwins(database.rows(), originals.subList(0, twins)), database.parameters());
         }
         return database;
+    }
+
+    /// Small databases come first.
+    private static int tableSize(int seed) {
+        if (seed <= 30) {
+            return 3;
+        }
+        return seed <= 170 ? 6 : 12;
     }
 
     /// The IDs are shuffled, so that the stored order hides no missing `ORDER BY`.

@@ -143,17 +143,20 @@ final class DesignGrader {
                 all.size() - wrong.size(),
                 all.size(),
                 measured,
-                Flaw.first(wrong.stream()
-                        .map(grade -> new Flaw(
-                                grade.close()
-                                        ? "You didn't show how you got an estimate."
-                                        : grade.written().isPresent()
-                                                ? "An estimate was far off."
-                                                : "You left out an estimate.",
-                                mistake(grade),
-                                "Estimate the load and the storage of two other systems on paper.",
-                                session.drawingBegan()))
-                        .toList()));
+                Flaw.first(wrong.stream().map(this::estimateFlaw).toList()));
+    }
+
+    private Flaw estimateFlaw(EstimateGrader.Grade grade) {
+        String headline;
+        if (grade.close()) {
+            headline = "You didn't show how you got an estimate.";
+        } else if (grade.written().isPresent()) {
+            headline = "An estimate was far off.";
+        } else {
+            headline = "You left out an estimate.";
+        }
+        String advice = "Estimate the load and the storage of two other systems on paper.";
+        return new Flaw(headline, mistake(grade), advice, session.drawingBegan());
     }
 
     /// Lists each wrong estimate with its calculation, then the skipped ones in one sentence.
@@ -193,9 +196,12 @@ final class DesignGrader {
                         isBlank(estimate)
                                 ? "you didn't estimate this"
                                 : "you didn't have a number before you started drawing");
-        String guess = grade.close()
-                ? ", but didn't derive it from this interview's numbers"
-                : grade.written().isPresent() ? ", which is far off" : "";
+        String guess = "";
+        if (grade.close()) {
+            guess = ", but didn't derive it from this interview's numbers";
+        } else if (grade.written().isPresent()) {
+            guess = ", which is far off";
+        }
         return "%s: %s%s.".formatted(estimate.label(), wrote, guess);
     }
 
@@ -291,15 +297,16 @@ final class DesignGrader {
                     session.drawingBegan()));
         }
         EstimateGrader.Grade load = work.load();
-        return Optional.of(new Flaw(
-                load.written().isEmpty()
-                        ? "You drew without knowing the load."
-                        : load.close() ? "You guessed the load." : "You designed for the wrong load.",
-                load.written().isEmpty()
-                        ? "You had no number for the requests at peak when you started drawing."
-                        : mistake(load),
-                "Calculate the load first, and then draw a design for it.",
-                session.drawingBegan()));
+        String advice = "Calculate the load first, and then draw a design for it.";
+        if (load.written().isEmpty()) {
+            return Optional.of(new Flaw(
+                    "You drew without knowing the load.",
+                    "You had no number for the requests at peak when you started drawing.",
+                    advice,
+                    session.drawingBegan()));
+        }
+        String headline = load.close() ? "You guessed the load." : "You designed for the wrong load.";
+        return Optional.of(new Flaw(headline, mistake(load), advice, session.drawingBegan()));
     }
 
     private Optional<Flaw> flaw(String headline, String measured, String advice) {

@@ -37,12 +37,14 @@ public final class MetricFormat {
 
     public static String share(double share) {
         double percent = 100 * share;
-        return percent == 0
-                ? "None"
-                : percent < 0.1
-                        ? "Under 0.1%"
-                        : String.format(Locale.ROOT, percent < 9.95 ? "%.1f%%" : "%.0f%%", percent)
-                                .replace(".0%", "%");
+        if (percent == 0) {
+            return "None";
+        }
+        if (percent < 0.1) {
+            return "Under 0.1%";
+        }
+        String format = percent < 9.95 ? "%.1f%%" : "%.0f%%";
+        return String.format(Locale.ROOT, format, percent).replace(".0%", "%");
     }
 
     public static String time(double seconds) {

@@ -50,10 +50,16 @@ public enum PaletteComponent implements KebabCaseEnum {
     /// @param isSketch whether it's for an interview, which sets hit rates and the size of free components itself
     String settings(boolean isSketch) {
         boolean isFree = kind.dollars() == 0;
-        return "kind: "
-                + kind.id()
-                + (isFree ? isSketch ? "" : ", servers: 1000" : ", machines: 1")
-                + (ComponentServiceTimes.isCache(kind) && !isSketch ? ", hits: 0.9" : "");
+        String settings = "kind: " + kind.id();
+        if (!isFree) {
+            settings += ", machines: 1";
+        } else if (!isSketch) {
+            settings += ", servers: 1000";
+        }
+        if (ComponentServiceTimes.isCache(kind) && !isSketch) {
+            settings += ", hits: 0.9";
+        }
+        return settings;
     }
 
     /// Whether callers usually don't wait for it.

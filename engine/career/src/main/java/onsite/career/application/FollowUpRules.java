@@ -83,28 +83,29 @@ final class FollowUpRules {
         String words = next.words();
         boolean over = date.isBefore(today);
         return switch (next.kind()) {
-            case INTERVIEW ->
-                over
-                        ? Stream.of(afterInterview(each, date)).filter(email -> !isOvertaken(each, next, email))
-                        : Stream.of(event(
-                                each,
-                                next,
-                                words.isEmpty() ? "Interview" : words,
-                                company + " " + each.now().stage().interview(),
-                                words,
-                                false));
-            case DECISION ->
-                over
-                        ? Stream.of(checkIn(
-                                        each,
-                                        date.plusDays(1),
-                                        "They wanted to decide " + DateLabels.in(date, today) + "."))
-                                .filter(email -> !isOvertaken(each, next, email))
-                        : Stream.of(event(each, next, "Decision", company + " decides", words, false));
+            case INTERVIEW -> {
+                if (over) {
+                    yield unlessOvertaken(each, next, afterInterview(each, date));
+                }
+                String label = words.isEmpty() ? "Interview" : words;
+                String title = company + " " + each.now().stage().interview();
+                yield Stream.of(event(each, next, label, title, words, false));
+            }
+            case DECISION -> {
+                if (over) {
+                    String reason = "They wanted to decide " + DateLabels.in(date, today) + ".";
+                    yield unlessOvertaken(each, next, checkIn(each, date.plusDays(1), reason));
+                }
+                yield Stream.of(event(each, next, "Decision", company + " decides", words, false));
+            }
             case ANSWER -> answer(each, next);
             case CHECK_IN -> Stream.of(checkIn(each, date, words));
             case OTHER -> Stream.of(event(each, next, words, company + ": " + words, "", !date.isAfter(today)));
         };
+    }
+
+    private Stream<FollowUp> unlessOvertaken(TrackedApplication each, Appointment next, FollowUp email) {
+        return isOvertaken(each, next, email) ? Stream.empty() : Stream.of(email);
     }
 
     /// Whether a later appointment makes this email unnecessary: there's no need to check in before another date,

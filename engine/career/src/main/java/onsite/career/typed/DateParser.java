@@ -94,10 +94,10 @@ record DateParser(String text, LocalDate today, boolean isAhead) {
         return switch (word) {
             case "last" -> ParseResult.of(last);
             case "next" -> either(next, next.plusWeeks(1));
-            default ->
-                today.getDayOfWeek() == day
-                        ? either(today, isAhead ? next : last)
-                        : ParseResult.of(isAhead ? next : last);
+            default -> {
+                LocalDate nearest = isAhead ? next : last;
+                yield today.getDayOfWeek() == day ? either(today, nearest) : ParseResult.of(nearest);
+            }
         };
     }
 

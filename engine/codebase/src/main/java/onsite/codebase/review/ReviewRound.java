@@ -134,15 +134,17 @@ public final class ReviewRound implements SessionState {
         long flawed = answered().size() - count(Outcome.MERGED) - count(Outcome.ACCUSED);
         List<String> lines = new ArrayList<>();
         if (count(Outcome.CAUGHT) > 0) {
-            lines.add(
-                    count(Outcome.CAUGHT) == flawed
-                            ? flawed == 1 ? "You caught the one flaw." : "You caught every flaw."
-                            : "You caught %d of %d flaws.".formatted(count(Outcome.CAUGHT), flawed));
+            lines.add(describeCaught(count(Outcome.CAUGHT), flawed));
         }
         long slow = missed(Flaw.SLOW);
         long wrong = missed(Flaw.WRONG);
         if (wrong + slow > 0) {
-            String kind = slow == 0 ? "wrong" : wrong == 0 ? "slow" : "flawed";
+            String kind = "flawed";
+            if (slow == 0) {
+                kind = "wrong";
+            } else if (wrong == 0) {
+                kind = "slow";
+            }
             lines.add(HumanFormat.capitalize(programs(wrong + slow, kind)) + " got past you.");
         } else if (count(Outcome.ACCUSED) > 0) {
             lines.add("You sent back " + programs(count(Outcome.ACCUSED), "correct") + ".");
@@ -150,6 +152,13 @@ public final class ReviewRound implements SessionState {
             lines.add("You suspected more than you could prove.");
         }
         return lines.isEmpty() ? List.of("You merged the correct programs.") : lines;
+    }
+
+    private static String describeCaught(long caught, long flawed) {
+        if (caught != flawed) {
+            return "You caught %d of %d flaws.".formatted(caught, flawed);
+        }
+        return flawed == 1 ? "You caught the one flaw." : "You caught every flaw.";
     }
 
     private static String programs(long count, String kind) {

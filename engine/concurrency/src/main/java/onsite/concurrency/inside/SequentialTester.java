@@ -116,14 +116,19 @@ final class SequentialTester {
         if (call.threw && !wanted.threw) {
             return new BrokenRule("Exception", call.text + " throws " + call.result + ".", texts, steps);
         }
-        String sentence = call.text
-                + (call.returned() ? did(call) : " waits forever")
-                + (wanted.returned()
-                        ? call.returned() && !call.interrupted
-                                ? " instead of " + value(wanted) + "."
-                                : ", but it should return" + of(wanted) + "."
-                        : ", but it should wait.");
+        String happened = call.returned() ? did(call) : " waits forever";
+        String sentence = call.text + happened + expectation(call, wanted);
         return new BrokenRule(call.returned() ? "Wrong result" : "Endless wait", sentence, texts, steps);
+    }
+
+    private static String expectation(CallRecord call, CallRecord wanted) {
+        if (!wanted.returned()) {
+            return ", but it should wait.";
+        }
+        if (call.returned() && !call.interrupted) {
+            return " instead of " + value(wanted) + ".";
+        }
+        return ", but it should return" + of(wanted) + ".";
     }
 
     private static String did(CallRecord call) {

@@ -85,8 +85,12 @@ public record DrillRating(
         if (wasted > 1) {
             return done + ", but " + wasted + " of your actions did no lasting good.";
         }
-        return done
-                + (blind > 1 ? ", but it took " + blind + " tries." : blind == 0 ? ", with evidence." : ".")
-                + (wasted == 1 ? " One of your actions did no lasting good." : "");
+        String ending = ".";
+        if (blind > 1) {
+            ending = ", but it took " + blind + " tries.";
+        } else if (blind == 0) {
+            ending = ", with evidence.";
+        }
+        return done + ending + (wasted == 1 ? " One of your actions did no lasting good." : "");
     }
 }

@@ -107,13 +107,17 @@ public final class IncidentTimeline {
                                 > 0)
                 .map(UserJourney::plural)
                 .toList();
-        String wrong = (invented.isEmpty()
-                        ? ""
-                        : "Nothing was wrong with " + HumanFormat.list(invented) + " at that time. ")
-                + (omitted.isEmpty() ? "" : "You left out " + HumanFormat.list(omitted) + ", which were affected.");
-        return !wrong.isEmpty()
-                ? wrong.strip()
-                : named.isEmpty() ? "Customers were fine at that time." : "You named what was affected.";
+        if (invented.isEmpty() && omitted.isEmpty()) {
+            return named.isEmpty() ? "Customers were fine at that time." : "You named what was affected.";
+        }
+        var mistakes = new ArrayList<String>();
+        if (!invented.isEmpty()) {
+            mistakes.add("Nothing was wrong with " + HumanFormat.list(invented) + " at that time.");
+        }
+        if (!omitted.isEmpty()) {
+            mistakes.add("You left out " + HumanFormat.list(omitted) + ", which were affected.");
+        }
+        return String.join(" ", mistakes);
     }
 
     private String promise(ShiftEvent.Tell tell) {

@@ -61,8 +61,13 @@ final class UploadArchive implements Rules {
     }
 
     static List<ScenarioItem<Integer>> items(int part, int seed, Random random) {
-        var all = new ArrayList<>(part == 1 ? List.<Fault>of() : List.of(Fault.DAMAGED));
-        all.addAll(part >= 3 ? List.of(Fault.ERROR, Fault.CUT_OFF, Fault.LAST_RESPONSE_LOST) : List.of());
+        var all = new ArrayList<Fault>();
+        if (part > 1) {
+            all.add(Fault.DAMAGED);
+        }
+        if (part >= 3) {
+            all.addAll(List.of(Fault.ERROR, Fault.CUT_OFF, Fault.LAST_RESPONSE_LOST));
+        }
         var backups = new ArrayList<ScenarioItem<Integer>>();
         BiConsumer<Integer, List<? extends ScenarioFault>> add = (size, listed) -> {
             var faults = new ArrayList<ScenarioFault>(listed);
@@ -77,7 +82,9 @@ final class UploadArchive implements Rules {
         add.accept(1_500, worst.stream().filter(all::contains).toList());
         add.accept(0, List.of());
         add.accept(part == 1 ? BODY_BYTES_MAX : 2 * BODY_BYTES_MAX, part == 4 ? List.of(Fault.REJECTED) : List.of());
-        all.addAll(part == 4 ? List.of(Fault.PROCESSING_FAILS, Fault.REJECTED) : List.of());
+        if (part == 4) {
+            all.addAll(List.of(Fault.PROCESSING_FAILS, Fault.REJECTED));
+        }
         for (List<ScenarioFault> faults : ScenarioFault.spread(all, all, part < 3 ? 0 : 2, random)) {
             add.accept(21_000 + random.nextInt(3_000), faults);
         }
@@ -85,9 +92,12 @@ final class UploadArchive implements Rules {
             add.accept(25_000, part == 2 ? List.of() : List.of(Fault.ERROR, Fault.DAMAGED, Fault.CUT_OFF));
         }
         // The most failures of one kind: in a small file, in a first piece, and in a last one.
-        for (Fault fault : part < 4 ? all : List.<Fault>of()) {
-            List.of(BODY_BYTES_MAX, BODY_BYTES_MAX + 1, 5_500)
-                    .forEach(size -> add.accept(size, Collections.nCopies(3, fault)));
+        if (part < 4) {
+            for (Fault fault : all) {
+                for (int size : List.of(BODY_BYTES_MAX, BODY_BYTES_MAX + 1, 5_500)) {
+                    add.accept(size, Collections.nCopies(3, fault));
+                }
+            }
         }
         if (part == 3 && seed % 2 == 0) {
             add.accept(1_000, List.of()); // it has no failures, whose allowance would cover sending it again

@@ -41,31 +41,31 @@ final class EdgeListShrinker {
         }
         for (int columns : new int[] {2, Integer.MAX_VALUE}) {
             for (long label : labels) {
-                smaller.addAll(counted(
-                        parameters,
-                        relabelled(
+                var remainingRows = without(input.get(table), label, columns);
+                var removed =
+                        relabelled(parameters, input, table, columns, remainingRows, other -> closeGap(other, label));
+                smaller.addAll(counted(parameters, removed));
+                for (long into : labels) {
+                    if (into < label) {
+                        var mergedRows = joined(input.get(table), label, into, columns);
+                        var merged = relabelled(
                                 parameters,
                                 input,
                                 table,
                                 columns,
-                                without(input.get(table), label, columns),
-                                other -> other > label ? other - 1 : other)));
-                for (long into : labels) {
-                    if (into < label) {
-                        smaller.addAll(counted(
-                                parameters,
-                                relabelled(
-                                        parameters,
-                                        input,
-                                        table,
-                                        columns,
-                                        joined(input.get(table), label, into, columns),
-                                        other -> other == label ? into : other > label ? other - 1 : other)));
+                                mergedRows,
+                                other -> other == label ? into : closeGap(other, label));
+                        smaller.addAll(counted(parameters, merged));
                     }
                 }
             }
         }
         return smaller;
+    }
+
+    /// Labels above a removed one move down by one.
+    private static long closeGap(long label, long removed) {
+        return label > removed ? label - 1 : label;
     }
 
     private static JsonNode without(JsonNode rows, long label, int columns) {

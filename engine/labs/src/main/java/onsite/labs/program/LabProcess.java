@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// each in one batch, because a round trip to the process costs more than most calls.
 ///
 /// The driver first prints `ready`, or `refused LINE "why"`. Then Onsite writes a line for each call, and an empty one:
-/// `PLACE CLOCK LUCK METHOD ARGUMENTS`, where `LUCK` is a random seed, and `ROOM` if the disk is full. After a `!`, the
+/// `PLACE CLOCK SEED METHOD ARGUMENTS`, where `SEED` is a random seed, and `ROOM` if the disk is full. After a `!`, the
 /// driver also reports the server's fields. For each call, the driver prints its [ServerAction]s and an empty line. It
 /// prints `stuck LINE` if a call doesn't return, and `shared NAME` if a global variable has changed. Tabs separate
 /// fields.
@@ -142,7 +142,7 @@ public final class LabProcess implements AutoCloseable {
 
     private static void write(StringBuilder batch, HandlerCall call) {
         batch.append(call.server()).append('\t').append(call.clock()).append('\t');
-        batch.append(call.luck()).append('\t').append(call.method()).append('\t');
+        batch.append(call.seed()).append('\t').append(call.method()).append('\t');
         batch.append(call.arguments());
         call.room().ifPresent(room -> batch.append('\t').append(room));
         batch.append('\n');

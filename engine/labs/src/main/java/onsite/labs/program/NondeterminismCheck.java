@@ -16,7 +16,8 @@ final class NondeterminismCheck {
 
     private static final String CLOCK = "Time is simulated here. Use %s instead.";
     private static final String WAIT = "A handler can't wait or run threads. Use %s to do something later.";
-    private static final String LUCK = "Onsite has to be able to repeat every run exactly. Use %s instead.";
+    private static final String RANDOMNESS_ADVICE =
+            "Onsite has to be able to repeat every run exactly. Use %s instead.";
 
     private static final List<Use> USES = List.of(
             new Use(
@@ -31,7 +32,7 @@ final class NondeterminismCheck {
                     Language.JAVA,
                     "Math\\.random|new\\s+(?:java\\.util\\.)?(?:Secure|Splittable)?Random(?=\\(\\s*\\))|ThreadLocalRandom\\.current"
                             + "|(?:java\\.util\\.)?UUID\\.randomUUID|Collections\\.shuffle(?=\\([\\w.()]*\\);)",
-                    LUCK.formatted("world.random(bound)")),
+                    RANDOMNESS_ADVICE.formatted("world.random(bound)")),
             new Use(
                     Language.PYTHON,
                     "from\\s+time\\s+import\\s+(?:time|monotonic)\\w*|time\\.(?:time|monotonic|perf_counter)(?:_ns)?\\b|(?:datetime\\.){1,2}(?:utc)?now",
@@ -44,13 +45,13 @@ final class NondeterminismCheck {
                     Language.PYTHON,
                     "random\\.(?!Random\\([^)])\\w+(?=\\()|from\\s+random\\s+import(?!\\s+Random\\s*$)"
                             + "|(?:uuid\\.)?uuid[14](?=\\()|os\\.urandom|secrets\\.\\w+",
-                    LUCK.formatted("world.random(bound)")),
+                    RANDOMNESS_ADVICE.formatted("world.random(bound)")),
             new Use(Language.GO, "time\\.(?:Now|Since)\\b", CLOCK.formatted("world.Now")),
             new Use(
                     Language.GO,
                     "time\\.(?:Sleep|After\\w*|Tick|New\\w+)\\b|go(?=\\s+[\\w.]+\\()",
                     WAIT.formatted("world.After")),
-            new Use(Language.GO, "rand\\.(?!New)[A-Z]\\w*(?=\\()", LUCK.formatted("world.Random(bound)")));
+            new Use(Language.GO, "rand\\.(?!New)[A-Z]\\w*(?=\\()", RANDOMNESS_ADVICE.formatted("world.Random(bound)")));
 
     private NondeterminismCheck() {}
 

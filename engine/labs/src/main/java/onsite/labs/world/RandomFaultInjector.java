@@ -16,7 +16,7 @@ import onsite.labs.world.Fault.Kind;
 public final class RandomFaultInjector {
 
     /// Faults cluster: 30 times as likely for 60 ms after another one.
-    private static final int TROUBLE = 60;
+    private static final int AFTERMATH_MILLIS = 60;
 
     private static final int MORE_LIKELY = 30;
 
@@ -245,7 +245,7 @@ public final class RandomFaultInjector {
             return 0.5;
         }
         double chance = faults / ((habits.size() + 1) * Math.max(1, habits.getOrDefault(family, 1.0)));
-        return moment.at() < last + TROUBLE ? chance * MORE_LIKELY : chance;
+        return moment.at() < last + AFTERMATH_MILLIS ? chance * MORE_LIKELY : chance;
     }
 
     private int until(int at, int milliseconds) {

@@ -156,11 +156,11 @@ class SimulatedRunTest {
                         .call
                         .clock())
                 .isEqualTo(RULES.settings().epoch() + 3);
-        assertThat(play(saving()).stream().limit(3).map(it -> it.call.luck()).distinct())
+        assertThat(play(saving()).stream().limit(3).map(it -> it.call.seed()).distinct())
                 .hasSize(3);
         assertThat(play(saving(Fault.of(Kind.SAME_LUCK, 0, 9, 0))).stream()
                         .limit(3)
-                        .map(it -> it.call.luck())
+                        .map(it -> it.call.seed())
                         .distinct())
                 .hasSize(1);
     }

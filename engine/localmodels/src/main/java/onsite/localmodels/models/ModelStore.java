@@ -31,7 +31,7 @@ public final class ModelStore {
 
     private final Path folder;
     private @Nullable Embedder embedder;
-    private volatile String trouble = "";
+    private volatile String loadError = "";
 
     /// Doesn't touch the folder, which needn't exist.
     public ModelStore(Path folder) {
@@ -52,7 +52,7 @@ public final class ModelStore {
     /// Loads the embedding model on first use, which takes half a second. Empty if it isn't installed or failed to
     /// load; see [#loadError].
     public synchronized Optional<Embedder> embedder() {
-        if (embedder == null && trouble.isEmpty()) {
+        if (embedder == null && loadError.isEmpty()) {
             find(PretrainedModel.MEANING).ifPresent(this::load);
         }
         return Optional.ofNullable(embedder);
@@ -60,20 +60,20 @@ public final class ModelStore {
 
     /// The reason why the installed embedding model failed to load, if it did.
     public Optional<String> loadError() {
-        return Optional.of(trouble).filter(why -> !why.isEmpty());
+        return Optional.of(loadError).filter(why -> !why.isEmpty());
     }
 
     private void load(Path meaning) {
         try {
             for (PretrainedModel.File file : PretrainedModel.MEANING.files()) {
                 if (!isIntact(path(PretrainedModel.MEANING, file), file)) {
-                    trouble = path(PretrainedModel.MEANING, file) + " is damaged, so fetch the models again.";
+                    loadError = path(PretrainedModel.MEANING, file) + " is damaged, so fetch the models again.";
                     return;
                 }
             }
             embedder = new Embedder(meaning);
         } catch (IOException | OrtException | LinkageError e) {
-            trouble = "The model doesn't run on this computer: " + e.getMessage();
+            loadError = "The model doesn't run on this computer: " + e.getMessage();
         }
     }
 
@@ -93,7 +93,7 @@ public final class ModelStore {
             }
         }
         if (model == PretrainedModel.MEANING) {
-            trouble = "";
+            loadError = "";
         }
     }
 

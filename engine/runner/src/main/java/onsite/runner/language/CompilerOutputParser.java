@@ -39,7 +39,7 @@ public final class CompilerOutputParser {
 
     /// Finds a line that indicates a machine failure. Messages about the source can quote anything, so they count
     /// only if one of our own libraries can't be opened.
-    static Optional<String> trouble(String said) {
+    static Optional<String> hostProblem(String said) {
         boolean blamesSource = said.lines().anyMatch(MESSAGE.asMatchPredicate());
         return said.lines()
                 .filter(line ->

@@ -54,13 +54,13 @@ public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path
             open(folder);
             fill(Files.createDirectory(folder.resolve("src")), call.sources());
             Attempt attempt = attempt(folder, call);
-            for (int i = 1; i < ATTEMPTS_MAX && attempt.trouble().isPresent(); i++) {
+            for (int i = 1; i < ATTEMPTS_MAX && attempt.hostProblem().isPresent(); i++) {
                 // Each attempt runs as a different user, who couldn't overwrite the previous one's files.
                 BuildFolder.delete(folder.resolve("out"));
                 attempt = attempt(folder, call);
             }
-            if (attempt.trouble().isPresent()) {
-                throw new IOException(attempt.trouble().orElseThrow());
+            if (attempt.hostProblem().isPresent()) {
+                throw new IOException(attempt.hostProblem().orElseThrow());
             }
             Path program = folder.resolve("out/program");
             boolean built = attempt.exit().status() == 0 && Files.isRegularFile(program, LinkOption.NOFOLLOW_LINKS);
@@ -81,13 +81,13 @@ public record SandboxedCompiler(Sandbox sandbox, SharedLibraries libraries, Path
 
     private record Attempt(String said, ExitStatus exit, boolean tooSlow) {
         /// The cause of a failure that isn't the source's fault.
-        Optional<String> trouble() {
+        Optional<String> hostProblem() {
             if (exit.status() == 0 || exit.outOfMemory() || tooSlow) {
                 return Optional.empty();
             }
             return exit.killed()
                     ? Optional.of("the compiler was killed repeatedly")
-                    : HostFailure.failedStart(exit, said).or(() -> CompilerOutputParser.trouble(said));
+                    : HostFailure.failedStart(exit, said).or(() -> CompilerOutputParser.hostProblem(said));
         }
     }
 

@@ -97,10 +97,10 @@ public enum HostFailure {
                 return String.valueOf(cause.getMessage());
             }
         }
-        Optional<HostFailure> trouble = behind(failure);
-        if (trouble.isPresent()) {
+        Optional<HostFailure> hostFailure = behind(failure);
+        if (hostFailure.isPresent()) {
             LOG.warn("{} can't be judged: {}", submission.exercise(), failure.getMessage());
-            return trouble.get().sentence();
+            return hostFailure.get().sentence();
         }
         LOG.error("{} can't be judged", submission.exercise(), failure);
         return "Onsite couldn't run your code: " + failure.getMessage();

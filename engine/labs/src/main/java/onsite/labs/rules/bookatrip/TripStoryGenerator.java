@@ -45,7 +45,7 @@ final class TripStoryGenerator {
         if (takesAges) {
             outage(victim, anyVendor(), random.veryLongFaultLength());
         } else if (stage > 1) {
-            trouble(victim);
+            injectFaults(victim);
         }
         for (int i = stage == 3 ? random.nextInt(3) : 0; i > 0; i--) {
             int later = random.nextBoolean() ? random.pause() : random.nextInt(2_500);
@@ -141,7 +141,7 @@ final class TripStoryGenerator {
         story.add(trip.at(at).by(++clients));
     }
 
-    private void trouble(ClientRequest victim) {
+    private void injectFaults(ClientRequest victim) {
         int plot = random.nextInt(8);
         switch (plot) {
             case 0, 1 -> straggler(victim, anyVendor());

@@ -245,16 +245,29 @@ public record RateLimiterRules(int stage) implements LabRules {
                 .filter(it -> (it.returned(true) ? it.end() : due(it)) >= answer.start() - LOOKBACK)
                 .filter(it -> it.start() <= answer.end())
                 .count();
-        if (used >= (!recent.isEmpty() ? CUT_OFF_MIN : stage == 1 ? LIMIT : SHARED_MIN)) {
+        if (used >= guaranteedRequests(/* isPartitioned= */ !recent.isEmpty())) {
             return Optional.empty();
         }
-        String who = side.size() == 1
-                ? "it has"
-                : (side.size() == servers.size() ? "your servers" : String.join(" and ", side)) + " have";
+        String who = subjectFor(side, servers);
         return RuleViolation.in(answer)
                 .because(
                         "%s turns %s away, although %s allowed %s of this user's requests in the last 1.2 seconds.",
                         answer.server(), user(answer), who, used == 0 ? "none" : "only " + used);
+    }
+
+    /// How many of a user's requests have to be allowed before one may be turned away.
+    private int guaranteedRequests(boolean isPartitioned) {
+        if (isPartitioned) {
+            return CUT_OFF_MIN;
+        }
+        return stage == 1 ? LIMIT : SHARED_MIN;
+    }
+
+    private static String subjectFor(List<String> side, List<String> servers) {
+        if (side.size() == 1) {
+            return "it has";
+        }
+        return side.size() == servers.size() ? "your servers have" : String.join(" and ", side) + " have";
     }
 
     private static boolean isSteadyCut(FaultWindow disruption, CompletedRequest answer) {

@@ -76,7 +76,7 @@ final class ShippingStoryGenerator {
             }
             ClientRequest victim = random.pick(purchases);
             if (stage > 1) {
-                trouble(victim);
+                injectFaults(victim);
             }
             for (int i = random.nextInt(stage == 1 ? 5 : 3); i > 0; i--) {
                 clickAgain(victim, victim.at() + gap());
@@ -320,7 +320,7 @@ final class ShippingStoryGenerator {
         }
     }
 
-    private void trouble(ClientRequest victim) {
+    private void injectFaults(ClientRequest victim) {
         if (stage == 3 && random.oneIn(12)) {
             // A duplicate arrives while the first delivery may not be on disk yet.
             int at = victim.at();

@@ -138,7 +138,14 @@ final class SmallKafkaStoryGenerator {
             join();
         }
         Consumer consumer = random.pick(active);
-        switch (random.nextInt(stage == 1 ? 6 : stage == 2 ? 10 : stage == 3 ? 12 : 14)) {
+        // Each stage unlocks more of the cases below.
+        int choices = switch (stage) {
+            case 1 -> 6;
+            case 2 -> 10;
+            case 3 -> 12;
+            default -> 14;
+        };
+        switch (random.nextInt(choices)) {
             case 0 -> publish(1 + random.nextInt(4));
             case 1 -> join();
             case 2 -> poll(consumer);

@@ -51,7 +51,7 @@ final class TransferStoryGenerator {
         if (takesAges) {
             disturb(victim, random.veryLongFaultLength());
         } else {
-            trouble(victim);
+            injectFaults(victim);
         }
         story.outlastingFaultsEnd().ifPresent(end -> look(end, Transfer.of(victim)));
         gone.ifPresent(bank -> {
@@ -131,7 +131,7 @@ final class TransferStoryGenerator {
         return new Transfer(two.get(0), two.get(1), amount);
     }
 
-    private void trouble(ClientRequest victim) {
+    private void injectFaults(ClientRequest victim) {
         int plot = random.nextInt(12);
         switch (plot) {
             case 0, 1 -> echo(victim);

@@ -24,6 +24,7 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
+import org.jspecify.annotations.Nullable;
 
 /// The unique IDs lab: no ID may repeat, and from stage 2 on, IDs sort by time.
 public record UniqueIdsRules(int stage) implements LabRules {
@@ -129,13 +130,20 @@ public record UniqueIdsRules(int stage) implements LabRules {
         if (fits) {
             return Optional.empty();
         }
-        String flaw = id instanceof Long number
-                ? (number < 0
-                        ? "is negative"
-                        : "needs " + (Long.SIZE - Long.numberOfLeadingZeros(number)) + " bits instead of 53")
-                : (isSorted() ? "isn't an integer" : "is neither a string nor an integer");
+        String flaw = whyMalformed(id);
         return RuleViolation.in(answer)
                 .because("%s returns the ID %s, which %s.", answer.server(), JsonValues.text(id), flaw);
+    }
+
+    private String whyMalformed(@Nullable Object id) {
+        if (!(id instanceof Long number)) {
+            return isSorted() ? "isn't an integer" : "is neither a string nor an integer";
+        }
+        if (number < 0) {
+            return "is negative";
+        }
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(number);
+        return "needs " + bits + " bits instead of 53";
     }
 
     private static Optional<RuleViolation> repeated(List<CompletedRequest> ids) {

@@ -98,7 +98,7 @@ final class UniqueIdsStoryGenerator {
         }
         at += random.pause();
         if (random.oneIn(4) && story.faults().size() < 4) {
-            trouble();
+            injectFaults();
         }
     }
 
@@ -142,7 +142,7 @@ final class UniqueIdsStoryGenerator {
         ask(other);
     }
 
-    private void trouble() {
+    private void injectFaults() {
         boolean jumps = sorted && random.nextInt(3) > 0;
         if (jumps) {
             int left = BEHIND_MAX
