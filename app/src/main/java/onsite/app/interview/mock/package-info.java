@@ -2,7 +2,7 @@
 ///
 /// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
 /// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
-/// [CodingInterviewer] and [QuestionInterviewer] decide how to reply to a message, and store that with it.
+/// [InterviewerTurn], [CodingInterviewer] and [QuestionInterviewer] decide how to reply, and store the reply.
 /// [InterviewConversation] turns the events into lines, [RoundExerciseAnswer] prepares them for a reader, and
 /// [RoundDebrief] describes the result.
 ///

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "table",
         description = {
-            "Prints every problem, and the problems that cover each of the guide's",
+            "Prints every problem, and the problems that cover each of the classic",
             "algorithms, as Markdown."
         })
 public record ContentTableCommand(CommandContext context) implements Runnable {
