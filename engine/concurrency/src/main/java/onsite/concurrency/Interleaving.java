@@ -1,16 +1,13 @@
 package onsite.concurrency;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.concurrency.KataResult.Failed;
 import onsite.concurrency.KataResult.Lock;
 import onsite.concurrency.KataResult.Place;
 import onsite.concurrency.KataResult.Variable;
-import onsite.exercise.Judgement.Failure;
+import onsite.exercise.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /// A failing thread interleaving, as stored in the judgement. Strings may be empty.
@@ -22,9 +19,7 @@ public record Interleaving(
         List<Actor> threads,
         List<Step> steps,
         List<Stuck> stuck,
-        @Nullable Account account) {
-    private static final JsonMapper JSON = new JsonMapper();
-
+        @Nullable Account account) implements Evidence {
     /// The parts of the failure message, and the test program's setup and final calls.
     ///
     /// @param should the expected behavior, unless `happened` includes it
@@ -112,24 +107,5 @@ public record Interleaving(
         return (thread.equals(Kata.Program.AFTERWARDS) ? "The test" : thread)
                 + (line == 0 ? " " : ", line " + line + ": ")
                 + what;
-    }
-
-    public String json() {
-        try {
-            return JSON.writeValueAsString(this);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /// Returns empty if the failure has no interleaving, as for code that doesn't compile.
-    public static Optional<Interleaving> read(Failure failure) {
-        return failure.input().map(json -> {
-            try {
-                return JSON.readValue(json, Interleaving.class);
-            } catch (JsonProcessingException e) {
-                throw new IllegalArgumentException("not written by KataGrader: " + json, e);
-            }
-        });
     }
 }

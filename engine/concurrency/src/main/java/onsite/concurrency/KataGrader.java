@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /// Grades a threading kata by running the submitted class in every relevant thread interleaving.
 ///
-/// Each interleaving counts as a test. The failure's test is the name of the bug, such as `Deadlock`. Its input is an
-/// [Interleaving] as JSON, and its actual answer is the same as text.
+/// Each interleaving counts as a test. The failure's test is the name of the bug, such as `Deadlock`. The evidence is
+/// an [Interleaving], and the failure's actual answer is the same as text.
 public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements Grader {
     private static final Logger log = LoggerFactory.getLogger(KataGrader.class);
 
@@ -98,15 +98,18 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
                 Judgement.compileError(submission, messages, 0, timings, "");
             case KataResult.Undecided(String reason) ->
                 judgement(submission, Verdict.JUDGE_ERROR, Failure.of(reason, Optional.empty()), timings);
-            case KataResult.Failed failed -> judgement(submission, Verdict.WRONG_ANSWER, failure(failed), timings);
+            case KataResult.Failed failed -> {
+                Interleaving order = Interleaving.of(failed);
+                yield judgement(submission, Verdict.WRONG_ANSWER, failure(failed, order), timings)
+                        .withEvidence(order);
+            }
         };
     }
 
-    private static Failure failure(KataResult.Failed failed) {
-        Interleaving order = Interleaving.of(failed);
+    private static Failure failure(KataResult.Failed failed, Interleaving order) {
         return new Failure(
                 failed.name(),
-                Optional.of(order.json()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.of(TextNode.valueOf(order.text()).toString()),
                 Optional.empty(),

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param memoryBytesMax above the baseline of the warm process; 0 if it couldn't be measured
 /// @param sandbox how the run was isolated, such as `bubblewrap+cgroup1`
 /// @param followUp for accepted code that doesn't handle everything beyond the standard version
+/// @param evidence in a record that the grader owns
 public record Judgement(
         Verdict verdict,
         ExerciseId exercise,
@@ -26,7 +27,8 @@ public record Judgement(
         Timings timings,
         long memoryBytesMax,
         String sandbox,
-        Optional<FollowUp> followUp)
+        Optional<FollowUp> followUp,
+        Optional<Evidence> evidence)
         implements JudgeResult {
     /// The message prefix for code that compiles but doesn't match the problem's signature.
     public static final String SIGNATURE_MISMATCH = "Your code compiles, but it doesn't fit this problem: ";
@@ -42,7 +44,7 @@ public record Judgement(
         }
     }
 
-    /// A judgement without a follow-up.
+    /// A judgement without a follow-up or evidence.
     public Judgement(
             Verdict verdict,
             ExerciseId exercise,
@@ -69,6 +71,7 @@ public record Judgement(
                 timings,
                 memoryBytesMax,
                 sandbox,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -144,7 +147,61 @@ public record Judgement(
                 timings,
                 memoryBytesMax,
                 sandbox,
-                followUp);
+                followUp,
+                evidence);
+    }
+
+    /// The evidence, if it has this type.
+    public <E extends Evidence> Optional<E> evidence(Class<E> type) {
+        return evidence.filter(type::isInstance).map(type::cast);
+    }
+
+    public Judgement withEvidence(Evidence found) {
+        return new Judgement(
+                verdict,
+                exercise,
+                language,
+                testsPassed,
+                testsTotal,
+                failure,
+                cases,
+                diagnostics,
+                complexity,
+                timings,
+                memoryBytesMax,
+                sandbox,
+                followUp,
+                Optional.of(found));
+    }
+
+    public Judgement withFailure(Failure other) {
+        return with(Optional.of(other), cases, diagnostics);
+    }
+
+    public Judgement withCases(List<CaseResult> others) {
+        return with(failure, others, diagnostics);
+    }
+
+    public Judgement withDiagnostics(List<CompilerMessage> others) {
+        return with(failure, cases, others);
+    }
+
+    private Judgement with(Optional<Failure> failure, List<CaseResult> cases, List<CompilerMessage> diagnostics) {
+        return new Judgement(
+                verdict,
+                exercise,
+                language,
+                testsPassed,
+                testsTotal,
+                failure,
+                cases,
+                diagnostics,
+                complexity,
+                timings,
+                memoryBytesMax,
+                sandbox,
+                followUp,
+                evidence);
     }
 
     /// The verdict's display name. A signature mismatch shows as Wrong Signature, although scripts see a Compile
@@ -196,6 +253,26 @@ public record Judgement(
         public static Failure of(CompilerMessage error) {
             return of(error.message(), Optional.of(error.line()).filter(line -> line > 0));
         }
+
+        /// The failure of this test, without a line.
+        public static Failure of(CaseResult test) {
+            return new Failure(
+                    test.name(),
+                    test.input(),
+                    test.expected(),
+                    test.actual(),
+                    Optional.empty(),
+                    test.message(),
+                    Optional.empty());
+        }
+
+        public Failure withInput(Optional<String> other) {
+            return new Failure(test, other, expected, actual, smallest, message, line);
+        }
+
+        public Failure withSmallest(Counterexample found) {
+            return new Failure(test, input, expected, actual, Optional.of(found), message, line);
+        }
     }
 
     /// A shrunk input on which the submission also fails.
@@ -217,6 +294,7 @@ public record Judgement(
     ///
     /// @param cpuMicros measured around the call
     /// @param printed the submission's output during this test, truncated
+    /// @param stage the 1-based level or part that this test counts toward, if any
     public record CaseResult(
             String name,
             Verdict verdict,
@@ -225,7 +303,35 @@ public record Judgement(
             Optional<String> expected,
             Optional<String> actual,
             String printed,
-            String message) {}
+            String message,
+            Optional<Integer> stage) {
+        /// The result of a test that belongs to no stage.
+        public CaseResult(
+                String name,
+                Verdict verdict,
+                long cpuMicros,
+                Optional<String> input,
+                Optional<String> expected,
+                Optional<String> actual,
+                String printed,
+                String message) {
+            this(name, verdict, cpuMicros, input, expected, actual, printed, message, Optional.empty());
+        }
+
+        /// A result that has only a verdict and a message.
+        public static CaseResult of(String name, Verdict verdict, String message) {
+            return new CaseResult(name, verdict, 0, Optional.empty(), Optional.empty(), Optional.empty(), "", message);
+        }
+
+        public CaseResult withValues(Optional<String> input, Optional<String> expected, Optional<String> actual) {
+            return new CaseResult(name, verdict, cpuMicros, input, expected, actual, printed, message, stage);
+        }
+
+        public CaseResult withStage(int number) {
+            return new CaseResult(
+                    name, verdict, cpuMicros, input, expected, actual, printed, message, Optional.of(number));
+        }
+    }
 
     /// @param line 1-based
     /// @param column 1-based, or 0 if unknown

@@ -13,7 +13,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.integration.IntegrationExercise.Version;
-import onsite.integration.IntegrationGrader.Evidence;
+import onsite.integration.IntegrationGrader.Detail;
 import onsite.integration.IntegrationGrader.Seeded;
 import onsite.integration.scenario.Transcript;
 import onsite.runner.ProgramRunner;
@@ -66,7 +66,7 @@ public record IntegrationCheck(IntegrationExercise exercise, Supplier<ProgramRun
     private Judgement judge(Codebase code, List<Seeded> scenarios) throws InterruptedException {
         var submission = new Submission(exercise.id(), code.language(), code.files(), Optional.empty());
         return new IntegrationGrader(exercise, 1, workshop)
-                .grade(submission, scenarios, Evidence.PLAIN, JudgingListener.NONE);
+                .grade(submission, scenarios, Detail.PLAIN, JudgingListener.NONE);
     }
 
     private static String rule(Judgement judgement) {

@@ -37,7 +37,7 @@ import onsite.runner.sandbox.HostFailure;
 ///
 /// [TestScope.All] plays two scenarios for each part so far, up to the first failure, and then shrinks that one. Any
 /// other scope plays one other scenario of this part, and keeps its headers and bodies. A judgement has a case for
-/// each scenario that was played; [#transcript] finds its evidence.
+/// each scenario that was played. A failure or a sample also has [IntegrationEvidence].
 ///
 /// @param part 1-based
 public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier<ProgramRunner> workshop)
@@ -57,26 +57,19 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
 
     /// The shortest failing run, or the run of a sample.
     public static Optional<Transcript> transcript(Judgement judgement) {
-        return judgement
-                .failure()
-                .flatMap(Failure::smallest)
-                .map(Counterexample::input)
-                .or(() -> judgement.cases().stream()
-                        .flatMap(each -> each.input().stream())
-                        .findFirst())
-                .flatMap(Transcript::parse);
+        return judgement.evidence(IntegrationEvidence.class).map(IntegrationEvidence::shown);
     }
 
     @Override
     public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
         return scope instanceof TestScope.All
-                ? grade(submission, scenarios(part, 1), Evidence.SHRUNK, progress)
-                : grade(submission, List.of(new Seeded(part, SAMPLE_SEED)), Evidence.WHOLE, progress);
+                ? grade(submission, scenarios(part, 1), Detail.SHRUNK, progress)
+                : grade(submission, List.of(new Seeded(part, SAMPLE_SEED)), Detail.WHOLE, progress);
     }
 
     /// The transcript that a judgement gets.
-    enum Evidence {
+    enum Detail {
         /// Of a failure, as it happened.
         PLAIN,
         /// Of a failure, and of the shortest run like it.
@@ -85,7 +78,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
         WHOLE
     }
 
-    Judgement grade(Submission submission, List<Seeded> scenarios, Evidence evidence, JudgingListener progress)
+    Judgement grade(Submission submission, List<Seeded> scenarios, Detail detail, JudgingListener progress)
             throws InterruptedException {
         String sandbox = workshop.get().sandbox(submission.language());
         if (!submission.language().isCore()) {
@@ -103,7 +96,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
                 case Compilation.Done(StdioProgram program) -> {
                     try (program;
                             var job = new NetworkJob(slot, workshop.get().jdk(), program)) {
-                        yield new Judging(submission, scenarios, evidence, slot, sandbox, new ArrayList<>(), began)
+                        yield new Judging(submission, scenarios, detail, slot, sandbox, new ArrayList<>(), began)
                                 .play(new ScenarioPlayer<>(exercise.rules(), code, job), progress);
                     }
                 }
@@ -118,7 +111,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
     private record Judging(
             Submission submission,
             List<Seeded> scenarios,
-            Evidence evidence,
+            Detail detail,
             ExecutionSlot slot,
             String sandbox,
             List<CaseResult> cases,
@@ -126,75 +119,73 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
         <T> Judgement play(ScenarioPlayer<T> player, JudgingListener progress)
                 throws IOException, InterruptedException {
             progress.running(scenarios.size());
+            Optional<IntegrationEvidence> sample = Optional.empty();
             for (Seeded each : scenarios) {
                 Outcome<T> outcome = player.play(each.part(), each.seed());
                 cases.add(result(each, outcome));
                 if (outcome.log().violation().isPresent()) {
-                    return failed(player, each, outcome);
+                    return failed(player, outcome);
+                }
+                if (detail == Detail.WHOLE) {
+                    sample = Optional.of(new IntegrationEvidence(transcript(outcome), Optional.empty()));
                 }
                 progress.tested(cases.size(), scenarios.size());
             }
-            return judgement(Optional.empty(), List.of(), Timings.since(began));
+            Judgement accepted = judgement(Optional.empty(), Optional.empty(), Timings.since(began));
+            return sample.map(accepted::withEvidence).orElse(accepted);
         }
 
-        private <T> Judgement failed(ScenarioPlayer<T> player, Seeded seeded, Outcome<T> outcome)
-                throws InterruptedException {
+        private <T> Judgement failed(ScenarioPlayer<T> player, Outcome<T> outcome) throws InterruptedException {
             Timings timings = Timings.since(began);
-            Judgement verdict = judgement(
-                    failure(Optional.empty()), outcome.crashedAt().stream().toList(), timings);
-            if (evidence != Evidence.SHRUNK) {
+            Failure failure = Failure.of(cases.getLast());
+            Transcript played = transcript(outcome);
+            Judgement verdict = judgement(Optional.of(failure), outcome.crashedAt(), timings)
+                    .withEvidence(new IntegrationEvidence(played, Optional.empty()));
+            if (detail != Detail.SHRUNK) {
                 return verdict;
             }
             slot.explain(verdict);
             try {
                 Outcome<T> smallest = player.shrink(outcome);
-                CaseResult shown = result(seeded, smallest);
                 int size = smallest.log().items().size();
-                var example = new Counterexample(
-                        shown.input().orElseThrow(), "", "", size, shown.message(), Optional.empty());
-                return judgement(
-                        failure(Optional.of(example)),
-                        smallest.crashedAt().stream().toList(),
-                        timings);
+                var example = new Counterexample("", "", "", size, message(smallest.log()), Optional.empty());
+                return judgement(Optional.of(failure.withSmallest(example)), smallest.crashedAt(), timings)
+                        .withEvidence(new IntegrationEvidence(played, Optional.of(transcript(smallest))));
             } catch (IOException _) {
                 return verdict; // an explanation never changes it
             }
         }
 
-        private CaseResult result(Seeded seeded, Outcome<?> outcome) {
-            Optional<ScenarioLog.Violation> violation = outcome.log().violation();
-            List<Exchange> all = outcome.log().exchanges();
+        private Transcript transcript(Outcome<?> outcome) {
+            return Transcript.of(outcome.log(), outcome.printed(), detail == Detail.WHOLE);
+        }
+
+        private static CaseResult result(Seeded seeded, Outcome<?> outcome) {
+            ScenarioLog<?> log = outcome.log();
+            String name = "Part " + seeded.part() + ", scenario " + seeded.seed();
+            Verdict verdict =
+                    log.violation().map(ScenarioLog.Violation::verdict).orElse(Verdict.ACCEPTED);
+            return CaseResult.of(name, verdict, message(log)).withStage(seeded.part());
+        }
+
+        private static String message(ScenarioLog<?> log) {
+            Optional<ScenarioLog.Violation> violation = log.violation();
+            if (violation.isPresent()) {
+                return HumanFormat.truncate(violation.get().message(), 500);
+            }
+            List<Exchange> all = log.exchanges();
             Duration took = all.isEmpty()
                     ? Duration.ZERO
                     : Duration.between(all.getFirst().at(), all.getLast().at());
-            boolean whole = evidence == Evidence.WHOLE;
-            return new CaseResult(
-                    "Part " + seeded.part() + ", scenario " + seeded.seed(),
-                    violation.map(ScenarioLog.Violation::verdict).orElse(Verdict.ACCEPTED),
-                    0,
-                    whole || violation.isPresent()
-                            ? Optional.of(Transcript.of(outcome.log(), outcome.printed(), whole)
-                                    .json())
-                            : Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    "",
-                    violation
-                            .map(found -> HumanFormat.truncate(found.message(), 500))
-                            .orElse(HumanFormat.count(all.size(), "request") + " in " + HumanFormat.clock(took)));
+            return HumanFormat.count(all.size(), "request") + " in " + HumanFormat.clock(took);
         }
 
-        private Optional<Failure> failure(Optional<Counterexample> smallest) {
-            CaseResult last = cases.getLast();
-            Optional<String> none = Optional.empty();
-            return Optional.of(new Failure(last.name(), none, none, none, smallest, last.message(), Optional.empty()));
-        }
-
-        private Judgement judgement(Optional<Failure> failure, List<CompilerMessage> crashedAt, Timings timings) {
+        private Judgement judgement(Optional<Failure> failure, Optional<CompilerMessage> crashedAt, Timings timings) {
+            List<CompilerMessage> messages = crashedAt.stream().toList();
             int passed = cases.size() - (failure.isPresent() ? 1 : 0);
             Verdict verdict = cases.getLast().verdict();
             return Judgement.of(
-                    submission, verdict, passed, scenarios.size(), failure, cases, crashedAt, timings, sandbox);
+                    submission, verdict, passed, scenarios.size(), failure, cases, messages, timings, sandbox);
         }
     }
 }

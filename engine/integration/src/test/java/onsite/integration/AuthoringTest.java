@@ -12,7 +12,7 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.integration.IntegrationExercise.Version;
-import onsite.integration.IntegrationGrader.Evidence;
+import onsite.integration.IntegrationGrader.Detail;
 import onsite.integration.IntegrationGrader.Seeded;
 import onsite.integration.scenario.Transcript;
 import onsite.runner.ProgramRunner;
@@ -32,7 +32,7 @@ final class AuthoringTest {
     void everyChosenProgramGetsItsVerdict() throws IOException, InterruptedException {
         IntegrationExercise exercise = TestPrograms.exercise(System.getProperty("exercise"));
         Pattern only = Pattern.compile(System.getProperty("only", ""), Pattern.CASE_INSENSITIVE);
-        Evidence evidence = Boolean.getBoolean("shrink") ? Evidence.SHRUNK : Evidence.PLAIN;
+        Detail detail = Boolean.getBoolean("shrink") ? Detail.SHRUNK : Detail.PLAIN;
         var surprises = new ArrayList<String>();
         try (ProgramRunner runner = TestPrograms.open()) {
             for (Expected each : programs(exercise)) {
@@ -41,7 +41,7 @@ final class AuthoringTest {
                             .grade(
                                     TestPrograms.submission(exercise, each.code()),
                                     each.scenarios(),
-                                    evidence,
+                                    detail,
                                     JudgingListener.NONE);
                     String story = "=== %s (%s ms)\n%s"
                             .formatted(each.name(), judged.timings().total().toMillis(), TestPrograms.story(judged));

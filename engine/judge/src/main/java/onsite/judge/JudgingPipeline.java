@@ -373,7 +373,8 @@ final class JudgingPipeline {
                 timings,
                 judged.log().memoryBytesMax(),
                 sandbox.apply(judged.submission().language()),
-                followUp);
+                followUp,
+                Optional.empty());
     }
 
     /// Raises the wall time limit to at least three times the CPU limit per test.

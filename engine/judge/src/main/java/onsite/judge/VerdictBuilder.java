@@ -155,7 +155,8 @@ final class VerdictBuilder {
                 shown ? Optional.of(shortened(test.expected())) : Optional.empty(),
                 shown ? finding.actual().map(VerdictBuilder::shortened) : Optional.empty(),
                 printed,
-                finding.message()));
+                finding.message(),
+                test.level()));
     }
 
     private static String shortened(String text) {

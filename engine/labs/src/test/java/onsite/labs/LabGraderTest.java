@@ -57,7 +57,7 @@ class LabGraderTest {
 
     private static LabResult result(int stage, Language language, String source, TestScope scope)
             throws InterruptedException {
-        return LabGrader.read(judged(stage, language, source, scope, JudgingListener.NONE));
+        return LabResult.of(judged(stage, language, source, scope, JudgingListener.NONE));
     }
 
     /// A class with this body for `like` on line 5, and `global` on line 1.
@@ -114,7 +114,7 @@ class LabGraderTest {
         };
         String inMemory = solution(1, Language.GO);
 
-        var failed = (LabResult.Failed) LabGrader.read(judged(2, Language.GO, inMemory, new TestScope.All(), progress));
+        var failed = (LabResult.Failed) LabResult.of(judged(2, Language.GO, inMemory, new TestScope.All(), progress));
 
         assertThat(announced).containsExactly(Verdict.WRONG_ANSWER);
         Story story = failed.shown().story();

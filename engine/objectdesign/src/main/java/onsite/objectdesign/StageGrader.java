@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
@@ -35,7 +34,7 @@ import onsite.runner.sandbox.HostFailure;
 /// Grades a submission by running a stage's scenarios.
 ///
 /// The judgement has a case for each scenario that ran. Its failure is the shortest failing scenario: the input is a
-/// list of the setup and the steps before the last. Its warnings are the design review's comments, for Java only.
+/// list of the setup and the steps before the last. Review comments, for Java only, are its [DesignEvidence].
 ///
 /// @param stage in any language: each submission is judged in its own
 public record StageGrader(
@@ -171,12 +170,20 @@ public record StageGrader(
         Optional<Judgement.Failure> failure = result.failure()
                 .map(this::failure)
                 .or(() -> result.messages().stream().findFirst().map(Judgement.Failure::of));
-        List<CompilerMessage> messages = Stream.concat(
-                        result.messages().stream(), findings.stream().map(DesignReviewComment::warning))
-                .toList();
         Timings timings = Timings.since(start);
-        return Judgement.of(
-                submission, verdict, result.passed(), result.total(), failure, cases(result), messages, timings, "");
+        Judgement judgement = Judgement.of(
+                submission,
+                verdict,
+                result.passed(),
+                result.total(),
+                failure,
+                cases(result),
+                result.messages(),
+                timings,
+                "");
+        List<DesignReviewComment> comments =
+                findings.stream().map(DesignReviewComment::about).toList();
+        return comments.isEmpty() ? judgement : judgement.withEvidence(new DesignEvidence(comments));
     }
 
     private Judgement.Failure failure(Failure failure) {

@@ -94,6 +94,7 @@ class OtherLanguagesTest {
 
         assertThat(judgement.verdict()).as("%s", judgement.failure()).isEqualTo(Verdict.ACCEPTED);
         assertThat(judgement.diagnostics()).isEmpty();
+        assertThat(judgement.evidence()).isEmpty();
     }
 
     @Test

@@ -1,12 +1,9 @@
 package onsite.sql;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement;
@@ -67,13 +64,7 @@ public record Exhibit(
 
     /// The evidence of a judgement from [SqlGrader].
     public static List<Exhibit> of(Judgement judgement) {
-        Optional<String> json =
-                judgement.cases().stream().flatMap(it -> it.actual().stream()).findFirst();
-        try {
-            return List.of(JSON.readValue(json.orElse("[]"), Exhibit[].class));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return judgement.evidence(SqlEvidence.class).map(SqlEvidence::exhibits).orElse(List.of());
     }
 
     /// A table as aligned lines, or else the text.

@@ -31,6 +31,13 @@ final class RaceTrial implements Trial {
     /// @param passed the runs of the same case before it on its server
     private record Failure(Finding finding, int passed) {}
 
+    /// The serial orders whose result a run may end with.
+    private enum Allowed {
+        A_FIRST,
+        B_FIRST,
+        EITHER
+    }
+
     private final SqlExercise exercise;
     private final Key key;
     private final PostgresPool pool;
@@ -39,18 +46,20 @@ final class RaceTrial implements Trial {
     RaceTrial(AnswerKeys keys) throws IOException {
         exercise = keys.exercise();
         pool = keys.runner().postgres();
-        key = keys.get(Key.class, () -> {
-            var states = new ArrayList<List<Answer>>();
-            try (Session trusted = keys.trusted(false)) {
-                for (WrittenCase race : exercise.cases()) {
-                    List<Map<String, String>> both = parameters(race);
-                    states.add(List.of(
-                            serial(trusted, keys.reference(), race, both),
-                            serial(trusted, keys.reference(), race, both.reversed())));
-                }
+        key = keys.get(Key.class, () -> runReference(keys));
+    }
+
+    private Key runReference(AnswerKeys keys) throws IOException {
+        var states = new ArrayList<List<Answer>>();
+        try (Session trusted = keys.trusted(false)) {
+            for (WrittenCase race : exercise.cases()) {
+                List<Map<String, String>> clients = parameters(race);
+                Answer aFirst = serial(trusted, keys.reference(), race, clients);
+                Answer bFirst = serial(trusted, keys.reference(), race, clients.reversed());
+                states.add(List.of(aFirst, bFirst));
             }
-            return new Key(states);
-        });
+        }
+        return new Key(states);
     }
 
     private List<Map<String, String>> parameters(WrittenCase race) {
@@ -67,7 +76,11 @@ final class RaceTrial implements Trial {
     private Answer serial(Session session, Script script, WrittenCase race, List<Map<String, String>> clients)
             throws IOException {
         var job = new ArrayList<>(List.of(Call.command(race.database().inserts())));
-        clients.forEach(client -> body(script).forEach(it -> job.add(Call.command(it.bound(client)))));
+        for (Map<String, String> client : clients) {
+            for (Statement statement : body(script)) {
+                job.add(Call.command(statement.bound(client)));
+            }
+        }
         job.add(Call.query(exercise.settings().observe()));
         Answer last = Answer.EMPTY;
         for (Outcome outcome : session.run(job)) {
@@ -107,8 +120,12 @@ final class RaceTrial implements Trial {
         var statements = new ArrayList<Statement>();
         boolean inside = false;
         for (Statement statement : script.statements()) {
-            boolean alone = !inside && body(script).contains(statement);
-            statements.addAll(alone ? List.of(implicit("BEGIN"), statement, implicit("COMMIT")) : List.of(statement));
+            boolean commitsByItself = !inside && body(script).contains(statement);
+            if (commitsByItself) {
+                statements.addAll(List.of(implicit("BEGIN"), statement, implicit("COMMIT")));
+            } else {
+                statements.add(statement);
+            }
             inside = isInsideAfter(statement, inside);
         }
         return new Script(script.source(), statements);
@@ -123,13 +140,25 @@ final class RaceTrial implements Trial {
     }
 
     private void requireRunnable(Session own, Script script) throws IOException {
+        requireWellFormedStatements(own, script);
+        requireCompleteTransactions(script);
+        if (turns(script) > TURNS_MAX) {
+            throw new RejectedException("Use at most " + (TURNS_MAX - 1) + " statements between BEGIN and COMMIT.");
+        }
+    }
+
+    private void requireWellFormedStatements(Session own, Script script) throws IOException {
         Map<String, String> parameters = parameters(exercise.example()).getFirst();
         for (Statement statement : body(script)) {
-            if (own.run(List.of(Call.command(statement.bound(parameters)))).getFirst() instanceof Outcome.Failed failed
-                    && failed.isMalformed()) {
+            Outcome outcome =
+                    own.run(List.of(Call.command(statement.bound(parameters)))).getFirst();
+            if (outcome instanceof Outcome.Failed failed && failed.isMalformed()) {
                 throw own.locate(script, statement, parameters, failed);
             }
         }
+    }
+
+    private static void requireCompleteTransactions(Script script) throws RejectedException {
         boolean inside = false;
         for (Statement statement : script.statements()) {
             if (!inside && statement.startsWith("set transaction")) {
@@ -140,9 +169,6 @@ final class RaceTrial implements Trial {
         if (inside) {
             throw new RejectedException("The transaction never ends. Add COMMIT.");
         }
-        if (turns(script) > TURNS_MAX) {
-            throw new RejectedException("Use at most " + (TURNS_MAX - 1) + " statements between BEGIN and COMMIT.");
-        }
     }
 
     /// Plays the orders that A starts beside those that B starts, and returns the failure that's easier to follow.
@@ -151,8 +177,8 @@ final class RaceTrial implements Trial {
         var fromB = new FutureTask<>(() -> play(second, script, index, "B", earliest));
         Thread.ofPlatform().daemon().name("racing-sql").start(fromB);
         try {
-            return Stream.concat(play(own, script, index, "A", earliest).stream(), fromB.get().stream())
-                    .min(Comparator.comparingInt(Failure::passed));
+            Optional<Failure> fromA = play(own, script, index, "A", earliest);
+            return Stream.concat(fromA.stream(), fromB.get().stream()).min(Comparator.comparingInt(Failure::passed));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (InterruptedException e) {
@@ -169,16 +195,22 @@ final class RaceTrial implements Trial {
         race.load(exercise, written.database());
         // Breadth first, so the runs with the fewest switches come first: they're the easiest to follow.
         var prefixes = new ArrayDeque<>(List.of(first));
-        var held = new ArrayDeque<>(exercise.settings().held());
-        for (int passed = 0; passed <= earliest.get() && !(prefixes.isEmpty() && held.isEmpty()); passed++) {
+        // After those, a third client holds each of these locks in turn.
+        var locks = new ArrayDeque<>(exercise.settings().held());
+        Allowed serialOrder = first.equals("A") ? Allowed.A_FIRST : Allowed.B_FIRST;
+        for (int passed = 0; passed <= earliest.get(); passed++) {
             Optional<Finding> wrong;
             try {
-                if (prefixes.isEmpty()) {
-                    wrong = verdict(race.play(first, held.remove()), index, "AB", false);
-                } else {
+                if (!prefixes.isEmpty()) {
                     Race.Run run = race.play(prefixes.remove(), "");
                     prefixes.addAll(run.branches());
-                    wrong = verdict(run, index, passed == 0 ? first : "AB", true);
+                    boolean isSerial = passed == 0;
+                    wrong = checkRun(run, index, isSerial ? serialOrder : Allowed.EITHER, !written.independent());
+                } else if (!locks.isEmpty()) {
+                    Race.Run run = race.play(first, locks.remove());
+                    wrong = checkRun(run, index, Allowed.EITHER, /* mayWait= */ true);
+                } else {
+                    break;
                 }
             } catch (PostgresLimitException e) {
                 wrong = Optional.of(new Finding(e.verdict(), index, String.valueOf(e.getMessage()), List.of(), 0));
@@ -191,38 +223,57 @@ final class RaceTrial implements Trial {
         return Optional.empty();
     }
 
-    /// @param firsts the clients that may count as the first
-    /// @param alone whether no third client took part
-    private Optional<Finding> verdict(Race.Run run, int index, String firsts, boolean alone) throws IOException {
-        WrittenCase written = exercise.cases().get(index);
+    /// @param mayWait whether a client has a reason to wait for a lock
+    /// @return empty if the run is right
+    private Optional<Finding> checkRun(Race.Run run, int index, Allowed allowed, boolean mayWait) throws IOException {
         orders.incrementAndGet();
-        var results = new ArrayList<Exhibit>();
-        String sentence;
         if (run.fault().isPresent()) {
-            sentence = run.fault().get();
-        } else if (alone && written.independent() && run.waited()) {
-            sentence = "One client waits for the other, although they work on different rows.";
-        } else {
-            Answer state = Answer.parse(run.state());
-            List<Answer> both = key.states().get(index);
-            List<Answer> allowed =
-                    firsts.chars().mapToObj(name -> both.get(name - 'A')).toList();
-            if (allowed.stream().anyMatch(it -> state.matches(it, false))) {
-                return Optional.empty();
-            }
-            sentence = firsts.length() == 1
-                    ? "The result is wrong even if one client runs after the other."
-                    : "In this order, the result isn't what you'd get if one client ran after the other.";
-            results.addAll(state.beside(allowed.getFirst()));
-            if (!allowed.getLast().matches(allowed.getFirst(), false)) {
-                results.add(1, allowed.getLast().exhibit("Also right, with B first"));
-            }
+            return Optional.of(wrong(run, index, run.fault().get(), List.of()));
         }
+        if (run.waited() && !mayWait) {
+            String sentence = "One client waits for the other, although they work on different rows.";
+            return Optional.of(wrong(run, index, sentence, List.of()));
+        }
+        return checkFinalState(run, index, allowed);
+    }
+
+    private Optional<Finding> checkFinalState(Race.Run run, int index, Allowed allowed) throws IOException {
+        Answer actual = Answer.parse(run.state());
+        List<Answer> expected = expectedStates(index, allowed);
+        if (expected.stream().anyMatch(state -> actual.matches(state, false))) {
+            return Optional.empty();
+        }
+        String sentence = allowed == Allowed.EITHER
+                ? "In this order, the result isn't what you'd get if one client ran after the other."
+                : "The result is wrong even if one client runs after the other.";
+        return Optional.of(wrong(run, index, sentence, comparison(actual, expected)));
+    }
+
+    private List<Answer> expectedStates(int index, Allowed allowed) {
+        List<Answer> both = key.states().get(index);
+        return switch (allowed) {
+            case A_FIRST -> List.of(both.getFirst());
+            case B_FIRST -> List.of(both.getLast());
+            case EITHER -> both;
+        };
+    }
+
+    private static List<Exhibit> comparison(Answer actual, List<Answer> expected) {
+        var tables = new ArrayList<>(actual.beside(expected.getFirst()));
+        boolean orderMatters = !expected.getLast().matches(expected.getFirst(), false);
+        if (orderMatters) {
+            tables.add(1, expected.getLast().exhibit("Also right, with B first"));
+        }
+        return tables;
+    }
+
+    private Finding wrong(Race.Run run, int index, String sentence, List<Exhibit> results) {
+        WrittenCase written = exercise.cases().get(index);
         var exhibits = new ArrayList<>(exhibits(exercise, written));
         exhibits.add(Exhibit.listing("What happened", run.story()));
         exhibits.addAll(results);
-        return Optional.of(Finding.wrong(
-                index, sentence, exhibits, written.database().rows().size()));
+        return Finding.wrong(
+                index, sentence, exhibits, written.database().rows().size());
     }
 
     /// Both clients' parameters, and the tables at the start.

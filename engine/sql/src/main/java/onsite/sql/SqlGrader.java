@@ -25,7 +25,7 @@ import onsite.runner.sandbox.HostFailure;
 /// Grades SQL, each submission in a database of its own.
 ///
 /// [TestScope.Samples] runs the example, and a custom input goes to the [Scratchpad]. A judgement has one case, with
-/// the verdict's sentence; [Exhibit#of] finds its evidence.
+/// the verdict's sentence, and [SqlEvidence].
 public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -111,21 +111,36 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
     }
 
     private Judgement judgement(Submission submission, Finding found, int count, Timings timings) {
-        Optional<String> none = Optional.empty();
         String name = found.isAccepted() ? "" : "Case " + (found.passed() + 1);
-        String sentence = found.sentence();
-        Optional<String> evidence =
-                Optional.of(Exhibit.JSON.valueToTree(found.exhibits()).toString());
-        var cases = List.of(new CaseResult(name, found.verdict(), 0, none, none, evidence, "", sentence));
-        String script = found.plain(Exhibit.SCRIPT);
-        var example = new Counterexample(
-                script, found.plain("Expected"), found.plain("Yours"), found.size(), sentence, Optional.empty());
-        Optional<Counterexample> smallest = script.isEmpty() ? Optional.empty() : Optional.of(example);
-        Optional<Failure> failure = Optional.of(
-                        new Failure(name, none, none, none, smallest, sentence, Optional.empty()))
-                .filter(_ -> !found.isAccepted());
+        CaseResult result = CaseResult.of(name, found.verdict(), found.sentence());
+        Optional<Failure> failure = found.isAccepted() ? Optional.empty() : Optional.of(failure(result, found));
         String sandbox = workshop.get().sandbox();
-        return Judgement.of(
-                submission, found.verdict(), found.passed(), count, failure, cases, List.of(), timings, sandbox);
+        Judgement judgement = Judgement.of(
+                submission,
+                found.verdict(),
+                found.passed(),
+                count,
+                failure,
+                List.of(result),
+                List.of(),
+                timings,
+                sandbox);
+        return judgement.withEvidence(new SqlEvidence(found.exhibits()));
+    }
+
+    /// Has a counterexample if a script can recreate the failing case.
+    private static Failure failure(CaseResult result, Finding found) {
+        String script = found.plain(Exhibit.SCRIPT);
+        if (script.isEmpty()) {
+            return Failure.of(result);
+        }
+        var smallest = new Counterexample(
+                script,
+                found.plain("Expected"),
+                found.plain("Yours"),
+                found.size(),
+                found.sentence(),
+                Optional.empty());
+        return Failure.of(result).withSmallest(smallest);
     }
 }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.exercises.concurrency.InterleavingTable;
+import onsite.app.platform.compat.KataEncoding;
 import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.web.StatementSection;
 import onsite.catalog.InputNotation;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ReviewRound;
 import onsite.exercise.ComplexityClass;
-import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.text.HumanFormat;
@@ -79,15 +79,11 @@ public record CodeReviewView(
     }
 
     public Optional<InterleavingTable> order() {
-        Optional<String> order = Optional.of(review.shown().order()).filter(it -> !it.isEmpty());
-        return InterleavingTable.of(new Failure(
-                review.shown().bug(),
-                order,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                review.shown().message(),
-                Optional.empty()));
+        var run = review.shown();
+        if (run.order().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(InterleavingTable.of(KataEncoding.parse(run.order()), run.bug(), run.message()));
     }
 
     public boolean isLast() {

@@ -3,6 +3,7 @@ package onsite.app.exercises.codereview;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.compat.KataEncoding;
 import onsite.app.platform.submissions.CustomInputValidator;
 import onsite.app.platform.submissions.PauseRetryingGrader;
 import onsite.app.platform.web.HttpErrorException;
@@ -12,6 +13,7 @@ import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewEvent.ProgramRun;
 import onsite.codebase.review.ReviewEvent.Repair;
+import onsite.concurrency.Interleaving;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
@@ -83,7 +85,7 @@ record ReviewedProgramRunner(ProgramUnderReview program, Grader grader) {
                 run.verdict() != Verdict.ACCEPTED,
                 failure.map(Failure::firstMessage).orElse(""),
                 failure.map(Failure::test).orElse(""),
-                failure.filter(_ -> problem.isEmpty()).flatMap(Failure::input).orElse(""));
+                run.evidence(Interleaving.class).map(KataEncoding::json).orElse(""));
     }
 
     private Judgement judged(String source, TestScope scope) {

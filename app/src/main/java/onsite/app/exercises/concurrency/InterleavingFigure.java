@@ -10,6 +10,7 @@ import onsite.app.platform.report.ReportBlock;
 import onsite.app.platform.report.TerminalWriter;
 import onsite.concurrency.Interleaving;
 import onsite.concurrency.Interleaving.Account;
+import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Failure;
 
 /// A failing interleaving in a kata's report: a table on the page, and a list of calls and steps in the terminal.
@@ -18,11 +19,12 @@ public record InterleavingFigure(Interleaving order, InterleavingTable table) im
     private static final int THREADS_MAX = 8;
     private static final int STEPS_MAX = 100;
 
-    /// Empty if the failure has no interleaving.
-    static Optional<InterleavingFigure> of(Failure failure) {
-        return Interleaving.read(failure)
-                .map(order -> new InterleavingFigure(
-                        order, InterleavingTable.of(failure).orElseThrow()));
+    /// Empty if the judgement has no interleaving.
+    static Optional<InterleavingFigure> of(Judgement judgement) {
+        return judgement.evidence(Interleaving.class).map(order -> {
+            Failure failure = judgement.failure().orElseThrow();
+            return new InterleavingFigure(order, InterleavingTable.of(order, failure.test(), failure.message()));
+        });
     }
 
     @Override

@@ -16,7 +16,6 @@ import onsite.concurrency.Interleaving.Account;
 import onsite.concurrency.Interleaving.Step;
 import onsite.concurrency.Interleaving.Stuck;
 import onsite.concurrency.Kata;
-import onsite.exercise.Judgement.Failure;
 import onsite.exercise.text.HumanFormat;
 
 /// A thread interleaving as a table: a column for each thread, and a row for each turn in which one of them runs. The
@@ -52,22 +51,14 @@ public record InterleavingTable(
     /// @param number 1-based; 0 if it isn't a line of the submission
     public record Line(int number, String code, String words) {}
 
-    /// The table for a kata's failure; empty if the failure has no interleaving.
-    public static Optional<InterleavingTable> of(Failure failure) {
-        return Interleaving.read(failure)
-                .map(found -> of(
-                        found,
-                        failure.test(),
-                        account(found).map(Account::happened).orElse(failure.message())));
-    }
-
     private static Optional<Account> account(Interleaving order) {
         return Optional.ofNullable(order.account());
     }
 
     /// @param name of the bug
-    /// @param sentence what happened
-    static InterleavingTable of(Interleaving order, String name, String sentence) {
+    /// @param message the failure's message, for an interleaving that has no account of what happened
+    public static InterleavingTable of(Interleaving order, String name, String message) {
+        String sentence = account(order).map(Account::happened).orElse(message);
         return new TableBuilder(order, name.equals("Lost update"), sentence).table();
     }
 

@@ -78,7 +78,7 @@ final class KataEditorAdapter implements EditorAdapter<Kata> {
                     case JUDGE_ERROR -> "Not judged";
                     default -> failure.map(Failure::test).orElse(judgement.label());
                 });
-        Optional<InterleavingFigure> figure = failure.flatMap(InterleavingFigure::of);
+        Optional<InterleavingFigure> figure = InterleavingFigure.of(judgement);
         if (figure.isPresent()) {
             String why = figure.get().table().why();
             String summary =

@@ -19,8 +19,9 @@ import onsite.app.platform.web.Markdown;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
+import onsite.integration.IntegrationEvidence;
 import onsite.integration.IntegrationExercise;
-import onsite.integration.IntegrationGrader;
+import onsite.integration.scenario.Transcript;
 
 /// Adapts integration exercises to the shared editor. Each part is a stage.
 final class IntegrationEditorAdapter implements EditorAdapter<IntegrationExercise> {
@@ -76,31 +77,41 @@ final class IntegrationEditorAdapter implements EditorAdapter<IntegrationExercis
             return Report.of(judgement);
         }
         var blocks = new ArrayList<ReportBlock>();
-        judgement
-                .failure()
-                .ifPresent(failure -> blocks.add(new ReportBlock.Paragraph(
-                        failure.test().replaceFirst(",.*", "") + ": " + failure.firstMessage())));
-        boolean shrunk =
-                judgement.failure().flatMap(Judgement.Failure::smallest).isPresent();
-        IntegrationGrader.transcript(judgement)
-                .ifPresentOrElse(
-                        transcript -> {
-                            if (!transcript.rows().isEmpty()) {
-                                blocks.add(new TranscriptFigure(
-                                        shrunk ? "The shortest run that shows it" : "Requests", transcript));
-                            }
-                            blocks.add(new ReportBlock.Output(transcript.printed()));
-                        },
-                        () -> blocks.add(new ReportBlock.Items(
-                                "Scenarios",
-                                judgement.cases().stream()
-                                        .map(each -> each.name() + ": " + each.message())
-                                        .toList())));
+        String part = judgement
+                .cases()
+                .getLast()
+                .stage()
+                .map(number -> "Part " + number + ": ")
+                .orElse("");
+        judgement.failure().ifPresent(failure -> blocks.add(new ReportBlock.Paragraph(part + failure.firstMessage())));
+        Optional<IntegrationEvidence> evidence = judgement.evidence(IntegrationEvidence.class);
+        if (evidence.isPresent()) {
+            blocks.addAll(requestsAndOutput(evidence.get()));
+        } else {
+            blocks.add(scenarios(judgement));
+        }
         boolean sample = !graded.counts() && judgement.verdict() == Verdict.ACCEPTED;
         VerdictBadge badge =
                 sample ? VerdictBadge.of(Verdict.ACCEPTED, "The sample passed") : VerdictBadge.of(judgement);
         String summary = sample ? "Submit to play the other scenarios." : VerdictSummary.passed(judgement, "scenario");
         return new Report(judgement.verdict(), badge.label(), badge, summary, judgement.diagnostics(), blocks);
+    }
+
+    private static List<ReportBlock> requestsAndOutput(IntegrationEvidence evidence) {
+        Transcript transcript = evidence.shown();
+        var output = new ReportBlock.Output(transcript.printed());
+        if (transcript.rows().isEmpty()) {
+            return List.of(output);
+        }
+        String title = evidence.shortest().isPresent() ? "The shortest run that shows it" : "Requests";
+        return List.of(new TranscriptFigure(title, transcript), output);
+    }
+
+    private static ReportBlock scenarios(Judgement judgement) {
+        List<String> lines = judgement.cases().stream()
+                .map(each -> each.name() + ": " + each.message())
+                .toList();
+        return new ReportBlock.Items("Scenarios", lines);
     }
 
     @Override

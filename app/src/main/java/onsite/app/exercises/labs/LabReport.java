@@ -3,7 +3,6 @@ package onsite.app.exercises.labs;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
@@ -12,7 +11,6 @@ import onsite.app.platform.text.DisplaySanitizer;
 import onsite.exercise.Judgement;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.labs.LabGrader;
 import onsite.labs.LabResult;
 import onsite.labs.LabStage;
 import onsite.labs.world.BaselineResult;
@@ -47,13 +45,12 @@ record LabReport(LabStage stage, Judgement judgement, TestScope scope) {
         return shown.map(it -> new TestScope.Custom(List.of(it.story().json())));
     }
 
-    /// Parses leniently: an imported judgement, or one for another exercise, may contain anything.
+    /// An imported judgement, or one for another exercise, may have cases instead of a lab's evidence.
     private static LabResult read(Judgement judgement) {
-        try {
-            return LabGrader.read(judgement);
-        } catch (IllegalArgumentException | NoSuchElementException e) {
+        if (!judgement.cases().isEmpty()) {
             return new LabResult.Undecided("Onsite can't read the details of this result. Submit the code again.");
         }
+        return LabResult.of(judgement);
     }
 
     /// Passing a single story isn't shown in green, because even code that does nothing passes some.

@@ -1,7 +1,7 @@
 package onsite.app.platform.rounds;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
@@ -9,7 +9,7 @@ import onsite.exercise.Verdict;
 /// Marks an exercise as one program that grows through stages, where passing a stage means passing all earlier ones.
 /// Its page offers to start the clock, and a mock round gives it points for each stage.
 ///
-/// A test belongs to a stage if its name starts like `level 2,` in any case. Other tests earn no partial credit.
+/// Only tests with a [stage][Judgement.CaseResult#stage] earn partial credit.
 ///
 /// @param noun what the exercise calls a stage, such as `Level` or `Part`
 /// @param minutes planned for each stage
@@ -37,10 +37,9 @@ public record TimedStages(String noun, List<Integer> minutes) {
                 && own.stream().filter(passed -> passed).count() >= NEARLY * own.size();
     }
 
-    private List<Boolean> passes(Judgement judgement, int stage) {
-        String prefix = noun.toLowerCase(Locale.ROOT) + " " + stage + ",";
+    private static List<Boolean> passes(Judgement judgement, int stage) {
         return judgement.cases().stream()
-                .filter(test -> test.name().toLowerCase(Locale.ROOT).startsWith(prefix))
+                .filter(test -> test.stage().equals(Optional.of(stage)))
                 .map(test -> test.verdict() == Verdict.ACCEPTED)
                 .toList();
     }

@@ -42,11 +42,17 @@ public record TimedStagesAttempt(
 
     /// Empty unless this stage and the previous one were passed separately, in the same language.
     public Optional<StageRework> rework(int stage) {
-        return passed(stage)
-                .filter(_ -> stage > 1)
-                .flatMap(after -> passed(stage - 1)
-                        .filter(before -> !before.id().equals(after.id()))
-                        .flatMap(before -> StageRework.between(before.submission(), after.submission())));
+        if (stage <= 1) {
+            return Optional.empty();
+        }
+        Optional<StoredSubmission> before = passed(stage - 1);
+        Optional<StoredSubmission> after = passed(stage);
+        if (before.isEmpty()
+                || after.isEmpty()
+                || before.get().id().equals(after.get().id())) {
+            return Optional.empty();
+        }
+        return StageRework.between(before.get().submission(), after.get().submission());
     }
 
     TimedStagesScore score(boolean early, int hints, boolean readSolution) {

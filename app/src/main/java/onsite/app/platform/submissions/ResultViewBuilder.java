@@ -179,6 +179,7 @@ public record ResultViewBuilder(
     private static List<SubmissionResultView.Evidence> evidence(Failure failure, Optional<Signature> signature) {
         List<SubmissionResultView.Evidence> evidence = new ArrayList<>();
         failure.smallest()
+                .filter(smallest -> !smallest.input().isEmpty())
                 .ifPresent(smallest -> evidence.add(shown(
                         "smallest-input",
                         "Smallest failing input",

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
+import onsite.app.platform.compat.JudgementEncoding;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.JudgeResult;
 import onsite.exercise.Judgement;
@@ -31,7 +32,7 @@ import onsite.exercise.Verdict;
 /// The one JSON form of a judgement, for `judge --json`, the API and the log.
 ///
 /// Inputs, expected and actual answers are strings of canonical JSON, because a truncated long value is no longer valid
-/// JSON.
+/// JSON. [JudgementEncoding] decides which fields hold the evidence.
 ///
 /// @param followUp omitted if there is none
 /// @param printed the output of all tests, in order, truncated
@@ -92,6 +93,11 @@ public record JudgementJson(
         boolean bruteForce();
     }
 
+    interface Case {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT)
+        Optional<Integer> stage();
+    }
+
     interface Counterexample {
         /// Missing in judgements of older versions.
         @JsonSetter(nulls = Nulls.AS_EMPTY)
@@ -109,7 +115,8 @@ public record JudgementJson(
         return printable(judgement).toString();
     }
 
-    private static ObjectNode printable(JudgeResult judgement) {
+    private static ObjectNode printable(JudgeResult result) {
+        JudgeResult judgement = encoded(result);
         return tree(judgement, List.of()).putRawValue("cases", new RawValue(casesText(judgement.cases())));
     }
 
@@ -122,8 +129,13 @@ public record JudgementJson(
         return text;
     }
 
-    public static ObjectNode write(JudgeResult judgement) {
+    public static ObjectNode write(JudgeResult result) {
+        JudgeResult judgement = encoded(result);
         return tree(judgement, judgement.cases());
+    }
+
+    private static JudgeResult encoded(JudgeResult result) {
+        return result instanceof Judgement judgement ? JudgementEncoding.encode(judgement) : result;
     }
 
     private static ObjectNode tree(JudgeResult judgement, List<CaseResult> cases) {
@@ -163,7 +175,7 @@ public record JudgementJson(
     }
 
     private static Judgement judgement(JudgementJson read) {
-        return new Judgement(
+        var encoded = new Judgement(
                 read.verdict,
                 ExerciseId.of(read.problem),
                 read.language,
@@ -179,6 +191,8 @@ public record JudgementJson(
                         Millis.duration(read.timings.totalMillis)),
                 read.memoryBytesMax,
                 read.sandbox,
-                read.followUp);
+                read.followUp,
+                Optional.empty());
+        return JudgementEncoding.decode(encoded);
     }
 }

@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.FollowUp;
@@ -68,6 +69,7 @@ public final class RecordJson {
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .addMixIn(CaseResult.class, JudgementJson.Case.class)
             .addMixIn(Counterexample.class, JudgementJson.Counterexample.class)
             .addMixIn(FollowUp.class, JudgementJson.FollowUp.class)
             .addMixIn(MeasuredMemory.class, JudgementJson.Memory.class)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.TestContent;
+import onsite.app.platform.compat.JudgementEncoding;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.report.ReportBlock;
 import onsite.exercise.ExerciseId;
@@ -40,7 +41,7 @@ class LabReportTest {
             Verdict verdict, int stories, String name, String input, String actual, String message) {
         var only = new CaseResult(
                 name, verdict, 0, Optional.of(input), Optional.empty(), Optional.of(actual), "", message);
-        return new Judgement(
+        return JudgementEncoding.decode(new Judgement(
                 verdict,
                 ExerciseId.of("lab:like-counter"),
                 Language.JAVA,
@@ -52,7 +53,7 @@ class LabReportTest {
                 Optional.empty(),
                 Judgement.Timings.NONE,
                 0,
-                "");
+                ""));
     }
 
     @Test

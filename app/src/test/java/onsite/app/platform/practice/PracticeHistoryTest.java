@@ -357,7 +357,8 @@ class PracticeHistoryTest {
                         Judgement.Timings.NONE,
                         0,
                         "none",
-                        Optional.of(followUp)),
+                        Optional.of(followUp),
+                        Optional.empty()),
                 NOON);
 
         assertThat(solved().rating()).isEqualTo(Rating.HARD);

@@ -3,6 +3,8 @@ package onsite.app.platform.store;
 import java.nio.file.Path;
 import java.util.List;
 import onsite.testing.TestPostgreSql;
+import org.flywaydb.core.Flyway;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /// The databases that Onsite supports. Tests that take one of them run on both.
 public enum Databases {
@@ -30,6 +32,21 @@ public enum Databases {
     /// @return its JDBC URL
     public static String newPostgreSql() {
         return TestPostgreSql.newDatabase();
+    }
+
+    /// Creates a database with the tables of an older format.
+    ///
+    /// @return its JDBC URL
+    public static String oldPostgreSql(int format) {
+        String url = newPostgreSql();
+        var source = new PGSimpleDataSource();
+        source.setUrl(url);
+        Flyway.configure()
+                .configuration(MigrationRunner.postgreSql(source).getConfiguration())
+                .target(String.valueOf(format))
+                .load()
+                .migrate();
+        return url;
     }
 
     /// Opens an empty database.

@@ -50,7 +50,8 @@ class VerdictSummaryTest {
                 Timings.NONE,
                 0,
                 "",
-                Optional.of(open));
+                Optional.of(open),
+                Optional.empty());
 
         assertThat(VerdictSummary.of(judgement, ALL)).isEqualTo("Follow-up: What if the list is empty?");
     }

@@ -1,8 +1,6 @@
 package onsite.integration.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.exercise.text.HumanFormat;
 
@@ -50,18 +48,5 @@ public record Transcript(String rule, int exchanges, List<Row> rows, String prin
 
     static String cell(String text) {
         return HumanFormat.truncate(HumanFormat.oneLine(text).strip(), CELL_CHARACTERS_MAX);
-    }
-
-    public String json() {
-        return Message.JSON.valueToTree(this).toString();
-    }
-
-    /// Empty unless the text is from [#json].
-    public static Optional<Transcript> parse(String json) {
-        try {
-            return Optional.ofNullable(Message.JSON.readValue(json, Transcript.class));
-        } catch (JsonProcessingException _) {
-            return Optional.empty();
-        }
     }
 }

@@ -14,11 +14,6 @@ public final class LevelTests {
 
     private LevelTests() {}
 
-    /// The start of the names of a level's own edge and random tests, such as `level 2, `.
-    public static String prefix(int level) {
-        return "level " + level + ", ";
-    }
-
     /// The signature that `Tests.java` is written for. At any level, it may call every method of the task.
     static Signature authored(Problem problem) {
         return !problem.levels().isEmpty() && problem.signature() instanceof Signature.ClassOf type
@@ -29,7 +24,7 @@ public final class LevelTests {
                 : problem.signature();
     }
 
-    /// Leaves out the tests of later levels, and names the author's own after their level. Generated variants get
+    /// Leaves out the tests of later levels, and assigns the author's own to their level. Generated variants get
     /// no level, because even stubs pass many of them.
     static List<TestCase> select(Problem problem, List<TestCase> tests) throws IOException {
         if (problem.levels().isEmpty() || !(problem.signature() instanceof Signature.ClassOf type)) {
@@ -39,8 +34,7 @@ public final class LevelTests {
         for (TestCase test : tests) {
             int level = level(problem.levels(), JSON.readTree(test.input()));
             if (type.methods().containsAll(problem.levels().get(level - 1))) {
-                String name = (test.kind() == TestCase.Kind.SHAPE ? "" : prefix(level)) + test.name();
-                selected.add(new TestCase(test.kind(), name, test.size(), test.input(), test.expected()));
+                selected.add(test.kind() == TestCase.Kind.SHAPE ? test : test.withLevel(level));
             }
         }
         return selected;

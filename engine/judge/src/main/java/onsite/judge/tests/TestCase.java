@@ -1,19 +1,33 @@
 package onsite.judge.tests;
 
+import java.util.Optional;
 /// A test with its expected answer, both as canonical JSON.
 ///
 /// @param size n if the test's family has several sizes, 0 otherwise
 /// @param followUp the follow-up question that it raises; empty if it's within the problem's standard version
-public record TestCase(Kind kind, String name, int size, String input, String expected, String followUp) {
+/// @param level the 1-based level of a task that it counts toward, if any
+
+public record TestCase(
+        Kind kind, String name, int size, String input, String expected, String followUp, Optional<Integer> level) {
     private static final String SIZE = " n=";
 
     /// A test of the problem's standard version, without a follow-up.
     public TestCase(Kind kind, String name, int size, String input, String expected) {
-        this(kind, name, size, input, expected, "");
+        this(kind, name, size, input, expected, "", Optional.empty());
     }
 
     TestCase withFollowUp(String question) {
-        return new TestCase(kind, name, size, input, expected, question);
+        return new TestCase(kind, name, size, input, expected, question, level);
+    }
+
+    TestCase withExpected(String answer) {
+        return new TestCase(kind, name, size, input, answer, followUp, level);
+    }
+
+    /// Assigns it to a level, which its name then shows.
+    TestCase withLevel(int number) {
+        return new TestCase(
+                kind, "level " + number + ", " + name, size, input, expected, followUp, Optional.of(number));
     }
 
     /// Whether it counts for the verdict.

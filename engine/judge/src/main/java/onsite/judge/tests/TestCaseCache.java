@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -41,6 +42,9 @@ public final class TestCaseCache {
 
     /// A small generated test is dropped if its answer is longer than this.
     private static final int ANSWER_CHARACTERS_MAX = 5_000;
+
+    /// Part of each file's name. Change it whenever the lines of a test change.
+    private static final String FILE_FORMAT = "v2";
 
     private final Path folder;
     private final Path extras;
@@ -135,7 +139,7 @@ public final class TestCaseCache {
     }
 
     private String key(Problem problem) {
-        return problem.slug() + "-" + problem.version() + "-" + harness;
+        return problem.slug() + "-" + problem.version() + "-" + harness + "-" + FILE_FORMAT;
     }
 
     private static Collection<List<TestCase>> families(List<TestCase> tests) {
@@ -174,7 +178,7 @@ public final class TestCaseCache {
                     && answers.get(i).length() > ANSWER_CHARACTERS_MAX) {
                 continue;
             }
-            tests.add(new TestCase(test.kind(), test.name(), test.size(), test.input(), answers.get(i)));
+            tests.add(test.withExpected(answers.get(i)));
         }
         tests.addAll(tiny.kept(answers.subList(unanswered.size(), answers.size())));
         return tests;
@@ -223,6 +227,7 @@ public final class TestCaseCache {
                 out.append(test.input()).append('\n');
                 out.append(test.expected()).append('\n');
                 out.append(test.followUp()).append('\n');
+                out.append(Integer.toString(test.level().orElse(0))).append('\n');
             }
         }
         CacheFile.write(file, bytes.toByteArray());
@@ -239,7 +244,8 @@ public final class TestCaseCache {
                         Integer.parseInt(in.readLine()),
                         in.readLine(),
                         in.readLine(),
-                        in.readLine()));
+                        in.readLine(),
+                        Optional.of(Integer.parseInt(in.readLine())).filter(level -> level > 0)));
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged", e);

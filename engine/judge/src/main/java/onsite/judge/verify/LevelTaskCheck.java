@@ -13,7 +13,6 @@ import onsite.exercise.Verdict;
 import onsite.judge.Judge;
 import onsite.judge.ReferenceSolutionRunner;
 import onsite.judge.tests.BrokenPackageException;
-import onsite.judge.tests.LevelTests;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 
@@ -62,7 +61,7 @@ public final class LevelTaskCheck {
         packages.examples(problem, "level-" + level + ".md", tests.of(problem), faults);
         for (TestCase.Kind kind : List.of(TestCase.Kind.EDGE, TestCase.Kind.RANDOM)) {
             if (tests.of(problem).stream()
-                    .noneMatch(test -> test.kind() == kind && test.name().startsWith(LevelTests.prefix(level)))) {
+                    .noneMatch(test -> test.kind() == kind && test.level().equals(Optional.of(level)))) {
                 String name = kind == TestCase.Kind.EDGE ? "edge" : "random";
                 faults.add("Tests.java has no " + name + " test whose newest method is from level " + level);
             }
