@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import onsite.app.career.applications.ApplicationPages;
 import onsite.app.career.applications.EmailPages;
@@ -48,6 +49,7 @@ import onsite.app.platform.completion.LibraryRoutes;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PerPersonCache;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.DraftCheckRoutes;
 import onsite.app.platform.modelclient.LlmFeedbackRoutes;
 import onsite.app.platform.monitoring.MonitoringRoutes;
@@ -55,6 +57,7 @@ import onsite.app.platform.practice.ExerciseSearch;
 import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.setup.BackupPages;
 import onsite.app.platform.setup.ExportPages;
@@ -62,6 +65,7 @@ import onsite.app.platform.setup.ModelDownloader;
 import onsite.app.platform.setup.SandboxPages;
 import onsite.app.platform.setup.SetupPages;
 import onsite.app.platform.store.DataFolder;
+import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Store;
 import onsite.app.platform.submissions.DraftChecker;
@@ -115,7 +119,10 @@ record RouteTableFactory(
         return new PerPersonCache<>(person -> context.practice(content, store.journal(person)));
     }
 
-    RouteTable site(LoadedContent content, PerPersonCache<PracticeHistory> practice) {
+    /// @param keepResults stores a person's results that are due
+    record Site(RouteTable routes, Consumer<PersonId> keepResults) {}
+
+    Site site(LoadedContent content, PerPersonCache<PracticeHistory> practice) {
         Clock clock = context.clock();
         var plans = new PerPersonCache<>(person -> new StudyPlanService(content, practice.of(person), clock));
         var lists = new PerPersonCache<>(person ->
@@ -123,18 +130,22 @@ record RouteTableFactory(
         var next = new PerPersonCache<>(
                 person -> new NextStepRecommender(lists.of(person), practice.of(person), plans.of(person)));
         RoundFormats formats = Feature.formats(context.features());
-        var scores = new PerPersonCache<>(person -> new RoundScorer(
+        var results = new PerPersonCache<>(person -> new RoundResults(
                 store.journal(person),
-                content.catalog(),
-                ExerciseStage::ids,
-                id -> Feature.timing(context.features(), id, content),
-                formats::rule,
+                new RoundScorer(
+                        store.journal(person),
+                        content.catalog(),
+                        ExerciseStage::ids,
+                        id -> Feature.timing(context.features(), id, content),
+                        formats::rule,
+                        clock),
+                content.interview().rubrics(),
                 clock));
         var readiness =
-                new PerPersonCache<>(person -> readiness(person, content, practice.of(person), scores.of(person)));
+                new PerPersonCache<>(person -> readiness(person, content, practice.of(person), results.of(person)));
         var sessions = new PerPersonCache<>(person -> new MockSessionService(
                 store.journal(person),
-                scores.of(person),
+                results.of(person),
                 clock,
                 random,
                 readiness.of(person)::foreseen,
@@ -161,15 +172,29 @@ record RouteTableFactory(
                 ZoneId.systemDefault(),
                 random);
         var mocks = new MockContext(app, formats, sessions, live, shared::canRun);
-        return new RouteTable(
-                routes(app, mocks, readiness, plans, lists),
+        var drills = new DrillPages(app, shops);
+        var table = new RouteTable(
+                routes(app, mocks, drills, readiness, plans, lists),
                 (request, problem) -> app.show(request, "platform/web/error", problem.title(), Section.NONE, problem));
+        return new Site(table, person -> keepResults(mocks, drills, person));
+    }
+
+    private void keepResults(MockContext mocks, DrillPages drills, PersonId person) {
+        Journal journal = store.journal(person);
+        journal.readings().addMissingTallies();
+        mocks.keepResults(person);
+        if (journal.hasUnscoredSessions()) {
+            UserContext user = mocks.app().user(person);
+            context.features().forEach(feature -> feature.keepScores(mocks.app(), user));
+            drills.keepScores(user);
+        }
     }
 
     /// Every route of the server. Each feature adds those of its exercises.
     private List<Routes> routes(
             AppContext app,
             MockContext mocks,
+            DrillPages drills,
             PerPersonCache<InterviewLoopReadiness> readiness,
             PerPersonCache<StudyPlanService> plans,
             PerPersonCache<TodaysList> lists) {
@@ -221,19 +246,19 @@ record RouteTableFactory(
                 new RemoteCommandRoutes(app, context, home),
                 new SharedRoundPages(mocks, network),
                 new SpeakingPages(app, recordings),
-                new DrillPages(app, shops),
+                drills,
                 new CapacityPages(app, shops)));
         context.features().forEach(feature -> routes.add(feature.pages(app)));
         return routes;
     }
 
     private InterviewLoopReadiness readiness(
-            PersonId person, LoadedContent content, PracticeHistory practice, RoundScorer scores) {
+            PersonId person, LoadedContent content, PracticeHistory practice, RoundResults results) {
         return new InterviewLoopReadiness(
                 store.journal(person).targets(),
                 practice,
                 practice.rounds(),
-                scores::vote,
+                results::vote,
                 content.interview(),
                 context.clock());
     }

@@ -121,14 +121,15 @@ record Server(Deployment deployment, Store store, WebServer web, List<Runnable> 
                 random);
         PerPersonCache<PracticeHistory> practice = siteFactory.practice(content.get());
         var reading = deployment.preload(practice);
-        RouteTable site = siteFactory.site(content.get(), practice);
+        RouteTableFactory.Site site = siteFactory.site(content.get(), practice);
         Optional<Supplier<RouteTable>> latest = templates.map(_ -> new ReloadingCache<>(context.content(), () -> {
             LoadedContent now = read(context);
             content.set(now);
-            return siteFactory.site(now, siteFactory.practice(now));
+            return siteFactory.site(now, siteFactory.practice(now)).routes();
         }));
         try {
-            WebServer web = deployment.listen(site, latest, registry);
+            WebServer web = deployment.listen(site.routes(), latest, registry);
+            var results = new ResultSweeper(store, site.keepResults());
             List<Runnable> stops = List.of(
                     deployment.startBackgroundTasks(store, web),
                     systems::close,
@@ -138,12 +139,13 @@ record Server(Deployment deployment, Store store, WebServer web, List<Runnable> 
                     web::close,
                     live::close,
                     recordings::close,
+                    results::close,
                     shared::close,
                     store::close,
                     garbage::close);
             var training = BackgroundAotTraining.ifDue(() -> submissions.underWay() > 0);
             Duration headStart = training.isPresent() ? UNTRAINED_HEAD_START : HEAD_START;
-            var _ = reading.thenRun(() -> shared.openAfter(headStart));
+            var _ = reading.thenRun(() -> shared.openAfter(headStart)).thenRun(results::sweepInBackground);
             // Any earlier, the program runner could block on a cache that the training builds slowly.
             training.ifPresent(due -> shared.whenOpen(due::start));
             submissions.recoverEvery(RECOVERY_PAUSE);

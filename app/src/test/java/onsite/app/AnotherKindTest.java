@@ -32,6 +32,7 @@ import onsite.app.platform.context.Feature;
 import onsite.app.platform.lifecycle.ExerciseTypeFeature;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.PracticeEntry;
@@ -197,12 +198,16 @@ class AnotherKindTest {
                     .containsExactly(GREETING);
             var sessions = new MockSessionService(
                     store.journal(),
-                    new RoundScorer(
+                    new RoundResults(
                             store.journal(),
-                            content.catalog(),
-                            List::of,
-                            _ -> Optional.empty(),
-                            Feature.formats(FeatureRegistry.ALL)::rule,
+                            new RoundScorer(
+                                    store.journal(),
+                                    content.catalog(),
+                                    List::of,
+                                    _ -> Optional.empty(),
+                                    Feature.formats(FeatureRegistry.ALL)::rule,
+                                    context.clock()),
+                            Map.of(),
                             context.clock()),
                     Clock.offset(context.clock(), Duration.ofMinutes(-45)),
                     new Random(2),

@@ -3,6 +3,7 @@ package onsite.rubrics;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,7 +15,9 @@ import onsite.rubrics.Rubric.RedFlag;
 /// What a reader's findings mean for one answer. Each criterion is one point.
 ///
 /// @param findings by question; a missing one is a no
-public record Assessment(Answer answer, Map<String, Finding> findings, Level level) {
+/// @param keptVote from the [Tally], once the reading has one
+public record Assessment(
+        Answer answer, Map<String, Finding> findings, Level level, Rubric rubric, Optional<Grade> keptVote) {
     private static final String FILLER = "sorry|well|hm+|um+|honestly";
     private static final String PASSING = "pass|skip|no idea";
     private static final String NOTHING_TO_ADD = "nothing (?:else|more|to add)|that(?:.s| is) (?:all|it)";
@@ -32,6 +35,11 @@ public record Assessment(Answer answer, Map<String, Finding> findings, Level lev
     private static final Set<AnswerType> CONVERSATIONAL =
             Set.of(AnswerType.STORY, AnswerType.PROJECT, AnswerType.ANSWER);
 
+    /// Applies today's rubric.
+    public Assessment(Answer answer, Map<String, Finding> findings, Level level) {
+        this(answer, findings, level, answer.type().rubric(), Optional.empty());
+    }
+
     public Finding finding(String question) {
         return findings.getOrDefault(question, Finding.NO);
     }
@@ -39,6 +47,9 @@ public record Assessment(Answer answer, Map<String, Finding> findings, Level lev
     /// A red flag is a strong no, and a missing needed criterion a no. A strong yes meets every criterion, and
     /// leaves no follow-up question unanswered.
     public Grade vote() {
+        if (keptVote.isPresent()) {
+            return keptVote.get();
+        }
         if (!flags().isEmpty()) {
             return Grade.STRONG_NO;
         }
@@ -96,16 +107,14 @@ public record Assessment(Answer answer, Map<String, Finding> findings, Level lev
     }
 
     public List<RedFlag> flags() {
-        return answer.type().rubric().flags().stream()
+        return rubric.flags().stream()
                 .filter(flag -> !flag.id().equals(RedFlag.STEERING)
                         && finding(flag.id()).yes())
                 .toList();
     }
 
     public List<Criterion> counted() {
-        return answer.type().rubric().criteria().stream()
-                .filter(each -> each.countsAt(level))
-                .toList();
+        return rubric.criteria().stream().filter(each -> each.countsAt(level)).toList();
     }
 
     public List<Criterion> met() {

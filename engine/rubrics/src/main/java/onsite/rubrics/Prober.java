@@ -53,12 +53,15 @@ public record Prober(Rubric rubric, Level level, int limit, boolean ownWords) {
     private Stream<Probe> wordings(Probe proposed, List<Probe> asked, Set<String> covered) {
         String topic = proposed.topic();
         boolean fresh = depth(asked, topic) == 0 && !covered.contains(topic);
-        return Stream.of(
-                        Stream.of(proposed.question()).filter(question -> ownWords && !question.isEmpty()),
-                        rubric.criterion(topic).filter(_ -> fresh).map(Criterion::probe).stream(),
-                        rubric.deeper().stream())
-                .flatMap(questions -> questions)
-                .map(question -> new Probe(topic, question));
+        List<String> questions = new ArrayList<>();
+        if (ownWords && !proposed.question().isEmpty()) {
+            questions.add(proposed.question());
+        }
+        if (fresh) {
+            rubric.criterion(topic).map(Criterion::probe).ifPresent(questions::add);
+        }
+        questions.addAll(rubric.deeper());
+        return questions.stream().map(question -> new Probe(topic, question));
     }
 
     private static long depth(List<Probe> asked, String topic) {

@@ -17,7 +17,14 @@ import onsite.rubrics.Reader.Delivery;
 ///
 /// @param confirmed whether the candidate has confirmed that an app passed their words on unchanged
 /// @param vote stored, so that it survives a change of the rubrics; empty unless the status is [Status#VOTED]
-public record Reading(Level level, List<Part> parts, Attempt attempt, boolean confirmed, Optional<Grade> vote) {
+/// @param tally empty without a vote, and in readings from before format 227 until they are [#tallied]
+public record Reading(
+        Level level,
+        List<Part> parts,
+        Attempt attempt,
+        boolean confirmed,
+        Optional<Grade> vote,
+        Optional<Tally> tally) {
     /// Stands in for a deleted transcript that a vote rests on.
     private static final String ERASED = "[deleted]";
 
@@ -87,6 +94,9 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("a reading needs an answer");
         }
+        if (tally.isPresent() && (vote.isEmpty() || !tally.get().covers(parts))) {
+            tally = Optional.empty(); // a damaged tally must not cost the vote
+        }
     }
 
     public static Reading of(List<Answer> answers, Level level) {
@@ -101,6 +111,9 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
     }
 
     public List<Assessment> assessments() {
+        if (tally.isPresent()) {
+            return tally.get().assessments(parts, level);
+        }
         return parts.stream()
                 .map(part -> new Assessment(part.whole(), part.findings(), level))
                 .toList();
@@ -209,6 +222,9 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
     }
 
     public Reading confirm() {
+        if (vote.isPresent()) {
+            return new Reading(level, parts, attempt, true, vote, tally);
+        }
         return settled(level, parts, attempt, true);
     }
 
@@ -217,7 +233,7 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
         List<Part> next =
                 parts.stream().map(part -> part.withoutSpoken(vote.isPresent())).toList();
         return vote.isPresent()
-                ? new Reading(level, next, attempt, confirmed, vote)
+                ? new Reading(level, next, attempt, confirmed, vote, tally)
                 : settled(level, next, attempt, confirmed);
     }
 
@@ -227,18 +243,26 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
     }
 
     Reading correcting(String correction) {
-        return new Reading(level, parts, new Attempt(attempt.number(), correction, ""), confirmed, vote);
+        return new Reading(level, parts, new Attempt(attempt.number(), correction, ""), confirmed, vote, tally);
     }
 
     public Reading failed(String why) {
-        return new Reading(level, parts, new Attempt(attempt.number() + 1, "", why), confirmed, vote);
+        return new Reading(level, parts, new Attempt(attempt.number() + 1, "", why), confirmed, vote, tally);
     }
 
     private static Reading settled(Level level, List<Part> parts, Attempt attempt, boolean confirmed) {
-        var open = new Reading(level, parts, attempt, confirmed, Optional.empty());
+        var open = new Reading(level, parts, attempt, confirmed, Optional.empty(), Optional.empty());
         return open.status() == Status.VOTED
-                ? new Reading(level, parts, attempt, confirmed, Optional.of(open.count()))
+                ? new Reading(level, parts, attempt, confirmed, Optional.of(open.count()), Optional.empty()).tallied()
                 : open;
+    }
+
+    /// Adds a tally with today's rubrics, if it has a vote and no tally yet.
+    public Reading tallied() {
+        if (vote.isEmpty() || tally.isPresent()) {
+            return this;
+        }
+        return new Reading(level, parts, attempt, confirmed, vote, Optional.of(Tally.of(assessments(), fits())));
     }
 
     /// Answers of one type count as their middle vote, rounded down, unless one has a red flag. The lowest type
@@ -256,6 +280,9 @@ public record Reading(Level level, List<Part> parts, Attempt attempt, boolean co
 
     /// The level that the scope of the stories and projects fits, by their middle one, rounded down.
     public Level fits() {
+        if (tally.isPresent()) {
+            return tally.get().fits();
+        }
         List<Level> levels = assessments().stream()
                 .filter(each -> each.vote().isForHiring())
                 .filter(each -> each.counted().stream().anyMatch(Rubric.Criterion::scope))

@@ -315,6 +315,11 @@ public final class DesignSession implements SessionState {
         return progress.end.isPresent();
     }
 
+    @Override
+    public boolean isMeasured() {
+        return !storedPoints().isEmpty();
+    }
+
     /// The points that were stored at the end; empty if it ended without a measurement.
     public String storedPoints() {
         return progress.end.map(DesignEvent.End::points).orElse("");

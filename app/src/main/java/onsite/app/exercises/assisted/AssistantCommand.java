@@ -182,7 +182,7 @@ public final class AssistantCommand implements Callable<Integer> {
                 round.open().map(AssistedRoundFormatter::offer).ifPresent(this::print);
             }
             case QUESTIONS -> print(AssistedRoundFormatter.questions(round.exercise()));
-            case WAITING, OVER -> print(AssistedRoundFormatter.debrief(AssistedDebrief.of(round)));
+            case WAITING, OVER -> print(AssistedRoundFormatter.debrief(AssistedDebrief.of(round, actions.score())));
         }
     }
 

@@ -19,6 +19,7 @@ import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
+import onsite.coach.session.SessionScore;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
 import onsite.codebase.assisted.ProposedEdit;
@@ -52,7 +53,11 @@ record AssistedActions(
 
     static SessionStore.Format<AssistedEvent, AssistedRound> format(AssistedExercise exercise) {
         return new SessionStore.Format<>(
-                exercise.id(), JournalEntryKind.ASSISTED, CODEC, events -> AssistedRound.of(exercise, events));
+                exercise.id(),
+                JournalEntryKind.ASSISTED,
+                CODEC,
+                events -> AssistedRound.of(exercise, events),
+                AssistedDebrief::scoreOf);
     }
 
     /// Returns the first event. The parameters are those of [AssistedEvent.Began].
@@ -277,5 +282,9 @@ record AssistedActions(
         if (round.first(AssistedEvent.Reopened.class).isEmpty()) {
             add(new AssistedEvent.Reopened());
         }
+    }
+
+    SessionScore score() {
+        return sessions.get(id.text()).score();
     }
 }

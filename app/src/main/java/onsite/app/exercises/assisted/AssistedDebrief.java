@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.rounds.DebriefView;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.session.SessionScore;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.round.AssistedEvent;
@@ -17,7 +18,10 @@ import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.text.HumanFormat;
 
 /// The view model of a finished round's debrief, on the page and in the terminal.
-public record AssistedDebrief(AssistedRound round, AssistedScore score) {
+///
+/// @param score for the replay of its decisions and changes
+/// @param kept its points and lines
+public record AssistedDebrief(AssistedRound round, AssistedScore score, SessionScore kept) {
 
     /// A code change, and its effect on the tests.
     public record Replayed(String title, String effect, MultiFileDiff changes) {}
@@ -25,8 +29,20 @@ public record AssistedDebrief(AssistedRound round, AssistedScore score) {
     /// The reference solution's diff for one stage.
     public record Solved(String title, MultiFileDiff changes) {}
 
-    static AssistedDebrief of(AssistedRound round) {
-        return new AssistedDebrief(round, AssistedScore.of(round));
+    static AssistedDebrief of(AssistedRound round, SessionScore kept) {
+        return new AssistedDebrief(round, AssistedScore.of(round), kept);
+    }
+
+    static SessionScore scoreOf(AssistedRound round) {
+        AssistedScore score = AssistedScore.of(round);
+        return new SessionScore(
+                score.points(),
+                score.vote(),
+                score.headline(),
+                Optional.empty(),
+                Scorecard.words(score.points(), score.vote()),
+                score.why(),
+                score.rows());
     }
 
     private AssistedExercise exercise() {
@@ -34,14 +50,10 @@ public record AssistedDebrief(AssistedRound round, AssistedScore score) {
     }
 
     public DebriefView shared() {
-        return new DebriefView(
+        return DebriefView.of(
                 exercise().about().name() + ", with an assistant",
-                score.headline(),
+                kept,
                 Optional.empty(),
-                Scorecard.words(score.points(), score.vote()),
-                score.why(),
-                "",
-                score.rows(),
                 List.of(new DebriefView.Link(
                         "Try again", ExerciseRegistry.address(exercise().id()), "")));
     }

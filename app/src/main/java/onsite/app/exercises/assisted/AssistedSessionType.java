@@ -84,9 +84,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     @Override
     public Optional<StartPage<AssistedRound>> startPage() {
         return Optional.of(new StartPage<>(
-                "exercises/assisted/start",
-                over -> AssistedDebrief.of(over).shared().result(),
-                (_, start) -> {
+                "exercises/assisted/start", over -> over.score().result(), (_, start) -> {
                     AssistedExercise assisted =
                             exercises.apply(start.exercise().id().slug());
                     return new Start(
@@ -119,7 +117,11 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     public void showDebrief(
             Context request, UserContext user, Session<AssistedEvent, AssistedRound> session, Optional<String> onward) {
         AssistedExercise exercise = session.state().exercise();
-        var view = new Over(AssistedDebrief.of(session.state()), session.address(), onward, user.next(exercise.id()));
+        var view = new Over(
+                AssistedDebrief.of(session.state(), session.score()),
+                session.address(),
+                onward,
+                user.next(exercise.id()));
         app.show(
                 request,
                 "exercises/assisted/debrief",

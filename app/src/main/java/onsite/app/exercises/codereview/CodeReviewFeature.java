@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
@@ -89,7 +90,16 @@ public final class CodeReviewFeature implements Feature {
     }
 
     @Override
+    public void keepScores(AppContext app, UserContext user) {
+        runner(app).keepScores(user);
+    }
+
+    @Override
     public Routes pages(AppContext app) {
+        return runner(app);
+    }
+
+    private SessionRunner<?, ?> runner(AppContext app) {
         var reviews = new CodeReviewSessionType(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
         return new SessionRunner<>(app, KIND, reviews);
     }

@@ -56,7 +56,8 @@ record CodeReviewSessionType(
                 exercise.id(),
                 JournalEntryKind.CODE_REVIEW,
                 CODEC,
-                events -> ReviewRound.of(exercise.id().slug(), events));
+                events -> ReviewRound.of(exercise.id().slug(), events),
+                ReviewDebrief::scoreOf);
     }
 
     @Override
@@ -76,7 +77,7 @@ record CodeReviewSessionType(
     public Optional<StartPage<ReviewRound>> startPage() {
         return Optional.of(new StartPage<>(
                 "exercises/codereview/start",
-                over -> over.result().headline().getLast(),
+                over -> over.score().headline().getLast(),
                 (user, start) -> new CodeReviewStartView(start, languages(user))));
     }
 
@@ -122,7 +123,8 @@ record CodeReviewSessionType(
             Context request, UserContext user, Session<ReviewEvent, ReviewRound> session, Optional<String> onward) {
         ExerciseRegistry all = user.exercises();
         ExerciseInfo exercise = all.find(session.store().format().exercise()).orElseThrow();
-        var debrief = ReviewDebrief.of(session.state(), exercise, all, onward, user.next(exercise.id()));
+        var debrief =
+                ReviewDebrief.of(session.state(), session.score(), exercise, all, onward, user.next(exercise.id()));
         app.show(request, "exercises/codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
     }
 

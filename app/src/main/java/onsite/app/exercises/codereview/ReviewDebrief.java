@@ -8,6 +8,7 @@ import onsite.app.platform.rounds.DebriefView;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionScore;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramReview.Outcome;
 import onsite.codebase.review.ReviewRound;
@@ -28,6 +29,7 @@ public record ReviewDebrief(
 
     static ReviewDebrief of(
             ReviewRound round,
+            SessionScore score,
             ExerciseInfo exercise,
             ExerciseRegistry all,
             Optional<String> onward,
@@ -35,29 +37,42 @@ public record ReviewDebrief(
         List<Named> reviews = round.answered().stream()
                 .map(it -> new Named(all.name(it.program().exercise()), it))
                 .toList();
-        SessionResult result = round.result();
-        var shared = new DebriefView(
+        List<ScoreRow> rows =
+                score.rows().stream().map(row -> withName(row, reviews)).toList();
+        var shared = DebriefView.of(
                 exercise.name(),
-                result.headline(),
+                score.withRows(rows),
                 Optional.empty(),
-                round.mockRound().isEmpty()
-                        ? round.good() + " of " + round.reviews().size() + " right"
-                        : Scorecard.words(result.points(), result.vote()),
-                "",
-                "",
-                reviews.stream().map(ReviewDebrief::row).toList(),
                 List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));
         return new ReviewDebrief(shared, reviews, onward, next);
     }
 
-    private static ScoreRow row(Named named) {
-        ProgramReview review = named.review();
+    /// Each row has its exercise's id in place of a name.
+    static SessionScore scoreOf(ReviewRound round) {
+        SessionResult result = round.result();
+        String total = round.mockRound().isEmpty()
+                ? round.good() + " of " + round.reviews().size() + " right"
+                : Scorecard.words(result.points(), result.vote());
+        List<ScoreRow> rows = round.answered().stream().map(ReviewDebrief::row).toList();
+        return new SessionScore(result.points(), result.vote(), result.headline(), Optional.empty(), total, "", rows);
+    }
+
+    private static ScoreRow withName(ScoreRow row, List<Named> reviews) {
+        String name = reviews.stream()
+                .filter(each -> each.review().program().exercise().text().equals(row.name()))
+                .map(Named::name)
+                .findFirst()
+                .orElse(row.name());
+        return new ScoreRow(name, row.points(), row.most(), row.value(), row.measured());
+    }
+
+    private static ScoreRow row(ProgramReview review) {
         Outcome outcome = review.outcome().orElseThrow();
         String repair = review.isRepaired()
                 ? "\nYour repair changed " + HumanFormat.count(review.changedLines(), "line") + "."
                 : "";
         return new ScoreRow(
-                named.name(),
+                review.program().exercise().text(),
                 outcome.isGood() ? 1 : 0,
                 1,
                 outcome.word() + ", " + HumanFormat.clock(review.took()),

@@ -7,6 +7,7 @@ import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.session.SessionScore;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
 import onsite.incident.shift.DrillConversation;
@@ -19,6 +20,7 @@ import onsite.incident.shift.DrillConversationScore;
 /// @param words the reading of the answers to the follow-up questions; empty if there are none
 public record DrillConversationDebrief(
         DrillConversation conversation,
+        SessionScore score,
         String start,
         Optional<String> onward,
         Optional<Recommendation> next,
@@ -28,21 +30,33 @@ public record DrillConversationDebrief(
         return drill.name() + ", incident interview";
     }
 
-    public DebriefView shared() {
+    static SessionScore scoreOf(DrillConversation conversation) {
         var score = new DrillConversationScore(conversation);
-        boolean flawless = conversation.rating().level() == Rating.EASY;
-        return new DebriefView(
-                subject(conversation.drill()),
+        return new SessionScore(
+                score.points(),
+                score.vote(),
                 List.of(score.headline()),
-                conversation.decisive(false).stream()
-                        .findFirst()
-                        .filter(_ -> !flawless)
-                        .map(signal -> new DebriefView.Weakest(
-                                "", "", "Ask: “" + signal.asks().getFirst() + "” " + signal.says())),
+                missedQuestion(conversation),
                 Scorecard.words(score.points(), score.vote()),
                 score.withheld(),
-                DebriefView.guess(conversation.guess()),
-                score.rows(),
+                score.rows());
+    }
+
+    private static Optional<SessionScore.Moment> missedQuestion(DrillConversation conversation) {
+        if (conversation.rating().level() == Rating.EASY) {
+            return Optional.empty();
+        }
+        return conversation.decisive(false).stream()
+                .findFirst()
+                .map(signal ->
+                        new SessionScore.Moment("", "", "Ask: “" + signal.asks().getFirst() + "” " + signal.says()));
+    }
+
+    public DebriefView shared() {
+        return DebriefView.of(
+                subject(conversation.drill()),
+                score,
+                conversation.guess(),
                 List.of(new DebriefView.Link(
                         "Do it with a running shop",
                         start,

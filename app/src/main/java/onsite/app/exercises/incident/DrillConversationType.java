@@ -51,7 +51,8 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
                                 && begin.talk().isPresent()
                         ? Optional.of(
                                 new DrillConversation(drills.apply(exercise.id().slug()), events))
-                        : Optional.empty());
+                        : Optional.empty(),
+                DrillConversationDebrief::scoreOf);
     }
 
     @Override
@@ -184,7 +185,7 @@ record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
                 .flatMap(attempt -> ShiftSubjects.of(user, drill, attempt))
                 .map(subject -> subject.view(user.journal()));
         var view = new DrillConversationDebrief(
-                session.state(), ExerciseRegistry.address(id), onward, user.next(id), words);
+                session.state(), session.score(), ExerciseRegistry.address(id), onward, user.next(id), words);
         app.show(request, "exercises/incident/talked", "Debrief: " + drill.name(), Section.MOCK, view);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.platform.compat.LegacyDesignResult;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.drawing.DesignCanvas;
 import onsite.app.platform.practice.LessonProgress;
@@ -15,13 +16,12 @@ import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.rounds.DebriefView.Link;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.ReadingView;
-import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.session.Session;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
+import onsite.coach.session.SessionScore;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignEvent;
@@ -77,19 +77,12 @@ public record DesignDebrief(
         Optional<DeepDiveQuestion> dive = marks.weakest().flatMap(Flaw::dive);
         Optional<SimulationOutcome> outcome =
                 dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
-        Optional<String> fix =
-                Optional.of(dive.map(DeepDiveQuestion::id).orElse("")).filter(_ -> needsRepair(over, marks));
-        DebriefView measured = shared(over, marks, lessons);
+        Optional<String> fix = needsRepair(over, marks)
+                ? Optional.of(dive.map(DeepDiveQuestion::id).orElse(""))
+                : Optional.empty();
         return new DesignDebrief(
                 session.address(),
-                over.isRehearsal()
-                        ? measured
-                        : over.needsReader()
-                                ? rounds.withWords(over.mockRound(), measured, marks.points())
-                                : stored(session, user)
-                                        .or(() -> withoutRound(over, marks))
-                                        .map(result -> asStored(measured, marks, result))
-                                        .orElse(measured),
+                shared(session, user, rounds, links(over, lessons)),
                 onward,
                 fix,
                 onward.isEmpty() && fix.isEmpty() ? user.next().now() : Optional.empty(),
@@ -99,45 +92,40 @@ public record DesignDebrief(
                 ReferenceDesign.of(over.interview(), over.scale()));
     }
 
-    /// The result that the interview's mock round got when it ended.
-    private static Optional<RoundExerciseState.Result> stored(
-            Session<DesignEvent, DesignSession> session, UserContext user) {
-        return DesignSessionType.round(user, session.state().mockRound()).stream()
+    private static DebriefView shared(
+            Session<DesignEvent, DesignSession> session, UserContext user, MockRoundLinker rounds, List<Link> links) {
+        DesignSession over = session.state();
+        SessionScore score = session.score();
+        DebriefView measured = DebriefView.of(subject(over), score, over.guess(), links);
+        if (over.isRehearsal()) {
+            return measured;
+        }
+        if (over.needsReader()) {
+            return rounds.withWords(over.mockRound(), measured, score.points());
+        }
+        return legacyResult(session, user, score)
+                .map(old -> DebriefView.of(subject(over), old.applyTo(score), over.guess(), links))
+                .orElse(measured);
+    }
+
+    /// The total that an older version stored in the mock round, or else in the interview.
+    private static Optional<LegacyDesignResult> legacyResult(
+            Session<DesignEvent, DesignSession> session, UserContext user, SessionScore score) {
+        DesignSession over = session.state();
+        Optional<LegacyDesignResult> ofRound = DesignSessionType.round(user, over.mockRound()).stream()
                 .flatMap(round -> round.items().stream())
                 .filter(item -> item.room().equals(session.address()))
                 .flatMap(item -> item.result().stream())
+                .map(result -> new LegacyDesignResult(result.points(), result.vote(), result.headline()))
                 .findFirst();
-    }
-
-    /// The stored points of an interview whose round has no result. Points for the estimates alone meant that a working
-    /// design got no vote.
-    private static Optional<RoundExerciseState.Result> withoutRound(DesignSession over, DesignScorecard marks) {
-        return Optional.of(over.storedPoints())
-                .filter(points -> !over.isRepair() && points.matches("\\d{1,2}"))
-                .map(Integer::parseInt)
-                .filter(points -> points != marks.points())
-                .map(points -> new RoundExerciseState.Result(
-                        points,
-                        marks.vote()
-                                .filter(_ -> points != marks.points(Topic.ESTIMATES))
-                                .map(vote -> Scorecard.vote(points, vote == Grade.STRONG_YES)),
-                        String.join(" ", marks.headline())));
-    }
-
-    /// Keeps an older interview's points and vote, even if today's rules would give it others.
-    private static DebriefView asStored(DebriefView today, DesignScorecard marks, RoundExerciseState.Result stored) {
-        if (stored.points() == marks.points() && stored.vote().equals(marks.vote())) {
-            return today;
+        if (ofRound.isPresent() || over.isRepair()) {
+            return ofRound;
         }
-        return new DebriefView(
-                today.subject(),
-                List.of(stored.headline()),
-                Optional.empty(),
-                Scorecard.words(stored.points(), stored.vote()),
-                "This is the result that you got at the time. The rows below follow today's rules, so they may not add up to it.",
-                today.guess(),
-                today.rows(),
-                today.links());
+        int estimates = score.rows().stream()
+                .filter(row -> row.name().equals(Topic.ESTIMATES.label()))
+                .mapToInt(ScoreRow::points)
+                .sum();
+        return LegacyDesignResult.ofPoints(over.storedPoints(), score, estimates);
     }
 
     /// Whether "Get a reader" takes the place of the offer to repair the design.
@@ -156,13 +144,23 @@ public record DesignDebrief(
                         row -> OF_THE_DESIGN.contains(row.topic()) && row.flaw().isPresent());
     }
 
-    private static DebriefView shared(DesignSession over, DesignScorecard marks, LessonProgress lessons) {
+    static SessionScore scoreOf(DesignSession over) {
+        DesignScorecard marks = DesignScorecard.of(over);
         List<ScoreRow> rows = new ArrayList<>();
         marks.rows()
                 .forEach(row -> rows.add(new ScoreRow(row.topic().label(), row.points(), row.most(), row.measured())));
         String rest = over.walkthrough().size() == 0
                 ? "Only your estimates count until you have a design that works, and the math behind it."
                 : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
+        String why = marks.works() || over.isRepair() || over.isRehearsal() ? marks.withheld() : rest;
+        Optional<SessionScore.Moment> weakest = marks.weakest()
+                .map(flaw -> new SessionScore.Moment(
+                        HumanFormat.clock(Duration.between(over.began(), flaw.at())), flaw.measured(), flaw.advice()));
+        return new SessionScore(
+                marks.points(), marks.vote(), marks.headline(), weakest, result(over, marks), why, rows);
+    }
+
+    private static List<Link> links(DesignSession over, LessonProgress lessons) {
         List<Link> links = new ArrayList<>();
         Slug design = over.interview().slug();
         lessons.catalog()
@@ -175,19 +173,7 @@ public record DesignDebrief(
                 "Try again with new numbers",
                 "/" + SystemDesignType.KIND + "/" + over.interview().slug(),
                 ""));
-        return new DebriefView(
-                subject(over),
-                marks.headline(),
-                marks.weakest()
-                        .map(flaw -> new DebriefView.Weakest(
-                                HumanFormat.clock(Duration.between(over.began(), flaw.at())),
-                                flaw.measured(),
-                                flaw.advice())),
-                result(over, marks),
-                marks.works() || over.isRepair() || over.isRehearsal() ? marks.withheld() : rest,
-                DebriefView.guess(over.guess()),
-                rows,
-                links);
+        return links;
     }
 
     /// With a reader, only the mock round can add a vote.

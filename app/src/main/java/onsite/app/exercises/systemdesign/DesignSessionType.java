@@ -73,7 +73,8 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                 events -> events.getFirst().event() instanceof Begin begin
                                 && begin.design().equals(slug.text())
                         ? Optional.of(new DesignSession(interviews.apply(slug), events))
-                        : Optional.empty());
+                        : Optional.empty(),
+                DesignDebrief::scoreOf);
     }
 
     @Override
@@ -118,8 +119,9 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
                         .isPresent();
         return round -> {
             // A round that predates readers still relies on the multiple-choice questions.
-            boolean reader =
-                    round(user, round).filter(it -> !it.plan().rubrics()).isEmpty();
+            boolean reader = round(user, round)
+                    .filter(it -> !it.plan().rules().hasReaders())
+                    .isEmpty();
             List<String> graded = reader ? List.of() : questions;
             var begin = new Begin(
                     slug, Optional.of(level), numbers, String.valueOf(seed), true, graded, round, "", "", reader);
@@ -151,7 +153,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     public Optional<StartPage<DesignSession>> startPage() {
         return Optional.of(new StartPage<>(
                 "exercises/systemdesign/start",
-                DesignSessionType::summary,
+                over -> summary(over.state()),
                 (_, start) -> new DesignStartView(
                         interviews.apply(start.exercise().id().slug()), start)));
     }

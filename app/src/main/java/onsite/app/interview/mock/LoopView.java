@@ -2,7 +2,6 @@ package onsite.app.interview.mock;
 
 import io.javalin.http.Context;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.practice.Recommendation;
@@ -12,7 +11,6 @@ import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.RequestIdentity;
 import onsite.coach.mock.HiringDecision;
-import onsite.coach.mock.LoopDecision;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.RoundResult;
 import onsite.exercise.Judgement;
@@ -159,11 +157,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
         if (!isOver()) {
             return Optional.empty();
         }
-        var results = new LinkedHashMap<LoopRound, RoundResult>();
-        begun.forEach(round -> results.put(
-                loop.loop().rounds().get(round.plan().number() - 1),
-                mock.sessions().result(round)));
-        return Optional.of(new RepeatedStories(mock, begun).applyTo(LoopDecision.of(results)));
+        return Optional.of(new FinishedLoop(mock, loop, begun).decision());
     }
 
     private static Round open(LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {

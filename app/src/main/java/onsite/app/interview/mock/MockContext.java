@@ -12,8 +12,10 @@ import onsite.app.platform.context.UserContext;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
 import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.SubmissionEvent;
@@ -54,6 +56,19 @@ public record MockContext(
     MockUserContext user(UserContext user) {
         app.understanding().prepare();
         return new MockUserContext(this, user, sessions.of(user));
+    }
+
+    /// Stores the results of a person's finished rounds, and the decisions of their finished loops.
+    public void keepResults(PersonId person) {
+        MockSessionService theirs = sessions.of(person);
+        theirs.keepResults();
+        for (InterviewLoopState loop : theirs.loops(Integer.MAX_VALUE)) {
+            List<RoundState> ended =
+                    theirs.rounds(loop).stream().filter(RoundState::ended).toList();
+            if (ended.size() == loop.loop().rounds().size()) {
+                new FinishedLoop(new MockUserContext(this, app.user(person), theirs), loop, ended).keep();
+            }
+        }
     }
 
     public DebriefView debrief(UserContext user, RoundState round) {

@@ -16,6 +16,7 @@ import onsite.app.platform.rounds.MockEventCodec;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Draft;
@@ -37,11 +38,15 @@ import onsite.rubrics.Reading;
 /// @param onChange called with a loop's id when it changes, to notify its viewers
 public record MockSessionService(
         Journal journal,
-        RoundScorer scores,
+        RoundResults results,
         Clock clock,
         RandomGenerator random,
         Function<RoundType, OptionalDouble> foreseen,
         Consumer<SessionId> onChange) {
+    public RoundScorer scores() {
+        return results.scorer();
+    }
+
     private MockEventLog log() {
         return journal.sessions();
     }
@@ -137,25 +142,25 @@ public record MockSessionService(
     }
 
     public MockRoundLinker ownRooms() {
-        return new MockRoundLinker(log(), clock, this::begin, this::changed, scores);
+        return new MockRoundLinker(log(), clock, this::begin, this::changed, results);
     }
 
     /// A round's result; for a running round, as if it ended now.
     RoundResult result(RoundState round) {
-        return scores.of(round);
+        return results.of(round);
     }
 
     /// How long the candidate can still undo the end of a round. Once its reading has begun, they can't, because no
     /// reader would see what they add.
     Duration undoEndWithin(RoundState round) {
-        return scores.reading(round).filter(Reading::hasBegun).isPresent()
+        return scores().reading(round).filter(Reading::hasBegun).isPresent()
                 ? Duration.ZERO
                 : round.undoEndWithin(clock.instant());
     }
 
     /// The latest accepted submission.
     Optional<Attempt> accepted(RoundExerciseState item) {
-        return scores.attempts(item).reversed().stream()
+        return scores().attempts(item).reversed().stream()
                 .filter(Attempt::accepted)
                 .findFirst();
     }
@@ -172,7 +177,15 @@ public record MockSessionService(
 
     void add(RoundState round, MockEvent event) {
         append(round.id(), event);
+        if (round.ended() || event instanceof MockEvent.Ended) {
+            round(round.id()).ifPresent(results::keep);
+        }
         changed(round);
+    }
+
+    /// Stores the results that are due.
+    void keepResults() {
+        log().startingWith(Kind.ROUND).forEach(events -> RoundState.of(events).ifPresent(results::keep));
     }
 
     private void append(SessionId session, MockEvent event) {

@@ -2,9 +2,7 @@ package onsite.app.interview.mock;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -12,61 +10,82 @@ import onsite.career.story.Story;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
 import onsite.exercise.text.HumanFormat;
+import onsite.rubrics.Reading;
 import onsite.rubrics.Retelling;
 
 /// Finds the stories that a loop's interviewers heard more than once, as they would when they compare notes.
 record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {
     private static final int OPENING_MAX = 60;
 
+    /// @param placeholder stands for the first telling
+    /// @param rounds the round number of each telling
+    private record ToldStory(String text, String placeholder, List<Integer> rounds) {}
+
+    /// The new reasons have placeholders for [#withQuotes], so that a stored decision holds no words of a transcript,
+    /// which the candidate may delete.
     HiringDecision applyTo(HiringDecision decision) {
+        List<ToldStory> stories = new ArrayList<>();
+        for (RoundState round : rounds) {
+            for (RoundExerciseState item : round.items()) {
+                story(round, item).ifPresent(text -> addTelling(stories, text, round, item));
+            }
+        }
         HiringDecision result = decision;
-        for (var story : roundsByStory().entrySet()) {
-            String opening = HumanFormat.truncate(story.getKey(), OPENING_MAX).replaceFirst("\\s+\\S*…$", "…");
-            result = LoopDecision.withStory(result, opening, story.getValue());
+        for (ToldStory story : stories) {
+            result = LoopDecision.withStory(result, story.placeholder(), story.rounds());
         }
         return result;
     }
 
-    /// The numbers of the rounds that heard each story, by the words of its first telling.
-    private Map<String, List<Integer>> roundsByStory() {
-        Map<String, List<Integer>> told = new LinkedHashMap<>();
-        for (RoundState round : rounds) {
-            for (RoundExerciseState item : round.items()) {
-                Optional<String> story = story(round, item);
-                if (story.isPresent()) {
-                    note(story.get(), round.plan().number(), told);
-                }
-            }
-        }
-        return told;
-    }
-
-    private static void note(String story, int round, Map<String, List<Integer>> told) {
-        for (var earlier : told.entrySet()) {
-            if (Retelling.repeats(story, List.of(earlier.getKey()))) {
-                earlier.getValue().add(round);
+    private static void addTelling(List<ToldStory> stories, String text, RoundState round, RoundExerciseState item) {
+        int number = round.plan().number();
+        for (ToldStory earlier : stories) {
+            if (Retelling.repeats(text, List.of(earlier.text()))) {
+                earlier.rounds().add(number);
                 return;
             }
         }
-        told.put(story, new ArrayList<>(List.of(round)));
+        stories.add(new ToldStory(text, placeholder(round, item), new ArrayList<>(List.of(number))));
+    }
+
+    /// Replaces each placeholder with the opening of its story.
+    HiringDecision withQuotes(HiringDecision decision) {
+        List<String> reasons = new ArrayList<>(decision.reasons());
+        for (RoundState round : rounds) {
+            for (RoundExerciseState item : round.items()) {
+                String opening =
+                        story(round, item).map(RepeatedStories::opening).orElse("…");
+                reasons.replaceAll(reason -> reason.replace(placeholder(round, item), opening));
+            }
+        }
+        return new HiringDecision(decision.outcome(), reasons);
+    }
+
+    private static String placeholder(RoundState round, RoundExerciseState item) {
+        return "{story " + round.id() + "/" + item.index() + "}";
+    }
+
+    /// The first whole words.
+    private static String opening(String story) {
+        return HumanFormat.truncate(story, OPENING_MAX).replaceFirst("\\s+\\S*…$", "…");
     }
 
     /// The longest message about a question that asks for a story, whether typed, spoken or added after the round.
     private Optional<String> story(RoundState round, RoundExerciseState item) {
-        return mock.question(item)
-                .filter(question -> round.plan().rubrics() && Story.isAskedFor(question))
-                .flatMap(question ->
-                        messages(round, item, question.name()).stream().max(Comparator.comparingInt(String::length)));
-    }
-
-    private List<String> messages(RoundState round, RoundExerciseState item, String question) {
+        var question = mock.question(item).filter(Story::isAskedFor);
+        if (question.isEmpty() || !round.plan().rules().hasReaders()) {
+            return Optional.empty();
+        }
         List<String> messages = new ArrayList<>();
         messages.add(item.notes());
         item.answers().forEach(answer -> messages.add(answer.text()));
-        mock.sessions().scores().reading(round).stream()
-                .flatMap(reading -> reading.parts().stream())
-                .filter(part -> part.answer().title().startsWith(question))
-                .forEach(part -> messages.addAll(part.whole().words()));
-        return messages;
+        List<Reading.Part> parts =
+                mock.sessions().scores().reading(round).map(Reading::parts).orElse(List.of());
+        for (Reading.Part part : parts) {
+            if (part.answer().title().startsWith(question.get().name())) {
+                messages.addAll(part.whole().words());
+            }
+        }
+        return messages.stream().max(Comparator.comparingInt(String::length));
     }
 }

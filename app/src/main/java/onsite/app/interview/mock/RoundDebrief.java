@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.rounds.DebriefView;
@@ -112,7 +111,7 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
     }
 
     private List<String> measuredHeadline() {
-        if (!round.plan().rubrics()
+        if (!round.plan().rules().hasReaders()
                 && round.plan().isMostlyTalk()
                 && !result.scores().isEmpty()) {
             return result.vote()
@@ -177,21 +176,12 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
             }
         }
         if (!isMeasured()) {
-            rows.addAll(graded(mock.mocks(), round));
+            rows.addAll(mock.sessions().results().gradeRows(round));
         } else if (!round.interviewer().isEmpty()) {
             String vote = RoundVote.of(round.interviewer().values()).label();
             rows.add(new ScoreRow("Interviewer", 0, 0, vote, "Their vote doesn't change the points."));
         }
         return rows;
-    }
-
-    /// The interviewer's grades, in the rubric's order.
-    static List<ScoreRow> graded(MockContext mocks, RoundState round) {
-        return mocks.rubric(round).stream()
-                .flatMap(rubric -> rubric.criteria().stream())
-                .flatMap(criterion -> Stream.ofNullable(round.interviewer().get(criterion.id()))
-                        .map(grade -> new ScoreRow(criterion.name(), 0, 0, grade.label(), criterion.anchor(grade))))
-                .toList();
     }
 
     static List<ScoreRow> rows(Scorecard score) {

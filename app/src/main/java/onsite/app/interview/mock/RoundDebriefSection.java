@@ -43,16 +43,14 @@ public record RoundDebriefSection(
         InterviewerNotes notes = mock.notes(item);
         return new RoundDebriefSection(
                 mock.name(item),
-                score.filter(_ -> round.items().size() > 1)
-                        .map(RoundDebrief::rows)
-                        .orElse(List.of()),
+                round.items().size() > 1 ? score.map(RoundDebrief::rows).orElse(List.of()) : List.of(),
                 yours(item),
                 mock.problem(item).map(RoundDebriefSection::strong).orElse(notes.signals()),
                 mock.stories().of(item),
                 notes.followUps(),
                 InterviewConversation.of(mock, round, item).lines(),
                 stages(mock, item),
-                !round.plan().rubrics()
+                !round.plan().rules().hasReaders()
                         && score.isEmpty()
                         && (item.index() == 0 || !item.written().isBlank()));
     }

@@ -33,7 +33,7 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
         MockUserContext mock = mocks.user(user);
         return SessionId.of(id)
                 .flatMap(mock.sessions()::round)
-                .filter(round -> round.ended() && round.plan().rubrics())
+                .filter(round -> round.ended() && round.plan().rules().hasReaders())
                 .map(round -> new Subject(
                         round.subject(),
                         RoundDebrief.of(mock, round).subject(),

@@ -126,7 +126,7 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
             return Optional.of("Right. Can you do better?");
         }
         return ComplexityClass.of(costs.space())
-                .filter(stated -> item.rubrics() && accepted.needsMoreSpaceThan(stated))
+                .filter(stated -> item.rules().checksSpace() && accepted.needsMoreSpaceThan(stated))
                 .map(stated -> "Are you sure it's " + BigO.of(stated) + " space? Look at what you store.");
     }
 

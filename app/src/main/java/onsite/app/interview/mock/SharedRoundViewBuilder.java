@@ -176,7 +176,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
     private List<ScoreRow> rows(RoundWithFriend shared) {
         RoundState round = shared.round();
         RoundExerciseState item = shared.item();
-        List<ScoreRow> rows = new ArrayList<>(RoundDebrief.graded(rounds.mocks(), round));
+        List<ScoreRow> rows = new ArrayList<>(rounds.sessions(shared).results().gradeRows(round));
         if (shared.isCoding()) {
             List<String> runs = new ArrayList<>();
             for (RoundExerciseState.Sent sent : item.submissions()) {

@@ -82,4 +82,7 @@ public interface Feature {
     default List<ContentCheckTask> checks(LoadedContent content, SharedProgramRunner shared) {
         return List.of();
     }
+
+    /// Stores the score of each finished session that has none.
+    default void keepScores(AppContext app, UserContext user) {}
 }

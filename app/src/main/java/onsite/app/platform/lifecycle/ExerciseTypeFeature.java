@@ -13,6 +13,7 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.context.UserContext;
 import onsite.app.platform.editor.EditorRoutes;
 import onsite.app.platform.practice.ContentCheckTask;
 import onsite.app.platform.practice.ContentCheckTask.Found;
@@ -78,10 +79,19 @@ public final class ExerciseTypeFeature<E> implements Feature {
                 type.listing());
     }
 
+    private Function<Slug, E> finder(AppContext app) {
+        return slug -> Objects.requireNonNull(loaded.of(app.content()).get(slug));
+    }
+
+    @Override
+    public void keepScores(AppContext app, UserContext user) {
+        type.session(app, finder(app))
+                .ifPresent(session -> new SessionRunner<>(app, names.kind(), session).keepScores(user));
+    }
+
     @Override
     public Routes pages(AppContext app) {
-        Function<Slug, E> find =
-                slug -> Objects.requireNonNull(loaded.of(app.content()).get(slug));
+        Function<Slug, E> find = finder(app);
         return routes -> {
             type.code().ifPresent(task -> {
                 var pages = new EditorRoutes<>(app, names.kind(), task, find);

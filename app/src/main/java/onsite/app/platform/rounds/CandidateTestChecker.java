@@ -64,9 +64,8 @@ public record CandidateTestChecker(
 
     /// The reference answer, plus the candidate's output if it was accepted, because several answers may be valid.
     private Stream<String> rightAnswers(CaseResult result) {
-        return Stream.concat(
-                        result.expected().stream(),
-                        result.actual().filter(_ -> result.verdict() == Verdict.ACCEPTED).stream())
+        Optional<String> accepted = result.verdict() == Verdict.ACCEPTED ? result.actual() : Optional.empty();
+        return Stream.concat(result.expected().stream(), accepted.stream())
                 .flatMap(answer -> Stream.of(
                         answer,
                         InputNotation.showAnswer(

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.WordsVote;
 import onsite.coach.session.ScoreRow;
+import onsite.coach.session.SessionScore;
 import onsite.exercise.interview.Grade;
 
 /// The view model of `debrief.jte`, shown after any interview: coding, behavioral, system design or negotiation.
@@ -56,6 +57,14 @@ public record DebriefView(
         this(subject, headline, weakest, result, why, guess, rows, links, Optional.empty());
     }
 
+    /// The debrief of a timed session.
+    public static DebriefView of(String subject, SessionScore score, Optional<Grade> guess, List<Link> links) {
+        Optional<Weakest> weakest =
+                score.weakest().map(moment -> new Weakest(moment.time(), moment.measured(), moment.advice()));
+        return new DebriefView(
+                subject, score.headline(), weakest, score.result(), score.why(), guess(guess), score.rows(), links);
+    }
+
     DebriefView withResult(String other) {
         return new DebriefView(subject, headline, weakest, other, "", guess, rows, links, words);
     }
@@ -91,12 +100,14 @@ public record DebriefView(
                     links,
                     Optional.of(reading.as(ReadingView.Role.AWAITED)));
         }
-        Optional<Grade> deciding = round.wordsVote().vote().filter(_ -> !round.failedMeasurements());
+        Optional<Grade> deciding = round.failedMeasurements()
+                ? Optional.empty()
+                : round.wordsVote().vote();
         boolean sank = deciding.filter(vote -> !vote.isForHiring()).isPresent();
         return new DebriefView(
                 subject,
                 deciding.map(vote -> headline(round, reading, vote)).orElse(headline),
-                weakest.filter(_ -> !sank),
+                sank ? Optional.empty() : weakest,
                 round.words(),
                 round.explanation().isEmpty() ? why : round.explanation(),
                 guess,

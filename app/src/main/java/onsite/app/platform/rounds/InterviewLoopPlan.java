@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.platform.compat.LegacySpellings;
 import onsite.app.platform.rounds.MockEventCodec.Default;
 import onsite.app.platform.store.SessionId;
 import onsite.coach.mock.MockLoop;
@@ -60,7 +61,7 @@ public record InterviewLoopPlan(
             var round = new Round(
                     phase,
                     type,
-                    RoundPlan.respelled(name),
+                    LegacySpellings.roundName(name),
                     Set.copyOf(also),
                     minutes,
                     questions,
@@ -84,7 +85,8 @@ public record InterviewLoopPlan(
         }
 
         RoundExercise drawn() {
-            return new RoundExercise(type, RoundPlan.exercise(type, exercise), difficulty, Duration.ofMinutes(minutes));
+            return new RoundExercise(
+                    type, LegacySpellings.exercise(type, exercise), difficulty, Duration.ofMinutes(minutes));
         }
     }
 

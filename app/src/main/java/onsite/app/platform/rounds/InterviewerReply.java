@@ -57,6 +57,6 @@ public record InterviewerReply(
     }
 
     public Optional<Turn.Probe> probe() {
-        return Optional.of(new Turn.Probe(topic, question)).filter(_ -> !question.isEmpty());
+        return question.isEmpty() ? Optional.empty() : Optional.of(new Turn.Probe(topic, question));
     }
 }

@@ -221,8 +221,8 @@ public final class MockEventCodec {
                 List<?> all = json.valueStream()
                         .flatMap(each -> value(each, type.getContentType()).stream())
                         .toList();
-                return Optional.of(all)
-                        .filter(_ -> all.size() == json.size() || field.hasAnnotation(SkipUnreadable.class));
+                boolean usable = all.size() == json.size() || field.hasAnnotation(SkipUnreadable.class);
+                return usable ? Optional.of(all) : Optional.empty();
             } else if (raw == Map.class) {
                 var all = new LinkedHashMap<String, Object>();
                 json.forEachEntry(

@@ -17,13 +17,13 @@ import onsite.exercise.interview.Grade;
 ///
 /// @param begin starts a round
 /// @param changed notifies a round's viewers
-/// @param scores of the same person's rounds
+/// @param results of the same person's rounds
 public record MockRoundLinker(
         MockEventLog log,
         Clock clock,
         Function<RoundPlan, SessionId> begin,
         Consumer<RoundState> changed,
-        RoundScorer scores) {
+        RoundResults results) {
 
     /// Call when the interview starts, and keep the returned round id.
     ///
@@ -64,6 +64,7 @@ public record MockRoundLinker(
         add(round.id(), new MockEvent.Scored(item, result.points(), result.headline(), result.vote()));
         boolean last = item + 1 == round.items().size();
         add(round.id(), last ? new MockEvent.Ended(OptionalInt.of(item)) : new MockEvent.Moved(item + 1));
+        find(round.id().text()).ifPresent(results::keep);
         changed.accept(round);
     }
 
@@ -94,7 +95,10 @@ public record MockRoundLinker(
                 .map(state -> state.items().size() > 1
                         ? measured.withResult(points + " of " + Scorecard.MOST)
                         : measured.withWords(
-                                scores.of(state), new ReadingView(state.subject(), scores.reading(state)), true))
+                                results.of(state),
+                                new ReadingView(
+                                        state.subject(), results.scorer().reading(state)),
+                                true))
                 .orElse(measured);
     }
 

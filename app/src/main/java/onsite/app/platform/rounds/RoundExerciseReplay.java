@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundExerciseState.Asked;
 import onsite.app.platform.rounds.RoundExerciseState.Costs;
@@ -20,7 +21,7 @@ final class RoundExerciseReplay {
     private static final int STAGES_MAX = 20;
 
     private final RoundPlan.Item plan;
-    private final boolean rubrics;
+    private final RuleVersion rules;
     private int stage;
     private int stageSeq;
     private int previousStage;
@@ -41,16 +42,16 @@ final class RoundExerciseReplay {
     private String room = "";
     private RoundExerciseState.@Nullable Result result;
 
-    RoundExerciseReplay(RoundPlan.Item plan, boolean rubrics) {
+    RoundExerciseReplay(RoundPlan.Item plan, RuleVersion rules) {
         this.plan = plan;
-        this.rubrics = rubrics;
+        this.rules = rules;
     }
 
     RoundExerciseState built(int index) {
         return new RoundExerciseState(
                 index,
                 plan,
-                rubrics,
+                rules,
                 stage,
                 stageSeq,
                 millisByStage,

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.store.SubmissionId;
 import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.exercise.ExerciseId;
@@ -16,7 +17,6 @@ import onsite.rubrics.Turn;
 
 /// The state of one exercise in a round.
 ///
-/// @param rubrics see [RoundPlan#rubrics]
 /// @param stage the current one, 0-based
 /// @param stageSeq the event that started the stage; 0 for the first one
 /// @param millisByStage time in each stage, excluding the time since the clock last started
@@ -36,7 +36,7 @@ import onsite.rubrics.Turn;
 public record RoundExerciseState(
         int index,
         RoundPlan.Item plan,
-        boolean rubrics,
+        RuleVersion rules,
         int stage,
         int stageSeq,
         Map<Integer, Long> millisByStage,
@@ -101,8 +101,8 @@ public record RoundExerciseState(
     /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.
     public record Costs(String time, String space) {}
 
-    /// @param offTopic only stored before the rubrics, for [LegacyApproachRule]
-    public record Approach(int seq, String text, Costs costs, boolean offTopic) {}
+    /// @param offTopic only stored under [RuleVersion#BEFORE_READERS]
+    public record Approach(int seq, String text, Costs costs, boolean offTopic) implements RuleVersion.Approach {}
 
     /// @param input canonical JSON
     /// @param expected as the candidate wrote it
@@ -153,7 +153,7 @@ public record RoundExerciseState(
 
     /// Whether an approach counts for the points. Judging its words is up to a reader.
     public boolean isClear(Approach approach) {
-        return rubrics ? !approach.text().isBlank() : LegacyApproachRule.isClear(this, approach);
+        return rules.isClear(plan.type(), approach, approaches);
     }
 
     public boolean isExplained() {
@@ -199,7 +199,7 @@ public record RoundExerciseState(
     Questioned askedFirst() {
         Stream<Approach> plans = approaches.stream()
                 .filter(this::isClear)
-                .filter(each -> !rubrics || !each.costs().time().isEmpty());
+                .filter(each -> rules.endsQuestions(each.costs().time()));
         int begun = Stream.concat(plans.map(Approach::seq), submissions.stream().map(Sent::seq))
                 .min(Integer::compare)
                 .orElse(Integer.MAX_VALUE);
@@ -219,10 +219,8 @@ public record RoundExerciseState(
 
     /// The most recently stated complexity.
     public Optional<Costs> stated() {
-        return complexity
-                .filter(_ ->
-                        approach().filter(each -> each.seq() > complexitySeq).isEmpty())
-                .or(() -> approach().map(Approach::costs));
+        boolean restated = approach().filter(each -> each.seq() > complexitySeq).isPresent();
+        return complexity.isEmpty() || restated ? approach().map(Approach::costs) : complexity;
     }
 
     /// Code may be run once there is an approach and a test.

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import onsite.app.platform.compat.LegacySpellings;
+import onsite.app.platform.compat.RuleVersion;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.rounds.MockEventCodec.Default;
 import onsite.app.platform.rounds.MockEventCodec.SkipUnreadable;
@@ -47,12 +49,12 @@ public record RoundPlan(
                 @JsonProperty("type") RoundType type,
                 @JsonProperty("exercise") String exercise,
                 @JsonProperty("minutes") @Default(0) int minutes) {
-            return new Item(type, RoundPlan.exercise(type, exercise), minutes);
+            return new Item(type, LegacySpellings.exercise(type, exercise), minutes);
         }
     }
 
     public RoundPlan {
-        name = respelled(name);
+        name = LegacySpellings.roundName(name);
         items = List.copyOf(items);
     }
 
@@ -121,7 +123,7 @@ public record RoundPlan(
 
     /// Whether it gets no vote until somebody has read its words. A coding round without a story gets one anyway.
     public boolean needsReader() {
-        return rubrics
+        return rules().hasReaders()
                 && items.stream()
                         .map(Item::exercise)
                         .anyMatch(id -> id.is(ExerciseId.QUESTION) || id.is(ExerciseRegistry.SYSTEM_DESIGN));
@@ -141,13 +143,7 @@ public record RoundPlan(
         return number >= 1 && number <= NUMBER_MAX && minutes >= 0 && minutes <= MINUTES_MAX;
     }
 
-    /// Parses a stored id. Older versions stored only the slug of a problem or question.
-    static ExerciseId exercise(RoundType type, String text) {
-        return text.contains(":") || type.takesProblems() ? ExerciseId.of(text) : ExerciseId.question(new Slug(text));
-    }
-
-    /// Older versions spelled one round's name differently.
-    static String respelled(String name) {
-        return name.replace("Behavioural", "Behavioral");
+    public RuleVersion rules() {
+        return RuleVersion.of(rubrics);
     }
 }

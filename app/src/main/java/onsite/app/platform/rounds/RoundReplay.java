@@ -32,7 +32,7 @@ final class RoundReplay {
         this.first = first;
         this.since = first.at();
         // Time passes even in a round without exercises.
-        plan.items().forEach(each -> items.add(new RoundExerciseReplay(each, plan.rubrics())));
+        plan.items().forEach(each -> items.add(new RoundExerciseReplay(each, plan.rules())));
     }
 
     static Optional<RoundState> of(List<Event> events) {

@@ -10,15 +10,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.Journal;
-import onsite.app.platform.store.SessionId;
 import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.store.SubmissionId;
 import onsite.catalog.ProblemCatalog;
@@ -27,11 +27,9 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.CodingEvidence.Plan;
 import onsite.coach.mock.CodingScore;
 import onsite.coach.mock.EditorExerciseScore;
-import onsite.coach.mock.RoundResult;
-import onsite.coach.mock.RoundScore;
+import onsite.coach.mock.RoundMeasurement;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.mock.TargetComplexity;
-import onsite.coach.mock.WordsVote;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -39,18 +37,17 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
-import onsite.exercise.interview.Grade;
 import onsite.exercise.text.HumanFormat;
 import onsite.rubrics.Reading;
 import onsite.runner.sandbox.HostFailure;
 
 /// Collects the evidence of one user's rounds from their journal, for the rules in `onsite.coach.mock`. Their own
-/// grades and guesses don't count as evidence. Thread-safe.
+/// grades and guesses don't count as evidence. It always applies today's rules, so pages ask [RoundResults] for a
+/// result. Thread-safe.
 public final class RoundScorer {
     /// Someone who read the solution this recently still remembers it.
     private static final Duration FRESH = Duration.ofHours(1);
 
-    private static final Duration JUDGING_MAX = Duration.ofMinutes(10);
     private static final int SUBMISSIONS_MAX = 200;
 
     private final Journal journal;
@@ -59,9 +56,6 @@ public final class RoundScorer {
     private final Function<ExerciseId, Optional<TimedStages>> timing;
     private final Function<RoundPlan.Item, RoundRule> ruleOf;
     private final Clock clock;
-    private final Map<SessionId, Kept> kept = new ConcurrentHashMap<>();
-
-    private record Kept(RoundState round, Optional<Reading> reading, boolean hasWords, RoundResult result) {}
 
     /// @param parts maps an exercise to its submission ids, one per stage
     /// @param timing empty unless an exercise earns points for each stage
@@ -80,82 +74,64 @@ public final class RoundScorer {
         this.clock = clock;
     }
 
-    /// The vote that counts for the committee and for readiness.
-    public Optional<Grade> vote(RoundState round) {
-        return of(round).vote();
-    }
-
-    /// The result of a round, or the one it would have if it ended now.
-    public RoundResult of(RoundState round) {
-        Kept before = kept.get(round.id());
-        Optional<Reading> reading = reading(round);
-        boolean hasWords = reading.isPresent() || hasWords(round); // a transcript arrives after the round
-        if (before != null
-                && before.round().equals(round)
-                && before.reading().equals(reading)
-                && before.hasWords() == hasWords) {
-            return before.result();
-        }
-        RoundResult result = score(round, reading, hasWords);
-        if (round.ended() && result.settled()) {
-            kept.put(round.id(), new Kept(round, reading, hasWords, result));
-        }
-        return result;
-    }
-
     public Optional<Judgement> judgement(SubmissionId id) {
         return journal.history().find(id).flatMap(StoredSubmission::judgement);
     }
 
     public Optional<Reading> reading(RoundState round) {
-        return round.plan().rubrics() ? journal.readings().find(round.subject()) : Optional.empty();
+        return round.plan().rules().hasReaders() ? journal.readings().find(round.subject()) : Optional.empty();
     }
 
-    private RoundResult score(RoundState round, Optional<Reading> reading, boolean hasWords) {
-        boolean early = round.isEarly(clock.instant());
-        // Check this first, so that a verdict that arrives meanwhile isn't missing from a cached result.
-        boolean settled = round.items().stream().allMatch(item -> isSettled(round, item));
-        WordsVote words = words(round, reading);
-        // Grades can't stand in for the reading of an approach.
-        boolean gradesCount = round.plan().needsReader() || words.state() == WordsVote.State.NONE;
-        var rules = new RoundScore(
-                early,
-                round.items().stream().flatMap(item -> attempts(item).stream()).anyMatch(Attempt::accepted),
-                hasWords,
-                gradesCount ? List.copyOf(round.interviewer().values()) : List.of(),
-                settled);
-        if (round.plan().shared()) {
-            return rules.withFriend(round.items().stream().anyMatch(RoundExerciseState::isProblem));
-        }
+    /// Scores each exercise. A round that a friend conducts has no scorecards.
+    RoundMeasurement measure(RoundState round, boolean early) {
         Map<Integer, Scorecard> scores = new TreeMap<>();
+        if (!round.plan().shared()) {
+            for (RoundExerciseState item : round.items()) {
+                score(round, item, early).ifPresent(score -> scores.put(item.index(), score));
+            }
+        }
+        return RoundMeasurement.of(scores);
+    }
+
+    boolean isSolved(RoundState round) {
+        return round.items().stream().flatMap(item -> attempts(item).stream()).anyMatch(Attempt::accepted);
+    }
+
+    /// Whether the content folder has everything that the round's points depend on.
+    boolean hasContent(RoundState round) {
+        return round.items().stream().allMatch(item -> switch (ruleOf.apply(item.plan())) {
+            case CODING -> catalog.problem(item.exercise().slug()).isPresent();
+            case STAGES -> timing(item.exercise()).isPresent();
+            case REPORTED, VERDICTS, VERDICTS_WITH_REVEALING_HINTS, WORDS -> true;
+        });
+    }
+
+    /// @param judged the ids of the runs and submissions whose verdicts are in, sorted
+    /// @param complete whether every submission has its verdict
+    record Judging(List<String> judged, boolean complete) {}
+
+    Judging judging(RoundState round) {
+        Set<String> judged = new TreeSet<>();
+        boolean complete = true;
         for (RoundExerciseState item : round.items()) {
-            score(round, item, early).ifPresent(score -> scores.put(item.index(), score));
+            for (StoredSubmission each : during(round, item.exercise()).toList()) {
+                if (isExplained(each)) {
+                    judged.add(each.id().text());
+                } else {
+                    complete = false;
+                }
+            }
+            item.sent()
+                    .filter(sent -> !judged.contains(sent.id().text()))
+                    .flatMap(sent -> journal.history().find(sent.id()).stream())
+                    .filter(RoundScorer::isExplained)
+                    .forEach(each -> judged.add(each.id().text()));
         }
-        int exercises = (int) round.items().stream()
-                .filter(item -> !item.exercise().is(ExerciseId.QUESTION))
-                .count();
-        return rules.of(scores, exercises, round.plan().isMostlyTalk(), words);
+        return new Judging(List.copyOf(judged), complete);
     }
 
-    private boolean hasWords(RoundState round) {
-        return round.items().stream().anyMatch(item -> !item.written().isBlank())
-                || (round.plan().needsReader()
-                        && !journal.transcripts().of(round.id().text()).isEmpty());
-    }
-
-    /// Once a reader has doubts about an approach, the code alone no longer gets the vote.
-    private static WordsVote words(RoundState round, Optional<Reading> reading) {
-        Optional<WordsVote> read =
-                reading.flatMap(it -> it.vote().map(vote -> WordsVote.read(vote, it.fits(), it.level())));
-        if (read.isPresent()) {
-            return read.get();
-        }
-        if (round.plan().needsReader() || reading.filter(Reading::hasBegun).isPresent()) {
-            return WordsVote.of(WordsVote.State.AWAITED);
-        }
-        boolean approach = round.plan().rubrics()
-                && round.items().stream().anyMatch(item -> item.approach().isPresent());
-        return approach ? WordsVote.of(WordsVote.State.CODE_ALONE) : WordsVote.NONE;
+    private static boolean isExplained(StoredSubmission submission) {
+        return submission.judged().filter(StoredSubmission.Judged::explained).isPresent();
     }
 
     private Optional<Scorecard> score(RoundState round, RoundExerciseState item, boolean early) {
@@ -280,15 +256,6 @@ public final class RoundScorer {
                 .sorted(Comparator.comparing(StoredSubmission::at));
     }
 
-    private boolean isSettled(RoundState round, RoundExerciseState item) {
-        Instant lately = clock.instant().minus(JUDGING_MAX);
-        return round.endedAt().filter(lately::isAfter).isPresent()
-                || during(round, item.exercise())
-                        .allMatch(each -> each.judged()
-                                .filter(StoredSubmission.Judged::explained)
-                                .isPresent());
-    }
-
     private CodingEvidence evidence(RoundState round, RoundExerciseState item, Problem problem, boolean early) {
         Instant solved = item.submissions().stream()
                 .flatMap(sent -> journal.history().find(sent.id()).stream())
@@ -312,10 +279,12 @@ public final class RoundScorer {
                 item.approaches().stream()
                         .map(each -> new Plan(
                                 item.at(each.seq()),
-                                item.isClear(each) || new LegacyApproachRule(each.text()).namesTechnique(),
+                                item.isClear(each) || item.rules().creditsUnclear(each),
                                 item.isClear(each),
                                 ComplexityClass.of(each.costs().time()),
-                                ComplexityClass.of(each.costs().space()).filter(_ -> item.rubrics())))
+                                item.rules().checksSpace()
+                                        ? ComplexityClass.of(each.costs().space())
+                                        : Optional.empty()))
                         .toList(),
                 attempts(item),
                 hints,

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.platform.store.SubmissionId;
+import onsite.coach.session.SessionScore;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
 
@@ -15,6 +16,11 @@ public record Session<V, S extends SessionState>(
         SessionStore<V, S> store, SubmissionId id, int version, List<TimedEvent<V>> events, S state) {
     public String address() {
         return store.address(id);
+    }
+
+    /// The points and lines that it got when it ended.
+    public SessionScore score() {
+        return store.score(this);
     }
 
     public Instant began() {

@@ -72,6 +72,11 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
         return sessions(user, exercise(request, user)).get(request.pathParam("id"));
     }
 
+    /// Stores the score of each finished session that has none.
+    public void keepScores(UserContext user) {
+        user.exercises().all(kind).forEach(exercise -> sessions(user, exercise).keepScores());
+    }
+
     private ExerciseInfo exercise(Context request, UserContext user) {
         return user.exercises().named(kind, request.pathParam("slug"));
     }
@@ -100,7 +105,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
         S state = session.state();
         String summary = !state.isOver()
                 ? "Unfinished"
-                : pendingGuess(state).isPresent() ? "Ended" : page.summary().apply(state);
+                : pendingGuess(state).isPresent() ? "Ended" : page.summary().apply(session);
         FormattedTime at = app.formatted(session.began());
         return new SessionStartView.Attempt<>(session.address(), state, !state.isOver(), summary, at);
     }
@@ -119,7 +124,7 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
         var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
         user.journal().inTransaction(() -> {
             String round = FormParams.query(request, "round")
-                    .or(() -> Optional.of("").filter(_ -> type.guessStep().isPresent()))
+                    .or(() -> type.guessStep().isPresent() ? Optional.of("") : Optional.empty())
                     .map(sender -> mockRounds(user)
                             .enter(sender, item, sessions.address(id))
                             .text())
@@ -153,10 +158,9 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     }
 
     private Optional<GuessStep<V, S>> pendingGuess(S state) {
-        return type.guessStep()
-                .filter(_ -> state.isOver()
-                        && !state.mockRound().isEmpty()
-                        && state.guess().isEmpty());
+        boolean due =
+                state.isOver() && !state.mockRound().isEmpty() && state.guess().isEmpty();
+        return due ? type.guessStep() : Optional.empty();
     }
 
     /// Only the first guess counts.

@@ -18,6 +18,7 @@ import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
 import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionScore;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
@@ -30,11 +31,13 @@ public record SessionStore<V, S extends SessionState>(
     /// How an exercise's sessions are stored and replayed.
     ///
     /// @param replay gets at least one event; empty if they're about another exercise
+    /// @param score applies today's rules to a finished session
     public record Format<V, S>(
             ExerciseId exercise,
             JournalEntryKind<JournalEntryKind.Fields> entries,
             EventCodec<V> codec,
-            Function<List<TimedEvent<V>>, Optional<S>> replay) {}
+            Function<List<TimedEvent<V>>, Optional<S>> replay,
+            Function<S, SessionScore> score) {}
 
     private SessionEventLog log() {
         return journal.sessionEvents(format.entries());
@@ -71,19 +74,24 @@ public record SessionStore<V, S extends SessionState>(
 
     private Optional<Session<V, S>> replay(StoredSession stored) {
         List<TimedEvent<V>> events = format.codec().read(stored);
-        return Optional.of(events)
-                .filter(_ -> !events.isEmpty())
-                .flatMap(format.replay())
+        if (events.isEmpty()) {
+            return Optional.empty();
+        }
+        return format.replay()
+                .apply(events)
                 .map(state -> new Session<>(this, stored.id(), stored.events().size(), events, state));
     }
 
-    /// If the events end the session, their transaction also stores its vote and rating.
+    /// If the events end the session, their transaction also stores its score, vote and rating.
     Session<V, S> append(Session<V, S> before, List<V> more) {
-        Optional<SessionResult> result = Optional.of(before.after(more))
-                .filter(after -> after.isOver() && !before.state().isOver())
-                .map(SessionState::result);
+        S after = before.after(more);
+        boolean ends = after.isOver() && !before.state().isOver();
+        Optional<SessionResult> result = ends ? Optional.of(after.result()) : Optional.empty();
+        Optional<SessionScore> score =
+                ends && after.isMeasured() ? Optional.of(format.score().apply(after)) : Optional.empty();
         log().ifUnchanged(before.id(), before.version(), () -> {
             more.forEach(event -> appendAnyway(before.id(), event));
+            score.ifPresent(it -> keep(before.id(), it));
             result.ifPresent(it -> storeResult(before, it));
         });
         return get(before.id().text());
@@ -108,5 +116,28 @@ public record SessionStore<V, S extends SessionState>(
                             exercise, session.id(), result.rating(), result.reason(), result.spent(), result.ended());
             journal.done().add(entry);
         }
+    }
+
+    /// The stored score. A session from an older version gets its score here, once.
+    SessionScore score(Session<V, S> session) {
+        List<SessionScore> stored = journal.sessionScores().all(session.id().text());
+        if (!stored.isEmpty()) {
+            return stored.getFirst();
+        }
+        SessionScore score = format.score().apply(session.state());
+        return session.state().isMeasured() ? keep(session.id(), score) : score;
+    }
+
+    /// Stores the score of each finished session that has none.
+    void keepScores() {
+        for (StoredSession stored : log().latest(Integer.MAX_VALUE)) {
+            if (journal.sessionScores().all(stored.id().text()).isEmpty()) {
+                replay(stored).filter(session -> session.state().isMeasured()).ifPresent(this::score);
+            }
+        }
+    }
+
+    private SessionScore keep(SubmissionId id, SessionScore score) {
+        return journal.sessionScores().keep(id.text(), score, _ -> true, clock.instant());
     }
 }

@@ -19,8 +19,10 @@ public interface SessionType<V, S extends SessionState> {
     /// The page that starts a session, and lists the recent ones.
     ///
     /// @param summary of a finished session, such as `14 of 20`
-    record StartPage<S>(
-            String template, Function<S, String> summary, BiFunction<UserContext, SessionStartView<S>, Object> view) {}
+    record StartPage<S extends SessionState>(
+            String template,
+            Function<Session<?, S>, String> summary,
+            BiFunction<UserContext, SessionStartView<S>, Object> view) {}
 
     /// The step before the debrief, in which the candidate guesses the vote.
     ///

@@ -57,6 +57,7 @@ final class ImportEntryMerger {
         /// Onsite computes these, so two computers can differ without anybody's edit.
         private boolean isComputed() {
             return kind.equals(JournalEntryKind.DAY.word())
+                    || JournalEntryKind.isResult(kind)
                     || kind.equals(JournalEntryKind.DONE.word()) && !id.contains("@");
         }
     }

@@ -2,6 +2,7 @@ package onsite.app.platform.store;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import onsite.coach.session.SessionScore;
 
 /// The single entry point to all of one person's stored data.
 public final class Journal {
@@ -66,6 +67,34 @@ public final class Journal {
 
     public ReadingStore readings() {
         return new ReadingStore(store, this);
+    }
+
+    public ResultStore<KeptRound> roundResults() {
+        return new ResultStore<>(store, this, JournalEntryKind.ROUND_RESULT);
+    }
+
+    public ResultStore<KeptDecision> loopDecisions() {
+        return new ResultStore<>(store, this, JournalEntryKind.LOOP_DECISION);
+    }
+
+    public ResultStore<SessionScore> sessionScores() {
+        return new ResultStore<>(store, this, JournalEntryKind.SESSION_SCORE);
+    }
+
+    /// Whether any timed session lacks a stored score. It may also be unfinished.
+    public boolean hasUnscoredSessions() {
+        String query = "select count(*) from entries where person = ? and kind in (?, ?, ?, ?)"
+                + " and id not in (select id from entries where person = ? and kind = ?)";
+        long events = store.number(
+                query,
+                person.n(),
+                JournalEntryKind.DESIGN_INTERVIEW.word(),
+                JournalEntryKind.CODE_REVIEW.word(),
+                JournalEntryKind.ASSISTED.word(),
+                JournalEntryKind.SHIFT.word(),
+                person.n(),
+                JournalEntryKind.SESSION_SCORE.word());
+        return events > 0;
     }
 
     public TranscriptStore transcripts() {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.platform.text.RecordJson;
 import onsite.career.story.Story;
+import onsite.coach.session.SessionScore;
 import onsite.rubrics.Reading;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,12 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     /// What a reader made of the person's words, keyed by subject.
     static final JournalEntryKind<Reading> READING = kind("reading", Reading.class);
 
+    /// These three are append-only; see [ResultStore].
+    static final JournalEntryKind<KeptRound> ROUND_RESULT = kind("round-result", KeptRound.class);
+
+    static final JournalEntryKind<KeptDecision> LOOP_DECISION = kind("loop-decision", KeptDecision.class);
+    static final JournalEntryKind<SessionScore> SESSION_SCORE = kind("session-score", SessionScore.class);
+
     /// The time zone that the person was in from then on.
     static final JournalEntryKind<Text> ZONE = kind("zone", Text.class);
 
@@ -116,6 +123,12 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
         var kind = new JournalEntryKind<>(word, type);
         ALL.put(word, kind);
         return kind;
+    }
+
+    static boolean isResult(String word) {
+        return word.equals(ROUND_RESULT.word())
+                || word.equals(LOOP_DECISION.word())
+                || word.equals(SESSION_SCORE.word());
     }
 
     static Collection<JournalEntryKind<?>> all() {

@@ -172,6 +172,11 @@ public final class Store implements AutoCloseable {
         });
     }
 
+    /// Everybody who has a journal.
+    public List<PersonId> people() {
+        return list("select n from people order by n", (row, _) -> new PersonId(row.getLong(1)));
+    }
+
     public MemberStore members() {
         return new MemberStore(this);
     }
@@ -288,6 +293,10 @@ public final class Store implements AutoCloseable {
             PostgreSqlBackend.lockDrafts(handle, person);
             return change.apply(handle);
         }));
+    }
+
+    boolean isInTransaction() {
+        return writing.isHeldByCurrentThread();
     }
 
     /// Runs `changes` in one transaction.

@@ -26,6 +26,7 @@ import onsite.app.platform.rounds.MockRoundHistory;
 import onsite.app.platform.rounds.MockRoundLinker;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
+import onsite.app.platform.rounds.RoundResults;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.store.JournalEntryKind;
 import onsite.app.platform.store.MockEventLog;
@@ -81,12 +82,16 @@ class LoopReadinessTest {
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
-        var scores = new RoundScorer(
+        var scores = new RoundResults(
                 store.journal(),
-                ALL.catalog(),
-                ExerciseStage::ids,
-                _ -> Optional.empty(),
-                Feature.formats(FeatureRegistry.ALL)::rule,
+                new RoundScorer(
+                        store.journal(),
+                        ALL.catalog(),
+                        ExerciseStage::ids,
+                        _ -> Optional.empty(),
+                        Feature.formats(FeatureRegistry.ALL)::rule,
+                        CLOCK),
+                Map.of(),
                 CLOCK);
         readiness = new InterviewLoopReadiness(
                 store.journal().entries(JournalEntryKind.TARGET),

@@ -82,12 +82,16 @@ class KataRoundTest {
             }
             log.append(round, Kind.ENDED, body, after(180));
 
-            var scores = new RoundScorer(
+            var scores = new RoundResults(
                     store.journal(),
-                    TestContent.all().catalog(),
-                    List::of,
-                    _ -> Optional.empty(),
-                    Feature.formats(FeatureRegistry.ALL)::rule,
+                    new RoundScorer(
+                            store.journal(),
+                            TestContent.all().catalog(),
+                            List::of,
+                            _ -> Optional.empty(),
+                            Feature.formats(FeatureRegistry.ALL)::rule,
+                            Clock.fixed(after(200), ZoneOffset.UTC)),
+                    Map.of(),
                     Clock.fixed(after(200), ZoneOffset.UTC));
 
             return scores.vote(RoundState.of(log.of(round)).orElseThrow());

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.exercise.interview.Grade;
 
-/// A round's result, as [RoundScore] computes it.
+/// A round's result, as [RoundScore] computes it. The components are part of the data format.
 ///
 /// @param scores of the exercises that Onsite measured, by item index
 /// @param points out of 20, on average; empty unless they decide the round
@@ -16,6 +16,7 @@ import onsite.exercise.interview.Grade;
 /// @param settled false while the judge is still working on a submission
 /// @param why it has no vote, as a sentence; empty if it has one, or if the headline says why
 /// @param measured the vote of the measurements alone
+/// @param withheld why it isn't a strong yes despite enough points, as a sentence; may be empty
 public record RoundResult(
         Map<Integer, Scorecard> scores,
         OptionalInt points,
@@ -24,10 +25,23 @@ public record RoundResult(
         boolean settled,
         String why,
         Optional<Grade> measured,
-        WordsVote wordsVote) {
+        WordsVote wordsVote,
+        String withheld) {
 
     public RoundResult {
         scores = Map.copyOf(scores);
+    }
+
+    public RoundResult(
+            Map<Integer, Scorecard> scores,
+            OptionalInt points,
+            Optional<Grade> vote,
+            boolean counts,
+            boolean settled,
+            String why,
+            Optional<Grade> measured,
+            WordsVote wordsVote) {
+        this(scores, points, vote, counts, settled, why, measured, wordsVote, withheld(scores, points));
     }
 
     /// A result in which words play no part.
@@ -80,9 +94,14 @@ public record RoundResult(
         if (points.isEmpty() || !vote.equals(Optional.of(Grade.YES))) {
             return "";
         }
-        return scores.size() == 1
-                ? scores.values().iterator().next().withheld()
-                : Scorecard.withheld(points.getAsInt(), List.of("a strong yes on every question"));
+        return withheld;
+    }
+
+    private static String withheld(Map<Integer, Scorecard> scores, OptionalInt points) {
+        if (scores.size() == 1) {
+            return scores.values().iterator().next().withheld();
+        }
+        return Scorecard.withheld(points.orElse(0), List.of("a strong yes on every question"));
     }
 
     /// Such as `16 of 20: Yes`.

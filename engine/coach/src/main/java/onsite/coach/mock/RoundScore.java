@@ -1,6 +1,5 @@
 package onsite.coach.mock;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,17 +29,15 @@ public record RoundScore(boolean early, boolean solved, boolean hasWords, List<G
 
     /// A round that Onsite conducted, and whose words nobody has to read.
     ///
-    /// @param scores of the exercises that Onsite measured, by item index
     /// @param mostlyTalk whether most of the time goes to questions that Onsite can't grade
-    public RoundResult of(Map<Integer, Scorecard> scores, boolean mostlyTalk) {
+    public RoundResult of(RoundMeasurement measurement, boolean mostlyTalk) {
+        Map<Integer, Scorecard> scores = measurement.scores();
         if (scores.isEmpty() || mostlyTalk) {
             return discussion(scores, early);
         }
-        Collection<Scorecard> all = scores.values();
-        OptionalInt points = all.stream().allMatch(score -> score.most() > 0)
-                ? OptionalInt.of(all.stream().mapToInt(Scorecard::points).sum() / all.size())
-                : OptionalInt.empty();
-        Optional<Grade> vote = vote(all, points);
+        OptionalInt points = measurement.points();
+        Optional<Grade> vote = measurement.vote();
+
         String why = vote.isEmpty() && early && !solved ? TOO_EARLY : "";
         return new RoundResult(scores, points, vote, vote.isPresent(), settled, why);
     }
@@ -48,12 +45,13 @@ public record RoundScore(boolean early, boolean solved, boolean hasWords, List<G
     /// A round with words. It gets the lowest vote of its parts, so good code can't pay for a bad story.
     ///
     /// @param exercises how many of its items Onsite should have measured
-    public RoundResult of(Map<Integer, Scorecard> scores, int exercises, boolean mostlyTalk, WordsVote words) {
+    public RoundResult of(RoundMeasurement measurement, int exercises, boolean mostlyTalk, WordsVote words) {
+        Map<Integer, Scorecard> scores = measurement.scores();
         boolean onlyGrades = exercises == 0 && words.state() == WordsVote.State.AWAITED && !grades.isEmpty();
         if (words.state() == WordsVote.State.NONE || onlyGrades) {
-            return of(scores, mostlyTalk);
+            return of(measurement, mostlyTalk);
         }
-        RoundResult measured = of(scores, false);
+        RoundResult measured = of(measurement, false);
         Optional<Grade> code = scores.isEmpty() ? Optional.empty() : measured.vote();
         if (code.isEmpty() && !hasWords && grades.isEmpty()) {
             return measured;
@@ -82,19 +80,6 @@ public record RoundScore(boolean early, boolean solved, boolean hasWords, List<G
                 Stream.concat(Stream.of(RoundVote.of(grades)), words.vote().stream())
                         .min(Grade::compareTo),
                 words.lowerLevel());
-    }
-
-    /// Combines the votes of several exercises. A strong yes needs a strong yes on each.
-    private static Optional<Grade> vote(Collection<Scorecard> scores, OptionalInt points) {
-        if (scores.stream().allMatch(score -> score.vote().isEmpty())) {
-            return Optional.empty();
-        }
-        Grade worst = scores.stream()
-                .map(score -> score.vote().orElse(Grade.NO))
-                .min(Grade::compareTo)
-                .orElseThrow();
-        boolean byPoints = scores.size() > 1 && points.isPresent() && worst != Grade.STRONG_YES;
-        return Optional.of(byPoints ? Scorecard.vote(points.getAsInt(), false) : worst);
     }
 
     /// A round that a friend conducted. Onsite didn't hear the questions or the approach, so it gives no points. The

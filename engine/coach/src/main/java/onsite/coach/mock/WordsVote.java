@@ -26,7 +26,7 @@ public record WordsVote(State state, Optional<Grade> vote, Optional<Level> lower
     }
 
     public static WordsVote read(Grade vote, Level fits, Level level) {
-        return new WordsVote(State.READ, Optional.of(vote), Optional.of(fits).filter(_ -> fits != level));
+        return new WordsVote(State.READ, Optional.of(vote), fits == level ? Optional.empty() : Optional.of(fits));
     }
 
     /// Such as `a mid-level role`. Onsite's lowest level covers everything below senior.
@@ -36,9 +36,9 @@ public record WordsVote(State state, Optional<Grade> vote, Optional<Level> lower
 
     /// Such as `Yes, for a mid-level role`.
     public String label(Grade grade) {
-        return grade.label()
-                + role().filter(_ -> grade.isForHiring())
-                        .map(role -> ", for " + role)
-                        .orElse("");
+        if (!grade.isForHiring()) {
+            return grade.label();
+        }
+        return grade.label() + role().map(role -> ", for " + role).orElse("");
     }
 }

@@ -9,4 +9,11 @@ public record ScoreRow(String name, int points, int most, String value, String m
     public ScoreRow(String name, int points, int most, String measured) {
         this(name, points, most, most == 0 ? "" : points + " of " + most, measured);
     }
+
+    /// Rejects a stored maximum that no page could draw.
+    public static void checkMaximum(int most) {
+        if (most < 0 || most > 100) {
+            throw new IllegalArgumentException("'most' must be from 0 to 100, not " + most);
+        }
+    }
 }

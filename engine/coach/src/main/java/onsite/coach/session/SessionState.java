@@ -10,6 +10,11 @@ public interface SessionState {
 
     boolean isOver();
 
+    /// Whether it's over, and has everything that its score depends on.
+    default boolean isMeasured() {
+        return isOver();
+    }
+
     /// Scores the session, which must be over.
     SessionResult result();
 

@@ -19,7 +19,7 @@ class RoundScoreTest {
     }
 
     private static RoundResult both(Scorecard first, Scorecard second) {
-        return UNGRADED.of(Map.of(0, first, 1, second), false);
+        return UNGRADED.of(RoundMeasurement.of(Map.of(0, first, 1, second)), false);
     }
 
     private static RoundScore graded(boolean early, boolean solved, Grade grade) {
@@ -53,13 +53,15 @@ class RoundScoreTest {
 
     @Test
     void aShortScorecardExplainsItsMissingRows() {
-        assertThat(UNGRADED.of(Map.of(0, card(2, 6, Grade.STRONG_NO)), false).explanation())
+        assertThat(UNGRADED.of(RoundMeasurement.of(Map.of(0, card(2, 6, Grade.STRONG_NO))), false)
+                        .explanation())
                 .startsWith("To earn the other points");
     }
 
     @Test
     void anEarlyEndWithNothingToGradeDoesNotCount() {
-        RoundResult result = new RoundScore(true, false, false, List.of(), true).of(Map.of(0, card(0, 6)), false);
+        RoundResult result = new RoundScore(true, false, false, List.of(), true)
+                .of(RoundMeasurement.of(Map.of(0, card(0, 6))), false);
 
         assertThat(result.counts()).isFalse();
         assertThat(result.why()).contains("first third");
@@ -70,18 +72,21 @@ class RoundScoreTest {
         RoundScore round = graded(false, false, Grade.STRONG_YES);
         Map<Integer, Scorecard> scores = Map.of(0, card(8, 20, Grade.NO));
 
-        assertThat(round.of(scores, false).vote()).contains(Grade.NO);
-        assertThat(round.of(scores, true).vote()).contains(Grade.STRONG_YES);
-        assertThat(graded(true, false, Grade.YES).of(scores, true).counts()).isFalse();
+        assertThat(round.of(RoundMeasurement.of(scores), false).vote()).contains(Grade.NO);
+        assertThat(round.of(RoundMeasurement.of(scores), true).vote()).contains(Grade.STRONG_YES);
+        assertThat(graded(true, false, Grade.YES)
+                        .of(RoundMeasurement.of(scores), true)
+                        .counts())
+                .isFalse();
     }
 
     @Test
     void aDiscussionThatNobodyGradedCountsOnlyWithNotesAndHasNoVote() {
-        RoundResult noted = new RoundScore(false, false, true, List.of(), true).of(Map.of(), true);
+        RoundResult noted = new RoundScore(false, false, true, List.of(), true).of(RoundMeasurement.of(Map.of()), true);
 
         assertThat(noted.counts()).isTrue();
         assertThat(noted.vote()).isEmpty();
-        assertThat(UNGRADED.of(Map.of(), true).counts()).isFalse();
+        assertThat(UNGRADED.of(RoundMeasurement.of(Map.of()), true).counts()).isFalse();
     }
 
     @Test

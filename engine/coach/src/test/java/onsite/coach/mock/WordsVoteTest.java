@@ -37,11 +37,11 @@ class WordsVoteTest {
     }
 
     private static RoundResult round(Grade code, WordsVote words) {
-        return ALONE.of(code(code), 1, false, words);
+        return ALONE.of(RoundMeasurement.of(code(code)), 1, false, words);
     }
 
     private static RoundResult talk(WordsVote words) {
-        return ALONE.of(Map.of(), 0, true, words);
+        return ALONE.of(RoundMeasurement.of(Map.of()), 0, true, words);
     }
 
     private static RoundScore gradedByFriend(Grade grade) {
@@ -68,10 +68,11 @@ class WordsVoteTest {
     void aRoundGetsTheLowestVoteOfItsPartsHoweverItsTimeIsSplit(Grade code) {
         for (Grade words : Grade.values()) {
             for (boolean mostlyTalk : List.of(false, true)) {
-                assertThat(ALONE.of(code(code), 1, mostlyTalk, read(words)).vote())
+                assertThat(ALONE.of(RoundMeasurement.of(code(code)), 1, mostlyTalk, read(words))
+                                .vote())
                         .contains(lower(code, words));
                 assertThat(gradedByFriend(words)
-                                .of(code(code), 1, mostlyTalk, UNREAD)
+                                .of(RoundMeasurement.of(code(code)), 1, mostlyTalk, UNREAD)
                                 .vote())
                         .as("a friend's %s", words)
                         .contains(lower(code, words));
@@ -121,17 +122,19 @@ class WordsVoteTest {
         Map<Integer, Scorecard> untried = Map.of(0, Scorecard.reported(0, Optional.empty(), "Nothing."));
         for (boolean mostlyTalk : List.of(false, true)) {
             assertThat(List.of(
-                            ALONE.of(Map.of(), 1, mostlyTalk, read(Grade.STRONG_YES)),
-                            ALONE.of(untried, 1, mostlyTalk, read(Grade.STRONG_YES)),
-                            ALONE.of(code(Grade.STRONG_YES), 2, mostlyTalk, read(Grade.STRONG_YES)),
-                            gradedByFriend(Grade.STRONG_YES).of(Map.of(), 1, mostlyTalk, UNREAD)))
+                            ALONE.of(RoundMeasurement.of(Map.of()), 1, mostlyTalk, read(Grade.STRONG_YES)),
+                            ALONE.of(RoundMeasurement.of(untried), 1, mostlyTalk, read(Grade.STRONG_YES)),
+                            ALONE.of(
+                                    RoundMeasurement.of(code(Grade.STRONG_YES)), 2, mostlyTalk, read(Grade.STRONG_YES)),
+                            gradedByFriend(Grade.STRONG_YES).of(RoundMeasurement.of(Map.of()), 1, mostlyTalk, UNREAD)))
                     .allMatch(result -> result.vote().isEmpty() && !result.counts());
         }
     }
 
     @Test
     void aRoundInWhichNothingWasSaidDoesNotCount() {
-        RoundResult result = new RoundScore(false, false, false, List.of(), true).of(Map.of(), 0, true, UNREAD);
+        RoundResult result =
+                new RoundScore(false, false, false, List.of(), true).of(RoundMeasurement.of(Map.of()), 0, true, UNREAD);
 
         assertThat(result.counts()).isFalse();
         assertThat(result.awaitsReader()).isFalse();
@@ -141,36 +144,45 @@ class WordsVoteTest {
     void leavingBeforeTheCodeDoesNotEraseAStrongNo() {
         var early = new RoundScore(true, false, true, List.of(), true);
         Map<Integer, Scorecard> untouched = Map.of(0, Scorecard.reported(0, Optional.empty(), "No code."));
-        RoundResult flagged = early.of(untouched, 1, true, read(Grade.STRONG_NO));
+        RoundResult flagged = early.of(RoundMeasurement.of(untouched), 1, true, read(Grade.STRONG_NO));
         RoundResult yes = round(Grade.YES, read(Grade.YES));
 
         assertThat(flagged.words()).isEqualTo("Strong no");
         assertThat(flagged.canBeRepeated()).isFalse();
         assertThat(loop(yes, yes, flagged).outcome()).isEqualTo(Outcome.NO_HIRE);
-        assertThat(early.of(untouched, 1, true, read(Grade.YES)).counts()).isFalse();
+        assertThat(early.of(RoundMeasurement.of(untouched), 1, true, read(Grade.YES))
+                        .counts())
+                .isFalse();
     }
 
     @Test
     void aFriendsGradesStandInForAReaderUnlessTheRoundEndedEarly() {
         var early = new RoundScore(true, true, true, List.of(Grade.YES), true);
 
-        assertThat(gradedByFriend(Grade.YES).of(Map.of(), 0, true, UNREAD).vote())
+        assertThat(gradedByFriend(Grade.YES)
+                        .of(RoundMeasurement.of(Map.of()), 0, true, UNREAD)
+                        .vote())
                 .contains(Grade.YES);
-        assertThat(early.of(Map.of(), 0, true, UNREAD).vote()).isEmpty();
-        assertThat(early.of(code(Grade.YES), 1, false, UNREAD).vote()).isEmpty();
+        assertThat(early.of(RoundMeasurement.of(Map.of()), 0, true, UNREAD).vote())
+                .isEmpty();
+        assertThat(early.of(RoundMeasurement.of(code(Grade.YES)), 1, false, UNREAD)
+                        .vote())
+                .isEmpty();
     }
 
     @Test
     void aReadingCannotUndoAFriendsNoNorAFriendsGradesARedFlag() {
         assertThat(gradedByFriend(Grade.NO)
-                        .of(Map.of(), 0, true, read(Grade.STRONG_YES))
+                        .of(RoundMeasurement.of(Map.of()), 0, true, read(Grade.STRONG_YES))
                         .vote())
                 .contains(Grade.NO);
         assertThat(gradedByFriend(Grade.YES)
-                        .of(Map.of(), 0, true, read(Grade.STRONG_NO))
+                        .of(RoundMeasurement.of(Map.of()), 0, true, read(Grade.STRONG_NO))
                         .vote())
                 .contains(Grade.STRONG_NO);
-        assertThat(gradedByFriend(Grade.YES).of(Map.of(), 0, true, SMALL).words())
+        assertThat(gradedByFriend(Grade.YES)
+                        .of(RoundMeasurement.of(Map.of()), 0, true, SMALL)
+                        .words())
                 .isEqualTo("Yes, for a mid-level role");
     }
 

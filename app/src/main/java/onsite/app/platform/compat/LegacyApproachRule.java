@@ -1,14 +1,15 @@
-package onsite.app.platform.rounds;
+package onsite.app.platform.compat;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.app.platform.rounds.RoundExerciseState.Approach;
+import onsite.app.platform.compat.RuleVersion.Approach;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.interview.RoundType;
 
-/// The word list that scored an approach in rounds without [RoundPlan#rubrics]. Frozen: points are computed from
-/// events, so any change would alter the votes of stored rounds.
+/// The word list that scored an approach under [RuleVersion#BEFORE_READERS]. Frozen: it gives those rounds their result
+/// after an upgrade or an import.
 final class LegacyApproachRule {
     private static final Pattern TECHNIQUE = Pattern.compile("\\b(?:" + """
                             array|single pass|one pass|brute.?force|(?:every|each|all) pair|loop|iterat|simulat
@@ -41,18 +42,17 @@ final class LegacyApproachRule {
 
     /// Whether an approach counted. In a debugging round, any sentence did. A later one didn't have to name the
     /// technique again.
-    static boolean isClear(RoundExerciseState item, Approach approach) {
+    static boolean isClear(RoundType type, Approach approach, List<? extends Approach> all) {
         var words = new LegacyApproachRule(approach.text());
         boolean goesOn = !words.isList()
                 && (words.isSentence() || words.hasComplexity())
-                && item.approaches().stream().anyMatch(each -> each.seq() < approach.seq() && standsAlone(item, each));
-        return standsAlone(item, approach) || (goesOn && !approach.offTopic());
+                && all.stream().anyMatch(each -> each.seq() < approach.seq() && standsAlone(type, each));
+        return standsAlone(type, approach) || (goesOn && !approach.offTopic());
     }
 
-    private static boolean standsAlone(RoundExerciseState item, Approach approach) {
+    private static boolean standsAlone(RoundType type, Approach approach) {
         var words = new LegacyApproachRule(approach.text());
-        return !approach.offTopic()
-                && (words.namesTechnique() || (item.plan().type() == RoundType.DEBUGGING && words.isSentence()));
+        return !approach.offTopic() && (words.namesTechnique() || (type == RoundType.DEBUGGING && words.isSentence()));
     }
 
     boolean namesTechnique() {

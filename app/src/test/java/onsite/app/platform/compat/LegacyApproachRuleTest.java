@@ -1,4 +1,4 @@
-package onsite.app.platform.rounds;
+package onsite.app.platform.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,17 @@
+package onsite.app.platform.store;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.coach.mock.HiringDecision;
+/// A loop's hiring decision. It holds until one of its rounds is repeated, or gets a new result.
+import onsite.exercise.interview.Grade;
+
+public record KeptDecision(List<Round> rounds, HiringDecision decision) {
+
+    /// Identifies a round's result.
+    public record Round(String id, KeptRound.Work work, KeptRound.Words words, Optional<Grade> vote) {}
+
+    public KeptDecision {
+        rounds = List.copyOf(rounds);
+    }
+}
