@@ -52,32 +52,25 @@ final class BoardPresenter {
 
     /// @param changed the id of the application that the candidate just changed
     BoardView view(Optional<String> changed, ApplicationForm adding) {
+        int open = (int) board.open()
+                .map(each -> each.now().stage())
+                .filter(stage -> stage != ApplicationStage.SAVED && stage != ApplicationStage.SIGNED)
+                .count();
+        List<Column> columns = Stream.of(ApplicationStage.values())
+                .map(this::column)
+                .filter(each ->
+                        each.stage() != ApplicationStage.SAVED || !each.cards().isEmpty())
+                .toList();
+        List<Ended> ended = board.all().stream()
+                .filter(each -> !each.now().isOpen())
+                .map(this::ended)
+                .toList();
         return new BoardView(
                 changed.flatMap(this::changed),
                 board.all().isEmpty() ? Optional.empty() : Optional.of(next()),
-                (int) board.open()
-                        .map(each -> each.now().stage())
-                        .filter(stage -> stage != ApplicationStage.SAVED && stage != ApplicationStage.SIGNED)
-                        .count(),
-                Stream.of(ApplicationStage.values())
-                        .map(this::column)
-                        .filter(each -> each.stage() != ApplicationStage.SAVED
-                                || !each.cards().isEmpty())
-                        .toList(),
-                board.all().stream()
-                        .filter(each -> !each.now().isOpen())
-                        .map(each -> new Ended(
-                                each.id(),
-                                each.company() + (board.role(each).isEmpty() ? "" : " (" + board.role(each) + ")"),
-                                new ApplicationStatus(
-                                                each.now().stage(), each.now().outcome())
-                                        .label(),
-                                DateLabels.brief(each.since(), today),
-                                followUp(each)
-                                        .filter(FollowUp::due)
-                                        .map(FollowUp::brief)
-                                        .orElse("")))
-                        .toList(),
+                open,
+                columns,
+                ended,
                 StagePassRate.of(board.all(), today).stream()
                         .filter(odds -> odds.decided() > 0)
                         .map(this::chance)
@@ -85,6 +78,16 @@ final class BoardPresenter {
                 usual,
                 companies,
                 adding);
+    }
+
+    private Ended ended(TrackedApplication application) {
+        String role = board.role(application);
+        String name = role.isEmpty() ? application.company() : application.company() + " (" + role + ")";
+        var status = new ApplicationStatus(
+                application.now().stage(), application.now().outcome());
+        String due =
+                followUp(application).filter(FollowUp::due).map(FollowUp::brief).orElse("");
+        return new Ended(application.id(), name, status.label(), DateLabels.brief(application.since(), today), due);
     }
 
     private Optional<BoardView.Changed> changed(String id) {

@@ -85,16 +85,18 @@ public record NegotiationPages(AppContext app) implements Routes {
                 .orElse(calls.getFirst());
         Optional<Stored> open =
                 past.stream().filter(each -> each.practice().state().isOpen()).findFirst();
+        List<NegotiationStartView.Call> others = calls.stream()
+                .filter(call -> open.isPresent() || !call.equals(next))
+                .toList();
+        Optional<NegotiationStartView.Call> prepared = own.values().isEmpty()
+                ? Optional.empty()
+                : own.setup(0).map(setup -> new NegotiationStartView.Call("", setup));
         var view = new NegotiationStartView(
                 open.map(this::past),
                 next,
-                calls.stream()
-                        .filter(call -> open.isPresent() || !call.equals(next))
-                        .toList(),
+                others,
                 own,
-                own.values().isEmpty()
-                        ? Optional.empty()
-                        : own.setup(0).map(setup -> new NegotiationStartView.Call("", setup)),
+                prepared,
                 List.of(Recruiter.values()),
                 past.stream().map(this::past).toList(),
                 StrategyResult.ALL,

@@ -157,17 +157,18 @@ public record NegotiationResultView(
         String from = opening.get(part).cents() == 0
                 ? "The first offer had none. "
                 : "Up from " + setup().words(opening.get(part)) + ". ";
-        return new ScoreRow(
-                name(part),
-                gained >= room
-                        ? BOXES
-                        : gained <= 0 ? 0 : Math.clamp(Math.round((double) BOXES * gained / room), 1, BOXES - 1),
-                BOXES,
-                reached.get(part).cents() == 0 ? "None" : setup().words(reached.get(part)),
-                (gained > 0 ? from : "")
-                        + (gained >= room
-                                ? "That was their limit."
-                                : "Their limit was " + setup().words(most.get(part)) + "."));
+        String amount = reached.get(part).cents() == 0 ? "None" : setup().words(reached.get(part));
+        String limit =
+                gained >= room ? "That was their limit." : "Their limit was " + setup().words(most.get(part)) + ".";
+        return new ScoreRow(name(part), filledBoxes(gained, room), BOXES, amount, gained > 0 ? from + limit : limit);
+    }
+
+    /// Only the limit fills every box, and any gain fills one.
+    private static int filledBoxes(long gained, long room) {
+        if (gained >= room) {
+            return BOXES;
+        }
+        return gained <= 0 ? 0 : Math.clamp(Math.round((double) BOXES * gained / room), 1, BOXES - 1);
     }
 
     private static long room(OfferTerms from, OfferTerms to, PayComponent part) {

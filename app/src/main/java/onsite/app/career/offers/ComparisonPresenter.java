@@ -71,21 +71,24 @@ final class ComparisonPresenter {
                             options -> exits.add(new OptionPayoutTable(id, summary.name(pay), pay.offer(), options)));
             own.get(i).doubt().ifPresent(doubt -> doubts.add(new OffersView.Doubt(id, summary.name(pay), doubt)));
         }
+        List<OffersView.Price> prices = Stream.of(100, 70, 130)
+                .map(each -> new OffersView.Price(each, PRICES.getOrDefault(each, ""), each == price))
+                .toList();
+        List<Column> ranked = comparison.ranked().stream()
+                .map(pay -> shown.get(summary.index(pay)))
+                .toList();
+        Optional<OffersView.Panel> panel = new NegotiationAdvicePanel(comparison, summary)
+                .panel(
+                        own.stream().map(Own::id).toList(),
+                        FormParams.query(context, "ask").orElse(""));
         return new OffersView(
                 summary.headline(),
                 summary.basis(currencies()),
                 doubts,
-                Stream.of(100, 70, 130)
-                        .map(each -> new OffersView.Price(each, PRICES.getOrDefault(each, ""), each == price))
-                        .toList(),
+                prices,
                 shown,
-                comparison.ranked().stream()
-                        .map(pay -> shown.get(summary.index(pay)))
-                        .toList(),
-                new NegotiationAdvicePanel(comparison, summary)
-                        .panel(
-                                own.stream().map(Own::id).toList(),
-                                FormParams.query(context, "ask").orElse("")),
+                ranked,
+                panel,
                 rateForm,
                 exits,
                 new OfferFitScore(wishes),

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.practice.CuratedProblemList;
@@ -73,13 +74,16 @@ public final class ProblemsCommand implements Runnable {
                 CuratedProblemList.named(CuratedProblemList.of(content), String.join(" ", words));
         boolean searches = !words.isEmpty() && list.isEmpty();
         List<ExerciseInfo> found = searches ? find(content) : List.of();
-        List<Problem> chosen = (!searches
-                        ? catalog.problems().values().stream()
-                                .filter(problem ->
-                                        list.map(each -> each.has(problem)).orElse(true))
-                        : found.stream()
-                                .filter(each -> each.id().is(ExerciseId.PROBLEM))
-                                .flatMap(each -> catalog.problem(each.id().slug()).stream()))
+        Stream<Problem> candidates;
+        if (searches) {
+            candidates = found.stream()
+                    .filter(each -> each.id().is(ExerciseId.PROBLEM))
+                    .flatMap(each -> catalog.problem(each.id().slug()).stream());
+        } else {
+            candidates = catalog.problems().values().stream()
+                    .filter(problem -> list.isEmpty() || list.get().has(problem));
+        }
+        List<Problem> chosen = candidates
                 .filter(problem -> topic.isEmpty() || problem.topics().contains(topic))
                 .filter(problem ->
                         difficulty.isEmpty() || problem.difficulty().id().equals(difficulty))

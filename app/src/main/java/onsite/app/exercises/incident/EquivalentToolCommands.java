@@ -54,24 +54,24 @@ public record EquivalentToolCommands(String command, List<Way> atWork) {
     static EquivalentToolCommands route(RouteMetrics route) {
         String name = safe(route.name());
         String labels = "http_route=\"" + name.substring(name.indexOf(' ') + 1) + "\"";
-        return new EquivalentToolCommands(
-                "jq -c 'select(.span == \""
-                        + name
-                        + "\" and .\"client.address\") | [.time, .ms, .\"http.response.status_code\"]' "
-                        + (route.service().equals("payments") ? "payments-1" : "balancer")
-                        + ".jsonl",
-                List.of(
-                        new Way("OpenTelemetry records requests in a histogram:", "http.server.request.duration"),
-                        new Way(
-                                "Failures per second in Prometheus:",
-                                "sum(rate(http_server_request_duration_seconds_count{"
-                                        + labels
-                                        + ", http_response_status_code=~\"5..\"}[1m]))"),
-                        new Way(
-                                "The 99th percentile, for a time series panel in Grafana:",
-                                "histogram_quantile(0.99, sum by (le) (rate(http_server_request_duration_seconds_bucket{"
-                                        + labels
-                                        + "}[1m])))")));
+        String command = "jq -c 'select(.span == \""
+                + name
+                + "\" and .\"client.address\") | [.time, .ms, .\"http.response.status_code\"]' "
+                + (route.service().equals("payments") ? "payments-1" : "balancer")
+                + ".jsonl";
+        List<Way> atWork = List.of(
+                new Way("OpenTelemetry records requests in a histogram:", "http.server.request.duration"),
+                new Way(
+                        "Failures per second in Prometheus:",
+                        "sum(rate(http_server_request_duration_seconds_count{"
+                                + labels
+                                + ", http_response_status_code=~\"5..\"}[1m]))"),
+                new Way(
+                        "The 99th percentile, for a time series panel in Grafana:",
+                        "histogram_quantile(0.99, sum by (le) (rate(http_server_request_duration_seconds_bucket{"
+                                + labels
+                                + "}[1m])))"));
+        return new EquivalentToolCommands(command, atWork);
     }
 
     static EquivalentToolCommands clients() {

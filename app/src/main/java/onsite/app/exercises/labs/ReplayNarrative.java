@@ -82,19 +82,21 @@ record ReplayNarrative(
                 rowOf.add(row);
             }
         }
+        List<Row> rows = groups.stream()
+                .map(lines -> lines.size() == 1
+                        ? row(lines.getFirst(), narrator.traffic)
+                        : fold(lines, narrator.traffic, keys.isEmpty()))
+                .toList();
+        List<Span> spans = narrator.storyline.spans().stream()
+                .map(it -> new Span(it.kind(), it.server(), row(rowOf, it.from()), row(rowOf, it.to())))
+                .toList();
         return new ReplayNarrative(
                 needs(replay),
                 narrator.storyline.lanes,
                 narrator.initial,
-                groups.stream()
-                        .map(lines -> lines.size() == 1
-                                ? row(lines.getFirst(), narrator.traffic)
-                                : fold(lines, narrator.traffic, keys.isEmpty()))
-                        .toList(),
+                rows,
                 arrows(replay, narrator, rowOf),
-                narrator.storyline.spans().stream()
-                        .map(it -> new Span(it.kind(), it.server(), row(rowOf, it.from()), row(rowOf, it.to())))
-                        .toList());
+                spans);
     }
 
     /// The keys of the requests that show the bug, and those that its description quotes.
@@ -169,21 +171,15 @@ record ReplayNarrative(
         List<Change> changes = latest(lines.stream().flatMap(line -> line.changes.stream()));
         String steps = StyledText.number(lines.size());
         boolean routine = lines.stream().allMatch(line -> line.weight == NarrativeLine.Weight.ROUTINE);
-        return new Row(
-                lines.getFirst().number,
-                true,
-                lines.getFirst().at,
-                StyledText.of(
-                        "{} {} steps{}.",
-                        steps,
-                        routine ? "routine" : "more",
-                        parts.isEmpty() ? "" : ": " + HumanFormat.list(parts)),
-                changes.size() > CHANGES_MAX || !listsChanges
-                        ? List.of()
-                        : changes.stream().flatMap(it -> it.note().stream()).toList(),
-                List.of(),
-                changes,
-                List.of());
+        StyledText words = StyledText.of(
+                "{} {} steps{}.",
+                steps,
+                routine ? "routine" : "more",
+                parts.isEmpty() ? "" : ": " + HumanFormat.list(parts));
+        List<String> notes = changes.size() > CHANGES_MAX || !listsChanges
+                ? List.of()
+                : changes.stream().flatMap(it -> it.note().stream()).toList();
+        return new Row(lines.getFirst().number, true, lines.getFirst().at, words, notes, List.of(), changes, List.of());
     }
 
     /// Drops the changes that later ones overwrite.

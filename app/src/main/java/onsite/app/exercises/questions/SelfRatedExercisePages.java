@@ -3,6 +3,7 @@ package onsite.app.exercises.questions;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -16,6 +17,7 @@ import onsite.app.platform.web.Routes;
 import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
@@ -39,21 +41,21 @@ record SelfRatedExercisePages(AppContext app) implements Routes {
     }
 
     private void show(UserContext user, Context context, ExerciseInfo exercise) {
-        Optional<Question> question = exercise.id().is(ExerciseId.QUESTION)
-                ? Optional.ofNullable(app.interview()
-                        .questions()
-                        .questions()
-                        .get(exercise.id().slug()))
-                : Optional.empty();
+        Map<Slug, Question> bank = app.interview().questions().questions();
+        ExerciseId id = exercise.id();
+        Optional<Question> question =
+                id.is(ExerciseId.QUESTION) ? Optional.ofNullable(bank.get(id.slug())) : Optional.empty();
         String about = question.map(asked -> asked.round().label() + " · " + exercise.group())
                 .orElse("");
+        int minutes =
+                question.filter(asked -> SHORT_ANSWERS.contains(asked.round())).isPresent()
+                        ? ANSWER_MINUTES
+                        : exercise.minutes();
         var view = new SelfRatedExerciseView(
                 exercise.id().text(),
                 exercise.name(),
                 about,
-                question.filter(asked -> SHORT_ANSWERS.contains(asked.round())).isPresent()
-                        ? ANSWER_MINUTES
-                        : exercise.minutes(),
+                minutes,
                 exercise.link().orElse(""),
                 question.map(asked -> Markdown.render(asked.asks())),
                 question.flatMap(Question::code).map(code -> Markdown.render("~~~~java\n" + code + "\n~~~~")),

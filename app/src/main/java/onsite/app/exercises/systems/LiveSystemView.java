@@ -92,6 +92,9 @@ public record LiveSystemView(
         boolean responds = last.succeeded() > 0;
         List<Boolean> servers = system.servers();
         List<SystemGuide.Fault> faults = system.guide().faults();
+        List<Switch> switches = faults.stream()
+                .map(fault -> new Switch(fault.name(), system.isBroken(fault)))
+                .toList();
         return new LiveSystemView(
                 system.guide().slug(),
                 system.address(),
@@ -108,9 +111,7 @@ public record LiveSystemView(
                 system.guide().serverName(),
                 isBehind(last, rate),
                 servers,
-                faults.stream()
-                        .map(fault -> new Switch(fault.name(), system.isBroken(fault)))
-                        .toList(),
+                switches,
                 SystemDiagram.of(
                         system.guide(), faults.stream().filter(system::isBroken).toList(), servers),
                 LoadChart.of(samples, rate, 712, 330),

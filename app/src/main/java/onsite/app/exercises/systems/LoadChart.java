@@ -103,6 +103,11 @@ public record LoadChart(
                 wordsEnd[line] = start + length;
             }
         }
+        List<PlotArea.Tick> ticks = List.of(
+                tick(zero, 0),
+                tick((zero + TOP) / 2.0, millisMax / 2),
+                tick(TOP, millisMax),
+                new PlotArea.Tick(PlotArea.fixed(bottom - high * rate), rate + "/s"));
         return new LoadChart(
                 width,
                 height,
@@ -111,11 +116,7 @@ public record LoadChart(
                 median.toString(),
                 succeeded.toString(),
                 failed.toString(),
-                List.of(
-                        tick(zero, 0),
-                        tick((zero + TOP) / 2.0, millisMax / 2),
-                        tick(TOP, millisMax),
-                        new PlotArea.Tick(PlotArea.fixed(bottom - high * rate), rate + "/s")),
+                ticks,
                 changes);
     }
 

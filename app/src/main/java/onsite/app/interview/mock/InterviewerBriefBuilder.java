@@ -84,20 +84,21 @@ final class InterviewerBriefBuilder {
                 .filter(each -> design.counts(each) && each.expected().containsKey(LEVEL))
                 .forEach(estimate -> strong.add(estimate.label() + ": " + expected(estimate) + "."));
         List.of(design.api(), design.data(), design.tradeOffs()).forEach(strong::addAll);
+        InterviewerNotes secrets = new InterviewerNotes(
+                design.facts(LEVEL).stream()
+                        .map(fact -> question(scale, fact.asks().getFirst(), fact.answer()))
+                        .toList(),
+                List.of(),
+                design.deepDives(LEVEL).stream()
+                        .filter(dive -> dive.after().isEmpty())
+                        .map(dive -> question(scale, dive.ask(), dive.strong()))
+                        .toList(),
+                strong.stream().map(scale::fill).toList());
         return new Brief(
                 design.title(),
                 design.problem(),
                 Optional.empty(),
-                new InterviewerNotes(
-                        design.facts(LEVEL).stream()
-                                .map(fact -> question(scale, fact.asks().getFirst(), fact.answer()))
-                                .toList(),
-                        List.of(),
-                        design.deepDives(LEVEL).stream()
-                                .filter(dive -> dive.after().isEmpty())
-                                .map(dive -> question(scale, dive.ask(), dive.strong()))
-                                .toList(),
-                        strong.stream().map(scale::fill).toList()),
+                secrets,
                 design.reference().text());
     }
 

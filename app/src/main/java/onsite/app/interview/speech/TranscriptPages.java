@@ -134,25 +134,29 @@ record TranscriptPages(AppContext app, AudioBuffers recordings) implements Route
         }
         Transcript latest = chosen.getLast();
         Optional<Integer> progress = has(chosen, Transcript.State.OPEN) ? running : Optional.empty();
-        return round.map(loader::of)
-                .or(() -> RecordedSessionLoader.exercise(subject).map(id -> loader.of(id, latest)))
-                .map(session -> AlignedTranscript.of(session, chosen))
-                .map(heard -> new TranscriptView(
-                        heard.occasion().name(),
-                        address(subject, "", latest),
-                        heard.occasion().address(),
-                        address(subject, "/delete", latest),
-                        heard.occasion().isRehearsal(),
-                        progress,
-                        progress.isPresent() ? "" : trouble(chosen, heard),
-                        progress.isPresent() || heard.sentences().isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(TranscriptView.Report.of(heard)),
-                        new RehearsalSubjects(app).of(user, subject, latest).map(it -> it.view(user.journal())),
-                        all.reversed().stream()
-                                .filter(each -> !chosen.contains(each))
-                                .map(each -> link("", subject, each))
-                                .toList()));
+        Optional<RecordedSession> session = round.map(loader::of)
+                .or(() -> RecordedSessionLoader.exercise(subject).map(id -> loader.of(id, latest)));
+        if (session.isEmpty()) {
+            return Optional.empty();
+        }
+        AlignedTranscript heard = AlignedTranscript.of(session.get(), chosen);
+        boolean hasReport = progress.isEmpty() && !heard.sentences().isEmpty();
+        var reading = new RehearsalSubjects(app).of(user, subject, latest).map(it -> it.view(user.journal()));
+        var otherTakes = all.reversed().stream()
+                .filter(each -> !chosen.contains(each))
+                .map(each -> link("", subject, each))
+                .toList();
+        return Optional.of(new TranscriptView(
+                heard.occasion().name(),
+                address(subject, "", latest),
+                heard.occasion().address(),
+                address(subject, "/delete", latest),
+                heard.occasion().isRehearsal(),
+                progress,
+                progress.isPresent() ? "" : trouble(chosen, heard),
+                hasReport ? Optional.of(TranscriptView.Report.of(heard)) : Optional.empty(),
+                reading,
+                otherTakes));
     }
 
     private static boolean has(List<Transcript> transcripts, Transcript.State state) {

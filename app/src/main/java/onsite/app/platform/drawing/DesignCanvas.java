@@ -109,19 +109,20 @@ public record DesignCanvas(String width, String height, List<Component> componen
         for (int i = 0; i < arrows.size(); i++) {
             lines.add(line(drawing.lines().get(i), edges.get(i), arrows.get(i), selected));
         }
+        List<Component> components = drawing.boxes().stream()
+                .map(box -> component(box, Optional.ofNullable(byName.get(box.id())), selected, busy))
+                .toList();
+        String words = edges.stream()
+                .map(edge ->
+                        (edge.from().equals(CLIENTS) ? "Clients call " : MetricFormat.label(edge.from()) + " calls ")
+                                + MetricFormat.label(edge.to()))
+                .collect(Collectors.joining(", ", "A design: ", "."));
         return new DesignCanvas(
                 LayeredGraphLayout.number(Math.ceil(drawing.width())),
                 LayeredGraphLayout.number(Math.ceil(drawing.height())),
-                drawing.boxes().stream()
-                        .map(box -> component(box, Optional.ofNullable(byName.get(box.id())), selected, busy))
-                        .toList(),
+                components,
                 lines,
-                edges.stream()
-                        .map(edge -> (edge.from().equals(CLIENTS)
-                                        ? "Clients call "
-                                        : MetricFormat.label(edge.from()) + " calls ")
-                                + MetricFormat.label(edge.to()))
-                        .collect(Collectors.joining(", ", "A design: ", ".")));
+                words);
     }
 
     /// The parts that it only calls after another call has failed.
@@ -157,23 +158,20 @@ public record DesignCanvas(String width, String height, List<Component> componen
     }
 
     private static Component component(Box box, Optional<Shape> shape, String selected, Map<String, Double> all) {
-        Optional<Double> busy =
-                shape.filter(it -> !FREE.containsKey(it.setting("kind"))).isPresent()
-                        ? Optional.ofNullable(all.get(box.id()))
-                        : Optional.empty();
-        boolean isFull = shape.isPresent() && busy.filter(share -> share > 0.97).isPresent();
-        return new Component(
-                shape.map(Shape::name).orElse(""),
-                shape.map(it -> TextLayout.cut(MetricFormat.label(it.name()), LETTERS_MAX))
-                        .orElse("Clients"),
-                shape.map(it -> busy.map(DesignCanvas::busy).orElseGet(() -> note(it)))
-                        .orElse(""),
-                isFull ? "full" : "",
-                busy.map(share -> LayeredGraphLayout.number(BAR * Math.min(1, share)))
-                        .orElse(""),
-                shape.isPresent() && box.id().equals(selected),
-                LayeredGraphLayout.number(box.x()),
-                LayeredGraphLayout.number(box.y()));
+        String x = LayeredGraphLayout.number(box.x());
+        String y = LayeredGraphLayout.number(box.y());
+        if (shape.isEmpty()) {
+            return new Component("", "Clients", "", "", "", false, x, y);
+        }
+        Shape part = shape.get();
+        boolean isFree = FREE.containsKey(part.setting("kind"));
+        Optional<Double> busy = isFree ? Optional.empty() : Optional.ofNullable(all.get(box.id()));
+        String label = TextLayout.cut(MetricFormat.label(part.name()), LETTERS_MAX);
+        String note = busy.map(DesignCanvas::busy).orElseGet(() -> note(part));
+        String state = busy.orElse(0.0) > 0.97 ? "full" : "";
+        String bar = busy.map(share -> LayeredGraphLayout.number(BAR * Math.min(1, share)))
+                .orElse("");
+        return new Component(part.name(), label, note, state, bar, box.id().equals(selected), x, y);
     }
 
     private static String busy(double share) {

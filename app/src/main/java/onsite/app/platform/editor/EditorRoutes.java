@@ -95,6 +95,14 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         int stage = request.stage();
         ExerciseInfo listed = listed(request.user(), context);
         HintLog.Revealed revealed = request.revealed();
+        EditorView.Code code = new EditorView.Code(
+                listed.languages().stream().map(request::code).toList(),
+                request.language().id(),
+                task.files(request.exercise(), stage),
+                task.runsSamples(),
+                task.controls(request));
+        EditorView.Result result = new EditorView.Result(
+                attempt.lastRun(stage).map(run -> task.result(request, run)), task.advice(request), task.counted());
         var editor = new EditorView(
                 attempt.id(stage),
                 attempt.address(stage, ""),
@@ -102,16 +110,8 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
                 task.statement(request),
                 guidance(request).map(guidance -> guidance.view(revealed, action -> attempt.address(stage, action))),
                 solution(request, revealed),
-                new EditorView.Code(
-                        listed.languages().stream().map(request::code).toList(),
-                        request.language().id(),
-                        task.files(request.exercise(), stage),
-                        task.runsSamples(),
-                        task.controls(request)),
-                new EditorView.Result(
-                        attempt.lastRun(stage).map(run -> task.result(request, run)),
-                        task.advice(request),
-                        task.counted()),
+                code,
+                result,
                 task.tabs(request));
         EditorPage.show(app, request.user(), context, listed, editor);
     }

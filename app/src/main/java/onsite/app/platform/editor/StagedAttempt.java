@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseRegistry;
@@ -21,6 +22,7 @@ import onsite.app.platform.submissions.EarlierWorkLock;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
+import onsite.exercise.Submission;
 
 /// The candidate's progress through an exercise's stages, which are 1-based. When a finished exercise is due again, a
 /// new attempt starts at the first stage, with the starter code.
@@ -139,19 +141,27 @@ public record StagedAttempt(
     /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
     /// previous stage's draft in this one, or else the task's own starter.
     private <E> String starter(EditorAdapter<E> task, E model, int stage, Language language) {
-        return passed(stage - 1)
+        Optional<String> earlier = passed(stage - 1)
                 .map(StoredSubmission::submission)
                 .filter(passed -> passed.language() == language)
-                .map(passed -> task.files(model, stage) instanceof EditorView.Files.One(var names)
-                        ? passed.files()
-                                .getOrDefault(
-                                        names.getOrDefault(language.id(), ""),
-                                        passed.files().firstEntry().getValue())
-                        : InitialEditorCode.join(passed.files()))
-                .or(() -> stage == 1 ? Optional.empty() : typed(stage - 1, language))
-                .map(code -> task.carriedForward(model, stage, language, code))
-                .or(() -> task.starter(model, stage, language))
+                .map(passed -> editorText(passed, task.files(model, stage)));
+        if (earlier.isEmpty() && stage > 1) {
+            earlier = typed(stage - 1, language);
+        }
+        if (earlier.isPresent()) {
+            return task.carriedForward(model, stage, language, earlier.get());
+        }
+        return task.starter(model, stage, language)
                 .orElseGet(() -> stage == 1 ? "" : starter(task, model, stage - 1, language));
+    }
+
+    private static String editorText(Submission submission, EditorView.Files layout) {
+        SortedMap<String, String> files = submission.files();
+        if (layout instanceof EditorView.Files.One(var names)) {
+            String name = names.getOrDefault(submission.language().id(), "");
+            return files.getOrDefault(name, files.firstEntry().getValue());
+        }
+        return InitialEditorCode.join(files);
     }
 
     private Optional<String> typed(int stage, Language language) {

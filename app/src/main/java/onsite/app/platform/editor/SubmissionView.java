@@ -54,6 +54,9 @@ public record SubmissionView(
         Optional<StoredSubmission> previous = stored.counts()
                 ? user.journal().history().previous(stored).filter(user.lock()::shows)
                 : Optional.empty();
+        List<File> files = stored.submission().files().entrySet().stream()
+                .map(file -> new File(file.getKey(), file.getValue()))
+                .toList();
         var view = new SubmissionView(
                 stored.id().text(),
                 new SubmissionHistoryView.Named(editor, user.exercises().name(id)),
@@ -62,9 +65,7 @@ public record SubmissionView(
                 stored.submission().language(),
                 user.results().moment(stored),
                 result,
-                stored.submission().files().entrySet().stream()
-                        .map(file -> new File(file.getKey(), file.getValue()))
-                        .toList(),
+                files,
                 previous.map(before -> CodeDiff.between(source(before), source(stored))),
                 previous.map(before -> before.id().text()).orElse(""),
                 SubmissionRatingView.of(stored, user.practice()));

@@ -26,19 +26,22 @@ public record StoryFeedbackView(
 
     public static StoryFeedbackView of(Story story) {
         StoryFeedback feedback = StoryFeedback.of(story);
+        List<PartView> parts = Stream.of(StorySection.values())
+                .map(part -> part(story, feedback, part))
+                .toList();
+        List<String> remarks = feedback.remarks().stream()
+                .filter(remark -> remark.part().isEmpty())
+                .map(StoryFeedback.Remark::text)
+                .toList();
+        String toFix = feedback.remarks().isEmpty()
+                ? ""
+                : HumanFormat.count(feedback.remarks().size(), "thing to fix", "things to fix");
         return new StoryFeedbackView(
                 story.title(),
-                Stream.of(StorySection.values())
-                        .map(part -> part(story, feedback, part))
-                        .toList(),
+                parts,
                 story.numbers(),
-                feedback.remarks().stream()
-                        .filter(remark -> remark.part().isEmpty())
-                        .map(StoryFeedback.Remark::text)
-                        .toList(),
-                feedback.remarks().isEmpty()
-                        ? ""
-                        : HumanFormat.count(feedback.remarks().size(), "thing to fix", "things to fix"),
+                remarks,
+                toFix,
                 feedback.aloud().isZero() ? "" : "Takes about " + about(feedback.aloud()) + ". You have two minutes.");
     }
 

@@ -182,37 +182,39 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
         Function<Criterion, Point> missing = each ->
                 new Point(each.name(), Optional.empty(), read.finding(each.id()).why(), read.advice(each));
         String vote = WordsVote.read(read.vote(), read.fits(), read.level()).label(read.vote());
+        String result = read.answer().isBlank()
+                ? "No answer"
+                : read.met().size() + " of "
+                        + (read.counted().size() + read.declined().size()) + ": " + vote;
+        List<Point> flags = read.flags().stream()
+                .map(flag -> new Point(
+                        flag.name(),
+                        passage(read, flag.id()),
+                        read.finding(flag.id()).why(),
+                        flag.says()))
+                .toList();
+        List<Point> needed = read.needed().stream()
+                .filter(each -> !each.scope())
+                .map(missing)
+                .toList();
+        List<Point> met = read.met().stream()
+                .map(each -> new Point(each.name(), passage(read, each.id()), "", ""))
+                .toList();
+        List<Point> optional = Stream.concat(
+                        read.optional().stream().map(missing),
+                        read.declined().stream()
+                                .map(question -> new Point(
+                                        "Follow-up", Optional.empty(), "", "You didn't answer “" + question + "”")))
+                .toList();
         return new Section(
                 read.answer().title(),
-                read.answer().isBlank()
-                        ? "No answer"
-                        : read.met().size() + " of "
-                                + (read.counted().size() + read.declined().size()) + ": " + vote,
+                result,
                 read.vote().isForHiring(),
-                read.flags().stream()
-                        .map(flag -> new Point(
-                                flag.name(),
-                                passage(read, flag.id()),
-                                read.finding(flag.id()).why(),
-                                flag.says()))
-                        .toList(),
-                read.needed().stream()
-                        .filter(each -> !each.scope())
-                        .map(missing)
-                        .toList(),
+                flags,
+                needed,
                 read.needed().stream().filter(Criterion::scope).map(missing).toList(),
-                read.met().stream()
-                        .map(each -> new Point(each.name(), passage(read, each.id()), "", ""))
-                        .toList(),
-                Stream.concat(
-                                read.optional().stream().map(missing),
-                                read.declined().stream()
-                                        .map(question -> new Point(
-                                                "Follow-up",
-                                                Optional.empty(),
-                                                "",
-                                                "You didn't answer “" + question + "”")))
-                        .toList(),
+                met,
+                optional,
                 followUps.stream().filter(each -> !each.candidate().isBlank()).toList());
     }
 

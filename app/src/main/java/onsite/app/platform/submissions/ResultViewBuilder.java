@@ -26,7 +26,6 @@ import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Judgement.MeasuredComplexity;
-import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.Slug;
@@ -67,52 +66,47 @@ public record ResultViewBuilder(
         List<CaseResult> cases = judged.map(Judgement::cases).orElse(List.of());
         Optional<Failure> failure = judged.flatMap(Judgement::failure)
                 .or(() -> judged.flatMap(Judgement::followUp).flatMap(FollowUp::failure));
-        Language language = stored.submission().language();
+        ExerciseId exercise = stored.submission().exercise();
+        boolean isSolved = all && judged.isPresent() && judged.get().verdict() == Verdict.ACCEPTED;
+        boolean isExplained =
+                stored.judged().filter(StoredSubmission.Judged::explained).isPresent();
+        boolean isPending = judged.isEmpty() && awaited.test(stored.id());
+
+        String explaining = judged.isEmpty() || isExplained ? "" : explaining(judged.get());
+        String gist = judged.map(it -> VerdictSummary.of(it, stored.scope())).orElse("");
+        String message = failure.map(it -> sentence(it.firstMessage())).orElse("");
+        Optional<MeasuredComplexity> complexity = judged.flatMap(Judgement::complexity);
+        Optional<ComplexityChart> growth =
+                complexity.filter(it -> !it.points().isEmpty()).map(ComplexityChart::of);
+        Optional<ComplexityChart> memory =
+                complexity.flatMap(MeasuredComplexity::memory).map(ComplexityChart::of);
+        List<CaseResult> samples = all ? List.of() : cases;
+        List<Problem> similar =
+                isSolved && problem.isPresent() ? variations.apply(problem.get().slug()) : List.of();
+
         return new SubmissionResultView(
                 stored.id().text(),
                 scope(stored.scope()),
-                language.id(),
+                stored.submission().language().id(),
                 judged.map(VerdictBadge::of),
-                judged.isEmpty() && awaited.test(stored.id()),
-                stored.judged()
-                        .filter(each -> !each.explained())
-                        .map(each -> explaining(each.judgement()))
-                        .orElse(""),
-                judged.map(judgement -> VerdictSummary.of(judgement, stored.scope()))
-                        .orElse(""),
+                isPending,
+                explaining,
+                gist,
                 judged.filter(VerdictSummary::isRejectedOrSlow).isPresent(),
                 judged.map(judgement -> facts(judgement, stored.scope())).orElse(List.of()),
-                failure.map(Failure::firstMessage)
-                        .map(ResultViewBuilder::sentence)
-                        .orElse(""),
+                message,
                 failure.flatMap(Failure::firstLine),
                 judged.map(Judgement::diagnostics).map(CompilerMessageView::of).orElse(List.of()),
-                all ? failure.map(f -> evidence(f, signature)).orElse(List.of()) : List.of(),
-                all
-                        ? List.of()
-                        : cases.stream()
-                                .map(c -> sampleCase(c, cases, signature))
-                                .toList(),
+                all && failure.isPresent() ? evidence(failure.get(), signature) : List.of(),
+                samples.stream().map(each -> sampleCase(each, cases, signature)).toList(),
                 all ? ComplexityClaimView.of(stored) : Optional.empty(),
-                judged.flatMap(Judgement::complexity)
-                        .filter(complexity -> !complexity.points().isEmpty())
-                        .map(ComplexityChart::of),
-                judged.flatMap(Judgement::complexity)
-                        .flatMap(MeasuredComplexity::memory)
-                        .map(ComplexityChart::of),
+                growth,
+                memory,
                 all ? cases : List.of(),
                 all ? printed(cases, failure) : "",
-                stored.judged()
-                        .filter(each -> all && each.explained())
-                        .filter(each -> each.judgement().verdict() == Verdict.ACCEPTED)
-                        .flatMap(_ -> next(stored.submission().exercise())),
-                problem.filter(_ -> all
-                                && judged.filter(it -> it.verdict() == Verdict.ACCEPTED)
-                                        .isPresent())
-                        .map(solved -> variations.apply(solved.slug()))
-                        .orElse(List.of()),
-                next.map(_ -> ExerciseRegistry.address(stored.submission().exercise()))
-                        .orElse(""),
+                isSolved && isExplained ? next(exercise) : Optional.empty(),
+                similar,
+                next.isPresent() ? ExerciseRegistry.address(exercise) : "",
                 next.isPresent() && problem.isPresent());
     }
 
@@ -205,19 +199,20 @@ public record ResultViewBuilder(
                 .findFirst()
                 .map(other -> other.equals(test))
                 .orElse(all.size() == 1);
+        Optional<SubmissionResultView.Evidence> evidence = test.input()
+                .map(input -> shown(
+                        "case-input-" + all.indexOf(test),
+                        test.name(),
+                        input,
+                        test.expected(),
+                        test.actual(),
+                        signature));
         return new SubmissionResultView.Case(
                 test.name(),
                 VerdictBadge.of(test.verdict()),
                 firstFailure,
                 HumanFormat.micros(test.cpuMicros()),
-                test.input()
-                        .map(input -> shown(
-                                "case-input-" + all.indexOf(test),
-                                test.name(),
-                                input,
-                                test.expected(),
-                                test.actual(),
-                                signature)),
+                evidence,
                 sentence(test.message()),
                 DisplaySanitizer.of(test.printed()));
     }

@@ -91,38 +91,38 @@ record AnkiHistoryExport(Map<String, List<Review>> cards, ZoneId zone) {
                         case RELEARNING -> 2;
                     });
         }
+        writeSchedule(handle, reviews, card, created);
+    }
+
+    private void writeSchedule(Handle handle, List<Review> reviews, long card, Instant created) {
         ReviewState memory = reviews.getLast().after();
+        int type = switch (memory.phase()) {
+            case LEARNING -> 1;
+            case REVIEW -> 2;
+            case RELEARNING -> 3;
+        };
+        // A card in review is due some days after the collection's creation, and any other at a timestamp.
         boolean inDays = memory.phase() == LearningPhase.REVIEW;
-        handle.execute(
-                "update cards set type = ?, queue = ?, due = ?, ivl = ?, factor = ?, reps = ?, lapses = ?, left = ?, data = ? where id = ?",
-                switch (memory.phase()) {
-                    case LEARNING -> 1;
-                    case REVIEW -> 2;
-                    case RELEARNING -> 3;
-                },
-                inDays ? 2 : 1,
-                inDays
-                        ? ChronoUnit.DAYS.between(
-                                LocalDate.ofInstant(created, zone),
-                                StudyDay.of(memory.lastReview(), zone)
-                                        .plusDays(memory.interval().toDays()))
-                        : memory.due().getEpochSecond(),
-                memory.phase() == LearningPhase.LEARNING
-                        ? 0
-                        : Math.max(1, memory.interval().toDays()),
-                FACTOR,
-                reviews.size(),
-                reviews.stream()
-                        .filter(each -> each.phase() == LearningPhase.REVIEW
-                                && !each.rating().recalled())
-                        .count(),
-                inDays ? 0 : 1,
-                String.format(
-                        Locale.ROOT,
-                        "{\"s\":%.4f,\"d\":%.3f}",
-                        memory.state().stability(),
-                        memory.state().difficulty()),
-                card);
+        int queue = inDays ? 2 : 1;
+        int stepsLeft = inDays ? 0 : 1;
+        long days = memory.interval().toDays();
+        LocalDate dueDay = StudyDay.of(memory.lastReview(), zone).plusDays(days);
+        long due = inDays
+                ? ChronoUnit.DAYS.between(LocalDate.ofInstant(created, zone), dueDay)
+                : memory.due().getEpochSecond();
+        long interval = memory.phase() == LearningPhase.LEARNING ? 0 : Math.max(1, days);
+        long lapses = reviews.stream()
+                .filter(each ->
+                        each.phase() == LearningPhase.REVIEW && !each.rating().recalled())
+                .count();
+        String data = String.format(
+                Locale.ROOT,
+                "{\"s\":%.4f,\"d\":%.3f}",
+                memory.state().stability(),
+                memory.state().difficulty());
+        String update = "update cards set type = ?, queue = ?, due = ?, ivl = ?, factor = ?, reps = ?, lapses = ?,"
+                + " left = ?, data = ? where id = ?";
+        handle.execute(update, type, queue, due, interval, FACTOR, reviews.size(), lapses, stepsLeft, data, card);
     }
 
     /// Anki's interval encoding: days if positive, seconds if negative.

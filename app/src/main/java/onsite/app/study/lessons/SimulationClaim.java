@@ -123,18 +123,14 @@ public record SimulationClaim(
         var busy = new HashMap<String, Double>();
         measured.components().forEach((name, part) -> busy.put(name, part.utilization()));
         List<PhaseReport> timeline = run.timeline();
-        return new ClaimResult.Simulated(
-                expected.stream()
-                        .map(each -> new ClaimResult.Fact(each.label(), each.in(measured)))
-                        .toList(),
-                ThroughputChart.of(
-                        run.phases().getFirst().all().sent(),
-                        timeline.stream().map(part -> part.all().throughput()).toList(),
-                        timeline.stream().map(part -> part.to() - part.from()).toList(),
-                        design.events().stream()
-                                .mapToDouble(ScheduledChange::at)
-                                .min()
-                                .orElse(-1)),
-                DesignCanvas.of(text, "", busy));
+        List<ClaimResult.Fact> facts = expected.stream()
+                .map(each -> new ClaimResult.Fact(each.label(), each.in(measured)))
+                .toList();
+        ThroughputChart chart = ThroughputChart.of(
+                run.phases().getFirst().all().sent(),
+                timeline.stream().map(part -> part.all().throughput()).toList(),
+                timeline.stream().map(part -> part.to() - part.from()).toList(),
+                design.events().stream().mapToDouble(ScheduledChange::at).min().orElse(-1));
+        return new ClaimResult.Simulated(facts, chart, DesignCanvas.of(text, "", busy));
     }
 }

@@ -1,6 +1,7 @@
 package onsite.app.study.plan;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -59,28 +60,30 @@ record ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanServi
         boolean proved = planning.selection()
                 .hasProvedBasics(target().map(StoredInterviewTarget::level).orElse(Level.SENIOR));
         record Ranked(ExerciseInfo exercise, boolean typical, boolean aside, int place) {}
-        return practice.exercises()
-                .all()
-                .filter(each -> !each.id().is(ExerciseId.CARD) && !remembered.isDone(each.id()))
-                .filter(each -> !practice.exercises().hasHandsOnVersion(each.id()))
-                .map(each -> new Ranked(
-                        each,
-                        company.filter(there -> asks(there, each.id())).isPresent(),
-                        planning.prominence().isAside(each)
-                                || planning.selection().isOutgrown(each, covered, proved)
-                                || !loop.rounds().containsKey(InterviewSkillArea.of(each)),
-                        planning.prominence().place(each)))
-                .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
-                        .thenComparing(
-                                each -> planned.getOrDefault(each.exercise().id(), planned.size()))
-                        .thenComparing(each -> !each.typical())
-                        .thenComparing(Ranked::aside)
-                        .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
-                        .thenComparing(each -> each.exercise().difficulty())
-                        .thenComparingInt(Ranked::place)
-                        .thenComparingInt(each -> ExerciseProminence.age(each.exercise())))
-                .map(Ranked::exercise)
-                .toList();
+        List<Ranked> open = new ArrayList<>();
+        for (ExerciseInfo each : practice.exercises().all().toList()) {
+            ExerciseId id = each.id();
+            if (id.is(ExerciseId.CARD)
+                    || remembered.isDone(id)
+                    || practice.exercises().hasHandsOnVersion(id)) {
+                continue;
+            }
+            boolean typical = company.isPresent() && asks(company.get(), id);
+            boolean aside = planning.prominence().isAside(each)
+                    || planning.selection().isOutgrown(each, covered, proved)
+                    || !loop.rounds().containsKey(InterviewSkillArea.of(each));
+            open.add(new Ranked(each, typical, aside, planning.prominence().place(each)));
+        }
+        // False sorts first.
+        Comparator<Ranked> order = Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
+                .thenComparing(each -> planned.getOrDefault(each.exercise().id(), planned.size()))
+                .thenComparing(each -> !each.typical())
+                .thenComparing(Ranked::aside)
+                .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
+                .thenComparing(each -> each.exercise().difficulty())
+                .thenComparingInt(Ranked::place)
+                .thenComparingInt(each -> ExerciseProminence.age(each.exercise()));
+        return open.stream().sorted(order).map(Ranked::exercise).toList();
     }
 
     private Stream<ExerciseId> planned() {

@@ -126,20 +126,22 @@ public final class NextStepRecommender {
 
     private static Recommendation fixed(FollowUp date, LocalDate today) {
         boolean interview = date.is(Appointment.Kind.INTERVIEW);
+        String text = date.when(today)
+                + (interview
+                        ? ". Good luck! Take a breath, and go through your checklist."
+                        : ". They're waiting to hear from you.");
+        String address = interview
+                ? GOOD_LUCK.address()
+                : "/applications/" + date.application().id();
         return new Recommendation(
                 Optional.empty(),
                 date.title(),
-                date.when(today)
-                        + (interview
-                                ? ". Good luck! Take a breath, and go through your checklist."
-                                : ". They're waiting to hear from you."),
+                text,
                 GOOD_LUCK.sketch(),
                 GOOD_LUCK.minutes(),
                 "",
                 interview ? GOOD_LUCK.button() : "Open",
-                interview
-                        ? GOOD_LUCK.address()
-                        : "/applications/" + date.application().id(),
+                address,
                 Optional.empty(),
                 true);
     }

@@ -95,23 +95,26 @@ public final class TodayPages implements Routes {
         Optional<Step> own = now.filter(step -> !step.kind().equals(TodaysList.FOLLOW_UP));
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
         Map<Step, Lesson> lessons = app.lessons(user).before(lists.of(user).open());
+        boolean replaceable = own.filter(step -> !step.kind().equals(PracticeSuggester.CARDS))
+                .filter(step -> !step.exercises().isEmpty())
+                .isPresent();
+        List<TodayView.Row> list = lines.stream()
+                .map(line -> row(user, line, now, remembered, today, lessons))
+                .toList();
+        Optional<TodayView.Countdown> countdown = target.map(there -> there.asOf(today.plusDays(1)))
+                .filter(there -> there.date().isAfter(today))
+                .map(there -> countdown(user, there, today));
         var view = new TodayView(
                 next,
                 now.map(plans.of(user).reasons(target, user.journal())::of).orElse(""),
                 next.filter(Recommendation::listed).isPresent() ? "" : rest,
-                own.filter(step -> !step.kind().equals(PracticeSuggester.CARDS))
-                        .filter(step -> !step.exercises().isEmpty())
-                        .isPresent(),
+                replaceable,
                 own.filter(step -> step.exercises().isEmpty()).isPresent(),
                 lists.of(user).fixed().withinAWeek(),
-                lines.stream()
-                        .map(line -> row(user, line, now, remembered, today, lessons))
-                        .toList(),
+                list,
                 summary(lines),
                 target.map(there -> tomorrow(user, there, today)).orElse(""),
-                target.map(there -> there.asOf(today.plusDays(1)))
-                        .filter(there -> there.date().isAfter(today))
-                        .map(there -> countdown(user, there, today)),
+                countdown,
                 target.filter(there -> there.date().equals(today)).isPresent(),
                 WeeklyPracticeChart.of(remembered, target, today),
                 unfinished(user, remembered, lines),
@@ -163,15 +166,25 @@ public final class TodayPages implements Routes {
             LocalDate today,
             Map<Step, Lesson> lessons) {
         Step step = line.step();
+        String state = "";
+        if (line.done()) {
+            state = "done";
+        } else if (next.equals(Optional.of(step))) {
+            state = "now";
+        }
+        String note = "";
+        if (!line.isCards()) {
+            note = exercise(user, step)
+                    .map(user.exercises()::label)
+                    .orElseGet(() -> lists.of(user).urgency(step));
+        } else if (line.done()) {
+            note = cards(remembered.on(today));
+        }
         return new TodayView.Row(
-                line.done() ? "done" : next.filter(step::equals).isPresent() ? "now" : "",
+                state,
                 step.address(),
                 step.title(),
-                line.isCards()
-                        ? line.done() ? cards(remembered.on(today)) : ""
-                        : exercise(user, step)
-                                .map(user.exercises()::label)
-                                .orElseGet(() -> lists.of(user).urgency(step)),
+                note,
                 HumanFormat.minutes(step.minutes()),
                 Optional.ofNullable(lessons.get(step)));
     }
@@ -216,6 +229,14 @@ public final class TodayPages implements Routes {
     private TodayView.Countdown countdown(UserContext user, StoredInterviewTarget target, LocalDate today) {
         int left = (int) ChronoUnit.DAYS.between(today, target.date());
         int days = (int) ChronoUnit.DAYS.between(target.startedOn(), target.date());
+        List<String> later = target.from(target.date().plusDays(1)).stream()
+                .map(each -> "Then "
+                        + each.company()
+                                .flatMap(plans.of(user)::company)
+                                .map(Company::name)
+                                .orElse("another interview")
+                        + " on " + PlanView.date(each.date(), "MMMM d"))
+                .toList();
         return new TodayView.Countdown(
                 left,
                 (left == 1 ? "day to " : "days to ")
@@ -223,13 +244,6 @@ public final class TodayPages implements Routes {
                 DateLabels.full(target.date()),
                 Math.clamp(days - left + 1, 1, Math.max(days, 1)),
                 Math.max(days, 1),
-                target.from(target.date().plusDays(1)).stream()
-                        .map(each -> "Then "
-                                + each.company()
-                                        .flatMap(plans.of(user)::company)
-                                        .map(Company::name)
-                                        .orElse("another interview")
-                                + " on " + PlanView.date(each.date(), "MMMM d"))
-                        .toList());
+                later);
     }
 }

@@ -58,11 +58,12 @@ public record ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadines
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
         Set<InterviewSkillArea> tried = readiness.of(user).tried(remembered);
         Set<InterviewSkillArea> selfRated = readiness.of(user).selfRated(ready, remembered);
+        int active = (int) remembered.days().tailMap(today.minusDays(27)).values().stream()
+                .filter(DailyPracticeTotals::isActive)
+                .count();
         var view = new ProgressView(
                 weeks(remembered, today),
-                (int) remembered.days().tailMap(today.minusDays(27)).values().stream()
-                        .filter(DailyPracticeTotals::isActive)
-                        .count(),
+                active,
                 retention(remembered, today),
                 coming(user, remembered, today),
                 ForgettingCurveChart.of(remembered.recall()),
