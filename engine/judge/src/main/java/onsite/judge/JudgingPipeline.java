@@ -284,9 +284,11 @@ final class JudgingPipeline {
         Optional<MeasuredComplexity> complexity =
                 asked.growth().or(() -> measured).or(() -> explainer.quickEstimate(timed));
         boolean measures = explainer.hasMoreToSay(timed.conclusion(), complexity, task.progress());
-        Optional<VerdictExplainer.JudgedRun> wrong = asked.broken()
-                .filter(_ -> asked.slow().isEmpty())
-                .filter(run -> explainer.hasMoreToSay(run.conclusion(), Optional.empty(), task.progress()));
+        Optional<VerdictExplainer.JudgedRun> wrong = Optional.empty();
+        if (asked.slow().isEmpty()) {
+            wrong = asked.broken()
+                    .filter(run -> explainer.hasMoreToSay(run.conclusion(), Optional.empty(), task.progress()));
+        }
         if (!task.verdictOnly() && (measures || wrong.isPresent())) {
             task.slot().explain(judgement(judged, complexity, followUps.first(asked, complexity), timings));
             if (wrong.isPresent()) {
