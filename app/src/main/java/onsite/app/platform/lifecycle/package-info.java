@@ -11,6 +11,7 @@
 ///   [onsite.app.platform.editor.EditorAdapter] from [ExerciseType#code]. If it's a timed session, return a
 ///   [onsite.app.platform.session.SessionType] from [ExerciseType#session].
 /// - Describe its results as an [onsite.app.platform.report.Report], which both the page and the terminal show.
+///   A new record of [onsite.exercise.Evidence] needs a case in [onsite.app.platform.compat.JudgementEncoding].
 /// - Add a line to `FeatureRegistry.java`.
 ///
 /// Lists, search, the plan, mock interviews, readiness, `content check`, export and import then work unchanged.
