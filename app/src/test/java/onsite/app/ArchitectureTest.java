@@ -128,6 +128,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void theJudgeDoesNotKnowItsPackageChecks() {
+        noClasses()
+                .that()
+                .resideInAPackage("onsite.judge")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("onsite.judge.verify..")
+                .check(ALL);
+    }
+
+    @Test
     void catalogKnowsNoJudge() {
         noClasses()
                 .that()

@@ -2,18 +2,18 @@ package onsite.rubrics;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/// Has a model read that Onsite can't identify: in an app, or in a chat. People can switch models there at any time, so
-/// no pass is remembered. Each request mixes four exam answers with the candidate's, and the reading counts if those
-/// four pass.
+/// Gets a reading from a model that Onsite can't identify, in an app or in a chat.
+///
+/// People can switch models there at any time, so each request tests the model anew. It mixes the candidate's answers
+/// with four from the [Exam], whose correct findings are known. The reading counts only if the model gets those right.
 public final class ChatReading {
     private final Reading reading;
     private final Exam exam;
@@ -26,6 +26,7 @@ public final class ChatReading {
         List<Answer> own = reading.answers(reading.unread());
         int seed = Objects.hash(
                 own.stream().map(Answer::words).toList(), reading.attempt().number());
+        // Random starts alike for neighboring seeds, so scramble the seed first.
         var random = new Random(new SplittableRandom(seed).nextLong());
         exam = Exam.sample(random);
         mixed = new ArrayList<>(own);
@@ -52,16 +53,20 @@ public final class ChatReading {
                             ? reading.correcting(reply.correction())
                             : reading.failed(ReadingRequest.UNRELIABLE));
         }
-        Function<Answer, Map<String, Finding>> found =
-                answer -> reply.findings().get(mixed.indexOf(answer));
-        return Optional.of(exam.failure(exam.answers().stream().map(found).toList())
-                .map(reading::failed)
-                .orElseGet(() -> reading.read(
-                        reading.unread().stream()
-                                .collect(Collectors.toMap(
-                                        part -> part,
-                                        part -> found.apply(
-                                                reading.parts().get(part).whole()))),
-                        reader)));
+        List<Map<String, Finding>> examFindings =
+                exam.answers().stream().map(answer -> findings(reply, answer)).toList();
+        Optional<String> failure = exam.failure(examFindings);
+        if (failure.isPresent()) {
+            return Optional.of(reading.failed(failure.get()));
+        }
+        Map<Integer, Map<String, Finding>> findingsByPart = new HashMap<>();
+        for (int part : reading.unread()) {
+            findingsByPart.put(part, findings(reply, reading.parts().get(part).whole()));
+        }
+        return Optional.of(reading.read(findingsByPart, reader));
+    }
+
+    private Map<String, Finding> findings(ReadingRequest.Reply reply, Answer answer) {
+        return reply.findings().get(mixed.indexOf(answer));
     }
 }

@@ -38,21 +38,28 @@ public record Estimate(
         if (accept.size() != 2 || accept.getFirst() >= accept.getLast()) {
             throw new IllegalArgumentException("accept needs two numbers, such as [0.5, 2]");
         }
-        UnitCalculator.calculate("1 " + unit, Map.of());
+        UnitCalculator.calculate("1 " + unit, Map.of()); // throws if the unit is unknown
     }
 
     /// Converts a result to this estimate's unit, because candidates omit units or multiply days by years. A large
     /// unitless number is taken as bytes, and a small one as the estimate's own unit.
     public Quantity inUnit(Quantity result) {
         Quantity one = one();
-        int bytes = result.bytes() == 0 ? one.bytes() : result.bytes();
-        boolean isShort = result.bytes() == 0 && result.value() < BYTES_MIN;
-        double value = result.value() * (isShort ? one.value() : 1);
-        boolean isRate = !one.times().isEmpty();
-        // A count often comes from a rate and a duration without its unit: 250/s × 2.
-        boolean isPerSecond = !one.isNumber() && result.times().equals(Map.of(Quantity.Time.SECOND, -1));
-        return new Quantity(
-                value, bytes, isPerSecond || isRate && !result.times().isEmpty() ? result.times() : one.times());
+        boolean namesBytes = result.bytes() != 0;
+        int byteExponent = namesBytes ? result.bytes() : one.bytes();
+        boolean impliesOwnUnit = !namesBytes && result.value() < BYTES_MIN;
+        double value = impliesOwnUnit ? result.value() * one.value() : result.value();
+        return new Quantity(value, byteExponent, keepsTimeUnits(result, one) ? result.times() : one.times());
+    }
+
+    /// Whether the candidate meant the time units in a result. Otherwise, they're left over from the calculation.
+    private static boolean keepsTimeUnits(Quantity result, Quantity one) {
+        boolean asksForRate = !one.times().isEmpty();
+        if (asksForRate && !result.times().isEmpty()) {
+            return true;
+        }
+        // Per second is meant, except in a count: "250/s × 2" only leaves out the unit of the duration.
+        return !one.isNumber() && result.times().equals(Map.of(Quantity.Time.SECOND, -1));
     }
 
     /// Formats a result for display, such as `7,083/s`.

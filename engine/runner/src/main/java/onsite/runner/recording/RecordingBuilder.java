@@ -31,7 +31,8 @@ public final class RecordingBuilder {
     private final long lines;
     private final ArrayNode steps = JSON.createArrayNode();
 
-    /// For each step, how many snapshots had arrived with it.
+    /// For each step, how many snapshots had arrived with it. The run's output is split at each snapshot, so this
+    /// tells which step printed what.
     private final List<Integer> arrivals = new ArrayList<>();
 
     private final Map<String, JsonNode> heap = new HashMap<>();
@@ -39,6 +40,8 @@ public final class RecordingBuilder {
     private int snapshots;
     private long snapshotCharacters;
     private long characters;
+
+    /// Why the recording ends early, in the words of its format.
     private Optional<String> cut = Optional.empty();
 
     /// @param lines of the candidate's code. Later lines are an adapter's, and aren't shown
@@ -66,34 +69,40 @@ public final class RecordingBuilder {
 
     private void add(JsonNode snapshot) {
         List<JsonNode> stack = snapshot.path("frames").valueStream().toList();
-        if (snapshot.has("full")) {
+        if (snapshot.has("full")) { // the harness has reached its own limit
             cut = Optional.of("steps");
         } else if (stack.size() > DEPTH_MAX) {
             cut = Optional.of("depth");
         } else if (!stack.isEmpty() && isShown(stack.getLast())) {
-            List<JsonNode> before = frames;
-            frames = stack.stream().filter(this::isShown).toList();
-            ObjectNode step = step(snapshot.path("event").asText().equals("return") ? "return" : "line");
-            snapshot.optional("value").ifPresent(value -> step.set("value", value));
-            for (int i = 0; i < frames.size(); i++) {
-                if (i >= before.size() || !frames.get(i).equals(before.get(i))) {
-                    step.withObjectProperty("frames").set(String.valueOf(i), frames.get(i));
-                }
-            }
-            snapshot.path("heap").forEachEntry((id, object) -> {
-                if (!object.equals(heap.put(id, object))) {
-                    step.withObjectProperty("heap").set(id, object);
-                }
-            });
-            characters += step.toString().length();
+            addChanges(snapshot, stack);
         }
+    }
+
+    /// Adds a step with only the frames and objects that differ from the previous one.
+    private void addChanges(JsonNode snapshot, List<JsonNode> stack) {
+        List<JsonNode> before = frames;
+        frames = stack.stream().filter(this::isShown).toList();
+        ObjectNode step = addStep(snapshot.path("event").asText().equals("return") ? "return" : "line");
+        snapshot.optional("value").ifPresent(value -> step.set("value", value));
+        for (int i = 0; i < frames.size(); i++) {
+            if (i >= before.size() || !frames.get(i).equals(before.get(i))) {
+                step.withObjectProperty("frames").set(String.valueOf(i), frames.get(i));
+            }
+        }
+        snapshot.path("heap").forEachEntry((id, object) -> {
+            JsonNode previous = heap.put(id, object);
+            if (!object.equals(previous)) {
+                step.withObjectProperty("heap").set(id, object);
+            }
+        });
+        characters += step.toString().length();
     }
 
     private boolean isShown(JsonNode frame) {
         return frame.path("line").asInt() <= lines;
     }
 
-    private ObjectNode step(String event) {
+    private ObjectNode addStep(String event) {
         arrivals.add(snapshots);
         ObjectNode step = steps.addObject()
                 .put("event", event)
@@ -111,25 +120,34 @@ public final class RecordingBuilder {
         if (outcome.orElse(null) instanceof RunLog.Answered answered) {
             recording.put("answer", HumanFormat.truncate(answered.json(), CHARACTERS_MAX / 100));
         } else if (outcome.orElse(null) instanceof RunLog.Threw threw && !frames.isEmpty()) {
-            snapshots++;
-            step("throw").putObject("value").put("text", ExceptionMessages.sentence(threw, limits));
+            snapshots++; // the throw gets the output after the last snapshot
+            addStep("throw").putObject("value").put("text", ExceptionMessages.sentence(threw, limits));
         }
+        addPrintedOutput(log);
+        recording.put("cut", outcome.isPresent() ? null : cut.orElse(reasonForNoOutcome(log)));
+        return recording.set("steps", steps);
+    }
+
+    private void addPrintedOutput(RunLog log) {
+        int snapshot = 0;
         for (int i = 0; i < steps.size(); i++) {
             var printed = new StringBuilder();
-            for (int part = i == 0 ? 0 : arrivals.get(i - 1); part < arrivals.get(i); part++) {
-                printed.append(log.printedDuring(part));
+            while (snapshot < arrivals.get(i)) {
+                printed.append(log.printedDuring(snapshot++));
             }
             if (!printed.isEmpty()) {
-                ((ObjectNode) steps.get(i))
-                        .put("printed", HumanFormat.truncate(printed.toString(), PRINTED_CHARACTERS_MAX));
+                var step = (ObjectNode) steps.get(i);
+                step.put("printed", HumanFormat.truncate(printed.toString(), PRINTED_CHARACTERS_MAX));
             }
         }
-        String ending = switch (log.ending()) {
+    }
+
+    /// A program that exits without an answer counts as crashed.
+    private static String reasonForNoOutcome(RunLog log) {
+        return switch (log.ending()) {
             case CPU, WALL -> "time";
             case OUTPUT, ANSWERS, MEMORY -> "size";
             case COMPLETE, FAILED, DIED -> "crash";
         };
-        recording.put("cut", outcome.isPresent() ? null : cut.orElse(ending));
-        return recording.set("steps", steps);
     }
 }
