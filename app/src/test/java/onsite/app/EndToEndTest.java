@@ -52,7 +52,7 @@ class EndToEndTest {
 
     private static Server server;
     private static ApiClient api;
-    private static SharedProgramRunner workshop;
+    private static SharedProgramRunner programRunner;
 
     @BeforeAll
     static void start() {
@@ -67,12 +67,12 @@ class EndToEndTest {
                 FeatureRegistry.ALL);
         server = Server.start(context, 0);
         api = new ApiClient(server);
-        workshop = context.runnerForOneSubmission(Language.PYTHON);
+        programRunner = context.runnerForOneSubmission(Language.PYTHON);
     }
 
     @AfterAll
     static void stop() {
-        workshop.close();
+        programRunner.close();
         server.close();
     }
 
@@ -83,7 +83,7 @@ class EndToEndTest {
     /// @param code the text of one file, or several files by their names
     private static void assertVerdict(String verdict, String exercise, Language language, Object code)
             throws Exception {
-        assumeTrue(workshop.toolchain(language).isPresent(), language.label() + " isn't installed");
+        assumeTrue(programRunner.toolchain(language).isPresent(), language.label() + " isn't installed");
         String field = code instanceof String ? "source" : "files";
         JsonNode judged =
                 post("/api/v1/submissions", Map.of("problem", exercise, "language", language.id(), field, code));
@@ -251,7 +251,7 @@ class EndToEndTest {
 
     @Test
     void aDrillBreaksARealShopAndItsRepairWorks() throws Exception {
-        assumeTrue(workshop.environment().isolates(), "a drill's shop needs the sandbox");
+        assumeTrue(programRunner.environment().isolates(), "a drill's shop needs the sandbox");
         post("/api/v1/drill", Map.of("drill", "every-other-customer", "seed", 0));
 
         awaitCheckouts(true);

@@ -98,7 +98,7 @@ abstract class ExerciseContract {
         elsewhere = Store.open(home.resolve("elsewhere.db"));
         content = context.loadContent();
         registered = context.features().stream()
-                .map(feature -> feature.shelf(content, server.store().journal()))
+                .map(feature -> feature.exercisesOfType(content, server.store().journal()))
                 .toList();
         exercises = new ExerciseRegistry(registered);
         String date = StudyDay.of(clock.instant(), ZoneId.systemDefault())

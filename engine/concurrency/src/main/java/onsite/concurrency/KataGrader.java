@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Each interleaving counts as a test. The failure's test is the name of the bug, such as `Deadlock`. The evidence is
 /// an [Interleaving], and the failure's actual answer is the same as text.
-public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements Grader {
+public record KataGrader(Kata kata, Supplier<ProgramRunner> programRunner) implements Grader {
     private static final Logger log = LoggerFactory.getLogger(KataGrader.class);
 
     @Override
@@ -44,7 +44,7 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
                     Failure.of("Write your class in " + languages, Optional.empty()),
                     Timings.NONE);
         }
-        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.get().acquire(progress)) {
             slot.moveToUntimedPool();
             long start = System.nanoTime();
             KataResult result = KataJudge.judge(slot, translated.get(), files(translated.get(), submission), progress);
@@ -56,7 +56,7 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
 
     @Override
     public void prepare(Language language) {
-        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+        try (ExecutionSlot slot = programRunner.get().awaitIdleSlot()) {
             KataJudge.prepare(slot, language);
         } catch (IOException | InterruptedException e) {
             log.warn("katas in {} aren't prepared", language.label(), e);
@@ -70,7 +70,7 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
         if (java.isEmpty()) {
             return Optional.empty();
         }
-        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+        try (ExecutionSlot slot = programRunner.get().awaitIdleSlot()) {
             return Optional.of(KataJudge.compileErrors(slot, java.get(), files(java.get(), draft)));
         }
     }

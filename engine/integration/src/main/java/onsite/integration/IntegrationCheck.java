@@ -20,7 +20,7 @@ import onsite.runner.ProgramRunner;
 
 /// Content check: verifies that an integration exercise is fair by grading its own programs. Each method returns
 /// sentences that tell the author what to fix.
-public record IntegrationCheck(IntegrationExercise exercise, Supplier<ProgramRunner> workshop) {
+public record IntegrationCheck(IntegrationExercise exercise, Supplier<ProgramRunner> programRunner) {
 
     /// The solution has to pass every part. In a proof, the starter has to run and fail, and Python's versions are
     /// checked.
@@ -65,7 +65,7 @@ public record IntegrationCheck(IntegrationExercise exercise, Supplier<ProgramRun
 
     private Judgement judge(Codebase code, List<Seeded> scenarios) throws InterruptedException {
         var submission = new Submission(exercise.id(), code.language(), code.files(), Optional.empty());
-        return new IntegrationGrader(exercise, 1, workshop)
+        return new IntegrationGrader(exercise, 1, programRunner)
                 .grade(submission, scenarios, Detail.PLAIN, JudgingListener.NONE);
     }
 

@@ -40,7 +40,7 @@ import onsite.runner.sandbox.HostFailure;
 /// each scenario that was played. A failure or a sample also has [IntegrationEvidence].
 ///
 /// @param part 1-based
-public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier<ProgramRunner> workshop)
+public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier<ProgramRunner> programRunner)
         implements Grader {
     private static final int SAMPLE_SEED = 3;
 
@@ -80,12 +80,12 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
 
     Judgement grade(Submission submission, List<Seeded> scenarios, Detail detail, JudgingListener progress)
             throws InterruptedException {
-        String sandbox = workshop.get().sandbox(submission.language());
+        String sandbox = programRunner.get().sandbox(submission.language());
         if (!submission.language().isCore()) {
             Failure failure = Failure.of("Write your program in Java, Python or Go.", Optional.empty());
             return Judgement.withoutCases(submission, Verdict.COMPILE_ERROR, 0, failure, Timings.NONE, sandbox);
         }
-        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.get().acquire(progress)) {
             slot.moveToUntimedPool();
             long began = System.nanoTime();
             progress.compiling();
@@ -95,7 +95,7 @@ public record IntegrationGrader(IntegrationExercise exercise, int part, Supplier
                     Judgement.compileError(submission, messages, scenarios.size(), Timings.since(began), sandbox);
                 case Compilation.Done(StdioProgram program) -> {
                     try (program;
-                            var job = new NetworkJob(slot, workshop.get().jdk(), program)) {
+                            var job = new NetworkJob(slot, programRunner.get().jdk(), program)) {
                         yield new Judging(submission, scenarios, detail, slot, sandbox, new ArrayList<>(), began)
                                 .play(new ScenarioPlayer<>(exercise.rules(), code, job), progress);
                     }

@@ -23,7 +23,7 @@ final class TestPrograms {
 
     static ProgramRunner open() throws IOException {
         System.setProperty(ProgramRunner.LAZY, "true");
-        Path cache = Path.of("target/workshop").toAbsolutePath();
+        Path cache = Path.of("target/runner").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         return ProgramRunner.open(
                 ProgramRunnerSettings.in(cache).withToolchains(toolchains).forOneIn(Language.PYTHON));

@@ -34,7 +34,7 @@ class CardsTest {
         var card = new Card(
                 new Slug("card"), Kind.PRINTS, List.of("topic"), "What does this print?", "That.", Optional.of(code));
         try {
-            return new FlashcardCodeCheck(Fixture.workshop()).fault(card);
+            return new FlashcardCodeCheck(Fixture.programRunner()).fault(card);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -51,8 +51,9 @@ class CardsTest {
         var faults = new ArrayList<String>();
         try (var workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             List<Callable<Optional<String>>> checks = new ArrayList<>();
-            withCode.forEach(card -> checks.add(() ->
-                    new FlashcardCodeCheck(Fixture.workshop()).fault(card).map(fault -> card.id() + ": " + fault)));
+            withCode.forEach(card -> checks.add(() -> new FlashcardCodeCheck(Fixture.programRunner())
+                    .fault(card)
+                    .map(fault -> card.id() + ": " + fault)));
             for (Future<Optional<String>> each : workers.invokeAll(checks)) {
                 each.get().ifPresent(faults::add);
             }

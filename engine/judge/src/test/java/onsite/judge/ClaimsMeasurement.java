@@ -77,7 +77,7 @@ final class ClaimsMeasurement {
         for (ExampleSubmission packaged : ExampleSubmission.list(problem.directory())) {
             boolean counts = packaged.expected() == Verdict.ACCEPTED
                     && !ReferenceSolutionRunner.isBruteForce(packaged)
-                    && Fixture.workshop().toolchain(packaged.language()).isPresent();
+                    && Fixture.programRunner().toolchain(packaged.language()).isPresent();
             if (counts) {
                 String name = problem.slug() + "/" + packaged.file().getFileName();
                 Language language = packaged.language();

@@ -28,7 +28,7 @@ class CompilationCacheTest {
     void eachPersonsLatestDraftIsCompiledOnceAndDeletedInTheEnd() throws Exception {
         Fixture.assumeInstalled(Language.GO);
         Submission draft = draft("return nil");
-        try (var judge = new Judge(Fixture.workshop())) {
+        try (var judge = new Judge(Fixture.programRunner())) {
             judge.prepare(problem, draft, "ann").get();
             List<Path> prepared = folders();
             assertThat(prepared).hasSize(1);
@@ -74,7 +74,7 @@ class CompilationCacheTest {
     }
 
     private List<Path> folders() throws IOException {
-        try (Stream<Path> folders = Files.list(Fixture.workshop().cache().resolve("builds"))) {
+        try (Stream<Path> folders = Files.list(Fixture.programRunner().cache().resolve("builds"))) {
             return folders.filter(this::isMarked).toList();
         }
     }

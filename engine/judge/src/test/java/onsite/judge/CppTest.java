@@ -138,7 +138,7 @@ class CppTest {
     @Tag("slow")
     void hostFilesCannotBeIncluded() {
         Fixture.assumeInstalled(Language.CPP);
-        assumeTrue(Fixture.workshop().isolates(), "this needs a sandbox");
+        assumeTrue(Fixture.programRunner().isolates(), "this needs a sandbox");
         Path file = Fixture.content().resolve("problems/two-sum/problem.yaml");
 
         Judgement judgement =

@@ -177,7 +177,7 @@ final class ExplanationsMeasurement {
         return ExampleSubmission.list(problem.directory()).stream()
                 .filter(packaged -> packaged.expected() == verdict)
                 .filter(packaged ->
-                        Fixture.workshop().toolchain(packaged.language()).isPresent())
+                        Fixture.programRunner().toolchain(packaged.language()).isPresent())
                 .sorted(Comparator.comparing(packaged -> packaged.file().toString()))
                 .toList();
     }

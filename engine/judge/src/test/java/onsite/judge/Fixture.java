@@ -35,7 +35,7 @@ final class Fixture {
             """;
 
     private static final Path ROOT = projectRoot();
-    private static final ProgramRunner WORKSHOP =
+    private static final ProgramRunner PROGRAM_RUNNER =
             opened(TestedGo.settings(Runtime.getRuntime().availableProcessors()));
     private static final Judge JUDGE = opened();
     private static final ProblemCatalog CATALOG = ProblemCatalog.read(ROOT.resolve("content"));
@@ -54,9 +54,9 @@ final class Fixture {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 JUDGE.close();
-                WORKSHOP.close();
+                PROGRAM_RUNNER.close();
             }));
-            return new Judge(WORKSHOP);
+            return new Judge(PROGRAM_RUNNER);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,12 +70,12 @@ final class Fixture {
         }
     }
 
-    static ProgramRunner workshop() {
-        return WORKSHOP;
+    static ProgramRunner programRunner() {
+        return PROGRAM_RUNNER;
     }
 
     static LanguageSupport support(Language language) {
-        return WORKSHOP.languages().stream()
+        return PROGRAM_RUNNER.languages().stream()
                 .filter(each -> each.language() == language)
                 .findFirst()
                 .orElseThrow();
@@ -83,7 +83,7 @@ final class Fixture {
 
     /// Skips the test if the language is missing. In CI, that's a failure.
     static void assumeInstalled(Language language) {
-        assumeTrue(WORKSHOP.toolchain(language).isPresent(), language.label() + " isn't installed");
+        assumeTrue(PROGRAM_RUNNER.toolchain(language).isPresent(), language.label() + " isn't installed");
     }
 
     static Path content() {

@@ -31,8 +31,8 @@ class JudgeTest {
 
     @Test
     void submissionsAreIsolatedWhereTheseTestsRun() {
-        assertThat(Fixture.workshop().environment().sandbox()).matches("(bubblewrap|landlock|seatbelt)\\+.*");
-        assertThat(Fixture.workshop().environment().isolates()).isTrue();
+        assertThat(Fixture.programRunner().environment().sandbox()).matches("(bubblewrap|landlock|seatbelt)\\+.*");
+        assertThat(Fixture.programRunner().environment().isolates()).isTrue();
     }
 
     @Tag("long")

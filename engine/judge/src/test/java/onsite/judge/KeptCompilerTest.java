@@ -32,8 +32,8 @@ class KeptCompilerTest {
 
     @Test
     void aKeptCompilerForgetsEarlierSourcesAndAgreesWithAFreshOne() throws Exception {
-        try (var kept = new JavacProcessPool(Fixture.workshop().jdk(), 1, true);
-                var fresh = new JavacProcessPool(Fixture.workshop().jdk(), 1, false)) {
+        try (var kept = new JavacProcessPool(Fixture.programRunner().jdk(), 1, true);
+                var fresh = new JavacProcessPool(Fixture.programRunner().jdk(), 1, false)) {
             for (String line : SOURCES.lines().toList()) {
                 String[] parts = line.split(" ", 2);
                 Map<String, String> files = Map.of("Solution.java", parts[1]);

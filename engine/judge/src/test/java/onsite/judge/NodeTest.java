@@ -77,7 +77,7 @@ class NodeTest {
     @Tag("slow")
     void aFileOutsideTheSandboxCannotBeRead(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("secret.txt"), "secret");
-        Verdict expected = Fixture.workshop().isolates() ? Verdict.RUN_TIME_ERROR : Verdict.ACCEPTED;
+        Verdict expected = Fixture.programRunner().isolates() ? Verdict.RUN_TIME_ERROR : Verdict.ACCEPTED;
 
         assertThat(samples("two-sum", JAVASCRIPT, "require('fs').readFileSync('" + file + "');" + TWO_SUM)
                         .verdict())

@@ -35,7 +35,7 @@ class SubmissionRecorderTest {
         Fixture.assumeInstalled(language);
         Problem problem = Fixture.problem(slug);
         // With this much time, a busy machine reaches the same bound as an idle one.
-        return new SubmissionRecorder(Fixture.workshop(), Duration.ofMinutes(1))
+        return new SubmissionRecorder(Fixture.programRunner(), Duration.ofMinutes(1))
                 .record(problem, Submission.of(problem.slug(), language, source), input, JudgingListener.NONE);
     }
 

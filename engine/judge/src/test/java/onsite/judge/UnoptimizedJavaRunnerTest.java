@@ -38,12 +38,14 @@ class UnoptimizedJavaRunnerTest {
     @BeforeAll
     static void open(@TempDir Path generated) throws IOException {
         Files.createSymbolicLink(
-                generated.resolve("tests"), Fixture.workshop().cache().resolve("tests"));
+                generated.resolve("tests"), Fixture.programRunner().cache().resolve("tests"));
         var limits = new CpuLimitCalibrator(
-                generated, language -> Judge.version(Fixture.workshop(), language), (_, _) -> OptionalLong.empty());
+                generated,
+                language -> Judge.version(Fixture.programRunner(), language),
+                (_, _) -> OptionalLong.empty());
         limits.remember(PROBLEM, Language.PYTHON, 200_000); // any more would be measured again
         limits.remember(PROBLEM, Language.JAVA, 1);
-        judge = new Judge(Fixture.workshop(), generated);
+        judge = new Judge(Fixture.programRunner(), generated);
     }
 
     @AfterAll

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import onsite.runner.ProgramRunner;
 import onsite.runner.ProgramRunnerSettings;
 
-/// One workshop for all tests of this module.
+/// One runner for all tests of this module.
 final class Fixture {
-    private static final ProgramRunner WORKSHOP = opened();
+    private static final ProgramRunner PROGRAM_RUNNER = opened();
 
     private Fixture() {}
 
@@ -25,11 +25,11 @@ final class Fixture {
         }
     }
 
-    static ProgramRunner workshop() {
-        return WORKSHOP;
+    static ProgramRunner programRunner() {
+        return PROGRAM_RUNNER;
     }
 
     static KattisService packages() {
-        return new KattisService(WORKSHOP);
+        return new KattisService(PROGRAM_RUNNER);
     }
 }

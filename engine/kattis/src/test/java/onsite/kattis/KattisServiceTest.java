@@ -204,7 +204,7 @@ class KattisServiceTest {
 
     @Test
     void answersAreOutOfReach(@TempDir Path parent) throws IOException, InterruptedException {
-        assumeTrue(Fixture.workshop().environment().isolates(), "needs a sandbox");
+        assumeTrue(Fixture.programRunner().environment().isolates(), "needs a sandbox");
         String source = """
                 import os
                 found = [os.path.join(d, f) for d, _, fs in os.walk("/") for f in fs

@@ -71,8 +71,8 @@ class KattisWorkingFolderTest {
 
     private KattisJudgement judged(Language language, String name, String source)
             throws IOException, InterruptedException {
-        assumeTrue(Fixture.workshop().environment().isolates(), "needs a sandbox");
-        assumeTrue(Fixture.workshop().toolchain(language).isPresent(), "needs " + language.label());
+        assumeTrue(Fixture.programRunner().environment().isolates(), "needs a sandbox");
+        assumeTrue(Fixture.programRunner().toolchain(language).isPresent(), "needs " + language.label());
         KattisPackage pack = new WrittenKattisPackage(parent)
                 .write("problem.yaml", "problem_format_version: 2025-09\nname: Files\nlimits: {time_limit: 5}\n")
                 .write("include/default/Given.txt", "of the package\n")
@@ -137,7 +137,7 @@ class KattisWorkingFolderTest {
 
     @Test
     void constantsAreWrittenIntoThePackagesSubmissions() throws IOException, InterruptedException {
-        assumeTrue(Fixture.workshop().toolchain(Language.PYTHON).isPresent(), "needs Python");
+        assumeTrue(Fixture.programRunner().toolchain(Language.PYTHON).isPresent(), "needs Python");
         WrittenKattisPackage written =
                 withConstants().write("submissions/accepted/echo.py", "print(input() if {{n}} == 5 else 0)\n");
 

@@ -27,7 +27,7 @@ import onsite.runner.sandbox.HostFailure;
 ///
 /// Samples are a few stories without injected faults, and a custom input is one [story][Story#json]. Each story counts
 /// as a test. A judgement has no cases: its evidence is a [LabResult.Played].
-public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> workshop) implements Grader {
+public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> programRunner) implements Grader {
     private static final String EXTENDED = "solution.py";
 
     @Override
@@ -40,7 +40,7 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
             return judgement(submission, new LabResult.Undecided(why), start);
         }
         LabSource source = source(submission);
-        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             LabJudge.FailureListener announce = first -> {
@@ -87,7 +87,7 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
             return Optional.empty();
         }
         var source = lab.source(draft.language(), draft.files().firstEntry().getValue());
-        try (ExecutionSlot slot = workshop.get().awaitIdleSlot();
+        try (ExecutionSlot slot = programRunner.get().awaitIdleSlot();
                 var _ = LabCompiler.of(slot, source)) {
             return Optional.of(List.of());
         } catch (CodeRejectedException rejected) {
@@ -121,7 +121,7 @@ public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> worksho
     }
 
     private Judgement judgement(Submission submission, LabResult result, long start) {
-        String sandbox = workshop.get().sandbox(submission.language());
+        String sandbox = programRunner.get().sandbox(submission.language());
         Timings timings = Timings.since(start);
         return switch (result) {
             case LabResult.Passed passed ->

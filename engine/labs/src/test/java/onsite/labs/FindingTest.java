@@ -50,7 +50,7 @@ class FindingTest {
     private static int failures(LabStage stage, LabSource source, List<Story> known)
             throws IOException, InterruptedException, CodeRejectedException {
         int failures = 0;
-        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.programRunner().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, stage, source)) {
             for (int order = 1; order <= ORDERS; order++) {
                 var plan =

@@ -9,19 +9,19 @@ import onsite.exercise.Slug;
 import onsite.runner.ProgramRunner;
 import onsite.runner.ProgramRunnerSettings;
 
-/// The labs of the content folder, and one workshop for all tests.
+/// The labs of the content folder, and one runner for all tests.
 public final class Fixture {
     static final Path CONTENT = Path.of("../../content").toAbsolutePath().normalize();
     static final LabCatalog LABS = LabCatalog.read(CONTENT);
 
     private static final class Opened {
-        static final ProgramRunner WORKSHOP = open();
+        static final ProgramRunner PROGRAM_RUNNER = open();
     }
 
     private Fixture() {}
 
-    public static ProgramRunner workshop() {
-        return Opened.WORKSHOP;
+    public static ProgramRunner programRunner() {
+        return Opened.PROGRAM_RUNNER;
     }
 
     static Lab likeCounter() {
@@ -29,7 +29,7 @@ public final class Fixture {
     }
 
     private static ProgramRunner open() {
-        Path cache = Path.of("target/workshop").toAbsolutePath();
+        Path cache = Path.of("target/runner").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
             ProgramRunner programRunner = ProgramRunner.open(ProgramRunnerSettings.in(cache)

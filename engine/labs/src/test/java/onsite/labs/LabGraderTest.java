@@ -52,7 +52,8 @@ class LabGraderTest {
                 language,
                 new TreeMap<>(Map.of(LAB.file(language), source)),
                 Optional.empty());
-        return new LabGrader(LAB, LAB.stages().get(stage - 1), Fixture::workshop).grade(submission, scope, progress);
+        return new LabGrader(LAB, LAB.stages().get(stage - 1), Fixture::programRunner)
+                .grade(submission, scope, progress);
     }
 
     private static LabResult result(int stage, Language language, String source, TestScope scope)

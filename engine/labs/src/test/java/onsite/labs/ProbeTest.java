@@ -41,7 +41,7 @@ class ProbeTest {
 
     /// Returns the result of the search, after checking that a failing story is fair and fails again.
     private static LabResult judged(LabStage stage, LabSource source, FailureSearch.Plan plan) throws Exception {
-        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.programRunner().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, stage, source)) {
             LabResult result = judge.judge(plan, JudgingListener.NONE, _ -> false);
             if (result instanceof LabResult.Failed failed) {

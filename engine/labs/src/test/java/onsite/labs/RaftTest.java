@@ -35,12 +35,12 @@ class RaftTest {
             Objects.requireNonNull(LAST.solutions().get(Language.PYTHON)).text();
 
     private static LabSource python(String text) {
-        assumeTrue(Fixture.workshop().toolchain(Language.PYTHON).isPresent(), "needs Python");
+        assumeTrue(Fixture.programRunner().toolchain(Language.PYTHON).isPresent(), "needs Python");
         return new LabSource(Language.PYTHON, "Raft", text, Optional.of(SOLUTION));
     }
 
     private static String verdict(String text, int stories) throws Exception {
-        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.programRunner().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, LAST, python(text))) {
             return LabCheck.describe(
                     judge.judge(new FailureSearch.Plan(List.of(), stories, 1), JudgingListener.NONE, _ -> false));
@@ -49,7 +49,7 @@ class RaftTest {
 
     private static String replayed(String methods, Story story) throws Exception {
         String text = "from solution import Raft as Solution\nclass Raft(Solution):\n" + methods.indent(4);
-        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.programRunner().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, LAST, python(text))) {
             return LabCheck.describe(judge.replay(story));
         }
@@ -142,7 +142,7 @@ class RaftTest {
                             new RandomFaultInjector(rules, random, 2, Map.of()),
                             director)));
         }
-        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.programRunner().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, LAST, python(SOLUTION))) {
             judge.program().play(directed.iterator(), _ -> {});
             List<SimulatedRun> again = directed.stream()

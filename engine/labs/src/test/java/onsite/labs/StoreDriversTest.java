@@ -93,7 +93,7 @@ class StoreDriversTest {
                 List.of());
         SimulatedRun run = SimulatedRun.of(LAB.stages().getLast().rules(), story);
 
-        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.programRunner().acquire(JudgingListener.NONE);
                 LabProcess program = LabProcess.of(slot, LAB.source(language, code))) {
             program.play(List.of(run).iterator(), _ -> {});
         }

@@ -38,7 +38,7 @@ import onsite.runner.sandbox.HostFailure;
 ///
 /// @param stage in any language: each submission is judged in its own
 public record StageGrader(
-        ObjectDesign design, DesignStage stage, StageScenarioRunner check, Supplier<ProgramRunner> workshop)
+        ObjectDesign design, DesignStage stage, StageScenarioRunner check, Supplier<ProgramRunner> programRunner)
         implements Grader {
     private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
@@ -54,7 +54,7 @@ public record StageGrader(
                     "Write your classes in "
                             + design.languages().stream().map(Language::label).collect(Collectors.joining(" or ")));
         }
-        return new StageGrader(spoken.get(), spoken.get().stages().get(stage.number() - 1), check, workshop)
+        return new StageGrader(spoken.get(), spoken.get().stages().get(stage.number() - 1), check, programRunner)
                 .grade(submission, progress);
     }
 
@@ -66,7 +66,7 @@ public record StageGrader(
         if (spoken.isEmpty()) {
             return Optional.empty();
         }
-        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+        try (ExecutionSlot slot = programRunner.get().awaitIdleSlot()) {
             return switch (StageCompiler.build(slot, spoken.get(), draft.files())) {
                 case Compilation.Rejected(List<CompilerMessage> messages) ->
                     Optional.of(messages.stream()
@@ -92,7 +92,7 @@ public record StageGrader(
         if (isUnchanged(submission)) {
             return unchanged(submission);
         }
-        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.get().acquire(progress)) {
             slot.moveToUntimedPool();
             long start = System.nanoTime();
             BackgroundDesignReview reviewing = BackgroundDesignReview.start(submission.files(), stage);

@@ -26,12 +26,12 @@ import onsite.runner.sandbox.HostFailure;
 ///
 /// [TestScope.Samples] runs the example, and a custom input goes to the [Scratchpad]. A judgement has one case, with
 /// the verdict's sentence, and [SqlEvidence].
-public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {
+public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> programRunner) implements Grader {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     Session open() throws IOException {
-        recipes().stream().skip(1).forEach(workshop.get().postgres()::prepare); // so that they start side by side
-        return Session.open(workshop.get().postgres(), recipes().getFirst(), LIMIT);
+        recipes().stream().skip(1).forEach(programRunner.get().postgres()::prepare); // so that they start side by side
+        return Session.open(programRunner.get().postgres(), recipes().getFirst(), LIMIT);
     }
 
     private List<PostgresRecipe> recipes() {
@@ -43,7 +43,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
 
     @Override
     public void prepare(Language language) {
-        ProgramRunner runner = workshop.get();
+        ProgramRunner runner = programRunner.get();
         if (runner.toolchain(Language.SQL).isPresent()) {
             recipes().forEach(runner.postgres()::prepare);
             Thread.ofPlatform().daemon().name("preparing-sql").start(() -> {
@@ -64,7 +64,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
     @Override
     public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
-        ProgramRunner runner = workshop.get();
+        ProgramRunner runner = programRunner.get();
         try (ExecutionSlot slot = runner.acquire(progress)) {
             slot.moveToUntimedPool();
             long began = System.nanoTime();
@@ -114,7 +114,7 @@ public record SqlGrader(SqlExercise exercise, Supplier<ProgramRunner> workshop) 
         String name = found.isAccepted() ? "" : "Case " + (found.passed() + 1);
         CaseResult result = CaseResult.of(name, found.verdict(), found.sentence());
         Optional<Failure> failure = found.isAccepted() ? Optional.empty() : Optional.of(failure(result, found));
-        String sandbox = workshop.get().sandbox();
+        String sandbox = programRunner.get().sandbox();
         Judgement judgement = Judgement.of(
                 submission,
                 found.verdict(),

@@ -29,7 +29,7 @@ public final class StoriesFeature implements Feature {
     private static final Duration REHEARSAL = Duration.ofMinutes(5);
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         Map<Slug, Question> questions = content.interview().questions().questions();
         JournalEntries<Story> stories = journal.entries(JournalEntryKind.STORY);
         var exercises = new SingleEntryCache<List<ExerciseInfo>>();

@@ -22,7 +22,7 @@ import onsite.runner.ProgramRunner;
 import onsite.runner.sandbox.HostFailure;
 
 /// Judges a program outside a round, against the tests of all stages. Only [TestScope.All] includes the hidden tests.
-record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {
+record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> programRunner) implements Grader {
 
     @Override
     public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
@@ -32,7 +32,7 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
             String why = "This program is in " + exercise.about().language().label() + ".";
             return judgement(submission, Verdict.COMPILE_ERROR, failed(why), began);
         }
-        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             var tester = new AssistedTestRunner(exercise, slot);
@@ -90,6 +90,6 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
                 cases,
                 run.messages(),
                 new Judgement.Timings(Duration.ZERO, took, took),
-                workshop.get().sandbox(submission.language()));
+                programRunner.get().sandbox(submission.language()));
     }
 }

@@ -134,7 +134,7 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     private void move(Context context, Session<AssistedEvent, AssistedRound> session) throws InterruptedException {
         AssistedExercise exercise = session.state().exercise();
         var grader = (AssistedGrader) app.submissions().grader(exercise.id());
-        var actions = new AssistedActions(session.store(), session.id(), exercise, grader.workshop());
+        var actions = new AssistedActions(session.store(), session.id(), exercise, grader.programRunner());
         save(actions, context);
         context.header("Code-Version", String.valueOf(actions.round().version()));
         String line = FormParams.field(context, "line");

@@ -68,7 +68,7 @@ public final class CodeReviewFeature implements Feature {
     }
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         // A content folder without `reviews.tsv` has nothing to review.
         List<ExerciseInfo> rounds =
                 Files.exists(content.root().resolve(ReviewProgramPool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();

@@ -51,15 +51,15 @@ public final class CodingProblemsFeature implements Feature {
             LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
-        return shelf(listed.of(content));
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
+        return exercisesOfType(listed.of(content));
     }
 
-    public static ExercisesOfType shelf(ProblemCatalog catalog) {
-        return shelf(exercises(catalog));
+    public static ExercisesOfType exercisesOfType(ProblemCatalog catalog) {
+        return exercisesOfType(exercises(catalog));
     }
 
-    private static ExercisesOfType shelf(List<ExerciseInfo> problems) {
+    private static ExercisesOfType exercisesOfType(List<ExerciseInfo> problems) {
         return new ExercisesOfType(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
     }
 

@@ -115,7 +115,7 @@ public record SubmissionHistoryPages(AppContext app) implements Routes {
         ExerciseId whole = ExerciseStage.whole(stored.submission().exercise());
         ExerciseRegistry exercises = user.exercises();
         boolean own = exercises
-                        .shelf(whole.kind())
+                        .exercisesOfType(whole.kind())
                         .filter(ExercisesOfType::showsSubmissions)
                         .isPresent()
                 && exercises.find(whole).isPresent();

@@ -29,7 +29,7 @@ public final class CapacityFeature implements Feature {
             Stream.of(CapacityExercise.values()).map(CapacityFeature::exercise).toList();
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         List<ExerciseInfo> exercises = Files.isDirectory(content.root().resolve(DrillCatalog.FOLDER)) ? ALL : List.of();
         return new ExercisesOfType(
                 KIND, "Capacity", () -> exercises, PracticeMenuPlacement.INCIDENTS.inChapter("Capacity"));

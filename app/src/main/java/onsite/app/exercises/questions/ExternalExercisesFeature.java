@@ -24,7 +24,7 @@ public final class ExternalExercisesFeature implements Feature {
     private static final int MINUTES_MIN = 5;
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         JournalEntries<CustomExercise> own = journal.entries(JournalEntryKind.OWN_EXERCISE);
         var exercises = new SingleEntryCache<List<ExerciseInfo>>();
         return new ExercisesOfType(

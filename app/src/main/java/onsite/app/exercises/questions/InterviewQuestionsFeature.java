@@ -38,7 +38,7 @@ public final class InterviewQuestionsFeature implements Feature {
             .linking(new Tab("Your stories", "/stories"));
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         QuestionBank all = content.interview().questions();
         List<ExerciseInfo> questions = all.questions().values().stream()
                 .map(question -> exercise(question, all.theme(question)))

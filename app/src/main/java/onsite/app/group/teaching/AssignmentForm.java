@@ -113,9 +113,9 @@ public final class AssignmentForm extends Form {
                 .toList();
     }
 
-    public List<Choice> shelves() {
+    public List<Choice> types() {
         List<ExerciseInfo> assignable = assignable();
-        return offer.exercises().shelves().stream()
+        return offer.exercises().types().stream()
                 .sorted(Comparator.comparingInt(
                         collection -> collection.listing().place()))
                 .map(collection -> choice(collection, assignable))
@@ -243,8 +243,8 @@ public final class AssignmentForm extends Form {
     /// The problems of the chosen list, in learning order.
     private List<ExerciseId> listed() {
         return list().stream()
-                .flatMap(list -> shelves().stream()
-                        .flatMap(shelf -> shelf.chapters().values().stream())
+                .flatMap(list -> types().stream()
+                        .flatMap(ofType -> ofType.chapters().values().stream())
                         .flatMap(List::stream)
                         .filter(list::has))
                 .map(ExerciseInfo::id)

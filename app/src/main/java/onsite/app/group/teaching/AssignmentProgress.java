@@ -70,7 +70,7 @@ final class AssignmentProgress {
     private static boolean isJudged(ExerciseId id, ExerciseRegistry exercises) {
         return id.is(ExerciseId.PROBLEM)
                 || exercises
-                        .shelf(id.kind())
+                        .exercisesOfType(id.kind())
                         .filter(ExercisesOfType::showsSubmissions)
                         .isPresent();
     }

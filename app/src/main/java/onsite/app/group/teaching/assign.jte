@@ -53,11 +53,11 @@
     @if(view.type() == Type.LOOP)<input type="hidden" name="seed" value="${view.value("seed")}">@endif
     @if(view.type() == Type.LIST)
     <div class="folds">
-      @for(var shelf : view.shelves())
-      <details open="${shelf.chosen() > 0}">
-        <summary><span class="what">${shelf.name()}</span></summary>
+      @for(var ofType : view.types())
+      <details open="${ofType.chosen() > 0}">
+        <summary><span class="what">${ofType.name()}</span></summary>
         <div class="inside">
-          @for(var chapter : shelf.chapters().entrySet())
+          @for(var chapter : ofType.chapters().entrySet())
           <fieldset class="choices"><legend>${chapter.getKey()}</legend>
             @for(var exercise : chapter.getValue())<label><input type="checkbox" name="exercise" value="${exercise.id().text()}" checked="${view.isChecked(exercise)}"> <span>${exercise.name()}@if(exercise.id().is(onsite.exercise.ExerciseId.PROBLEM)) <small>${exercise.difficulty().id()}</small>@endif</span></label>@endfor
           </fieldset>

@@ -21,12 +21,12 @@ import onsite.exercise.Slug;
 
 /// The extension point through which an exercise type provides its exercises, pages, graders and checks.
 public interface Feature {
-    ExercisesOfType shelf(LoadedContent content, Journal journal);
+    ExercisesOfType exercisesOfType(LoadedContent content, Journal journal);
 
     /// Collects the exercises of all features.
     static ExerciseRegistry exercises(List<Feature> features, LoadedContent content, Journal journal) {
         return new ExerciseRegistry(features.stream()
-                .map(feature -> feature.shelf(content, journal))
+                .map(feature -> feature.exercisesOfType(content, journal))
                 .toList());
     }
 

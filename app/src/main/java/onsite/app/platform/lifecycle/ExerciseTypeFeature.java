@@ -69,7 +69,7 @@ public final class ExerciseTypeFeature<E> implements Feature {
     }
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         return new ExercisesOfType(
                 names.kind(),
                 names.plural(),

@@ -60,27 +60,27 @@ public final class ExerciseRegistry {
     /// The type id of system design interviews. Each has the slug of the question about the same system.
     public static final String SYSTEM_DESIGN = "design";
 
-    private final List<ExercisesOfType> shelves;
+    private final List<ExercisesOfType> types;
 
     /// The exercises of each kind, by their ids.
     private final Map<String, SingleEntryCache<Map<ExerciseId, ExerciseInfo>>> indexes = new ConcurrentHashMap<>();
 
     private final SingleEntryCache<Set<ExerciseId>> objectQuestions = new SingleEntryCache<>();
 
-    public ExerciseRegistry(List<ExercisesOfType> shelves) {
-        this.shelves = List.copyOf(shelves);
+    public ExerciseRegistry(List<ExercisesOfType> types) {
+        this.types = List.copyOf(types);
     }
 
-    public List<ExercisesOfType> shelves() {
-        return shelves;
+    public List<ExercisesOfType> types() {
+        return types;
     }
 
     public Stream<ExerciseInfo> all() {
-        return shelves.stream().flatMap(collection -> collection.exercises().get().stream());
+        return types.stream().flatMap(collection -> collection.exercises().get().stream());
     }
 
     public Stream<ExerciseInfo> all(String kind) {
-        return shelf(kind).stream().flatMap(collection -> collection.exercises().get().stream());
+        return exercisesOfType(kind).stream().flatMap(collection -> collection.exercises().get().stream());
     }
 
     /// Filters out the exercises that aren't available in any of these languages. The interview question about a
@@ -92,7 +92,7 @@ public final class ExerciseRegistry {
         // Somebody who only named C++ or JavaScript still needs the other types of exercise.
         return known.stream().noneMatch(Language::isCore)
                 ? this
-                : new ExerciseRegistry(shelves.stream()
+                : new ExerciseRegistry(types.stream()
                         .map(collection -> collection.in(known, kept))
                         .toList());
     }
@@ -135,7 +135,7 @@ public final class ExerciseRegistry {
     }
 
     private Map<ExerciseId, ExerciseInfo> index(String kind) {
-        return shelf(kind)
+        return exercisesOfType(kind)
                 .map(collection -> indexes.computeIfAbsent(kind, _ -> new SingleEntryCache<>())
                         .of(collection.exercises().get(), ExerciseRegistry::byId))
                 .orElse(Map.of());
@@ -156,7 +156,7 @@ public final class ExerciseRegistry {
 
     /// A few words beside an exercise in the plan, such as `Bug squash` or `Medium`.
     public String label(ExerciseInfo exercise) {
-        return shelf(exercise.id().kind())
+        return exercisesOfType(exercise.id().kind())
                 .map(ExercisesOfType::label)
                 .filter(label -> !label.isEmpty())
                 .orElseGet(() -> exercise.id().is(ExerciseId.PROBLEM)
@@ -166,11 +166,11 @@ public final class ExerciseRegistry {
 
     /// @throws HttpErrorException if there is none, as [ExercisesOfType#named] does
     public ExerciseInfo named(String kind, String slug) {
-        return shelf(kind).orElseThrow().named(slug);
+        return exercisesOfType(kind).orElseThrow().named(slug);
     }
 
-    public Optional<ExercisesOfType> shelf(String kind) {
-        return shelves.stream()
+    public Optional<ExercisesOfType> exercisesOfType(String kind) {
+        return types.stream()
                 .filter(collection -> collection.kind().equals(kind))
                 .findFirst();
     }

@@ -11,19 +11,19 @@ import onsite.exercise.ExerciseInfo;
 
 /// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeMenuPlacement]s have the
 /// same name.
-public record PracticeArea(List<ExercisesOfType> shelves) {
+public record PracticeArea(List<ExercisesOfType> types) {
     public static final String HOME = "/practice";
 
     public record Chapter(String name, List<ExerciseInfo> exercises) {}
 
     public PracticeArea {
-        shelves = List.copyOf(shelves);
+        types = List.copyOf(types);
     }
 
     /// All areas in tile order, including empty ones.
     public static List<PracticeArea> all(ExerciseRegistry exercises) {
         Map<String, List<ExercisesOfType>> named = new LinkedHashMap<>();
-        Stream.concat(exercises.shelves().stream(), Stream.of(RunnableSystemListing.ALL))
+        Stream.concat(exercises.types().stream(), Stream.of(RunnableSystemListing.ALL))
                 .forEach(
                         collection -> named.computeIfAbsent(collection.listing().area(), _ -> new ArrayList<>())
                                 .add(collection));
@@ -49,7 +49,7 @@ public record PracticeArea(List<ExercisesOfType> shelves) {
     }
 
     public PracticeMenuPlacement listing() {
-        return shelves.getFirst().listing();
+        return types.getFirst().listing();
     }
 
     public String name() {
@@ -61,11 +61,11 @@ public record PracticeArea(List<ExercisesOfType> shelves) {
     }
 
     public List<String> kinds() {
-        return shelves.stream().map(ExercisesOfType::kind).toList();
+        return types.stream().map(ExercisesOfType::kind).toList();
     }
 
     public List<ExerciseInfo> exercises() {
-        return shelves.stream()
+        return types.stream()
                 .flatMap(collection -> collection.exercises().get().stream())
                 .toList();
     }
@@ -73,7 +73,7 @@ public record PracticeArea(List<ExercisesOfType> shelves) {
     /// In learning order.
     public List<Chapter> chapters() {
         Map<String, List<ExerciseInfo>> named = new LinkedHashMap<>();
-        for (ExercisesOfType collection : shelves) {
+        for (ExercisesOfType collection : types) {
             PracticeMenuPlacement listing = collection.listing();
             listing.chapters().forEach(name -> named.putIfAbsent(name, new ArrayList<>()));
             for (ExerciseInfo exercise : collection.exercises().get()) {

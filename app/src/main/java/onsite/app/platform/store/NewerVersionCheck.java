@@ -28,7 +28,7 @@ final class NewerVersionCheck {
     /// @return a description of the first unknown kind or field among the entries
     static Optional<String> sign(Handle handle) {
         // A loose index scan: jumps from kind to kind, however many entries there are.
-        record Shelf(long person, String kind) {}
+        record TypeSection(long person, String kind) {}
         return handle
                 .createQuery("with recursive kinds (person, kind) as ("
                         + "select p.n, (select min(kind) from entries where person = p.n) from people p"
@@ -36,7 +36,7 @@ final class NewerVersionCheck {
                         + " where e.person = k.person and e.kind > k.kind)"
                         + " from kinds k where k.kind is not null)"
                         + " select person, kind from kinds where kind is not null")
-                .map((row, _) -> new Shelf(row.getLong(1), row.getString(2)))
+                .map((row, _) -> new TypeSection(row.getLong(1), row.getString(2)))
                 .list()
                 .stream()
                 .flatMap(each -> sign(handle, each.person(), each.kind()).stream())

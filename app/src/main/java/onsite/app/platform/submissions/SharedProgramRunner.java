@@ -72,7 +72,7 @@ public final class SharedProgramRunner implements AutoCloseable {
     /// Starts the program runner in the background, unless it has already been started.
     public void open() {
         if (begun.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("opening-workshop").start(this::complete);
+            Thread.ofPlatform().daemon().name("opening-runner").start(this::complete);
         }
     }
 
@@ -98,14 +98,14 @@ public final class SharedProgramRunner implements AutoCloseable {
             ready.complete(opened);
             opening.complete(opened);
         } catch (StoreException e) {
-            opening.completeExceptionally(e); // whoever needs the workshop gets its sentence
+            opening.completeExceptionally(e); // whoever needs the runner gets its sentence
         } catch (BadInputException e) {
             log.error("nothing can be judged: {}", e.getMessage());
             opening.completeExceptionally(e);
         } catch (IOException | RuntimeException | Error e) {
             Optional<HostFailure> trouble = HostFailure.behind(e);
             if (trouble.isEmpty()) {
-                log.error("the workshop can't be opened; nothing can be judged", e);
+                log.error("the runner can't be opened; nothing can be judged", e);
             }
             opening.completeExceptionally(
                     trouble.isPresent() ? new BadInputException(trouble.get().sentence(), e) : e);

@@ -26,7 +26,7 @@ public final class CardsFeature implements Feature {
     private static final Duration EXPECTED = Duration.ofMinutes(2);
 
     @Override
-    public ExercisesOfType shelf(LoadedContent content, Journal journal) {
+    public ExercisesOfType exercisesOfType(LoadedContent content, Journal journal) {
         List<ExerciseInfo> cards = content.decks().decks().values().stream()
                 .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, title(card), deck, card.topics())))
                 .toList();

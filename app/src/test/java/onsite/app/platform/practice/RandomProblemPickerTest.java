@@ -35,7 +35,7 @@ class RandomProblemPickerTest {
                         CATALOG,
                         COMPANIES,
                         CuratedProblemList.read(TestContent.ALL),
-                        new ExerciseRegistry(List.of(CodingProblemsFeature.shelf(CATALOG))),
+                        new ExerciseRegistry(List.of(CodingProblemsFeature.exercisesOfType(CATALOG))),
                         new ExerciseSearch(),
                         standings)
                 .rows();

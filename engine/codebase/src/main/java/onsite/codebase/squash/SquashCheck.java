@@ -14,7 +14,7 @@ import onsite.exercise.Verdict;
 import onsite.runner.ProgramRunner;
 
 /// Content check: verifies that a bug squash is fair by grading its program and its sample fixes as submissions.
-public record SquashCheck(BugSquash squash, Supplier<ProgramRunner> workshop) {
+public record SquashCheck(BugSquash squash, Supplier<ProgramRunner> programRunner) {
     private static final int WRONG_REPAIRS_MIN = 3;
 
     /// Returns sentences that tell the author what to fix.
@@ -62,7 +62,7 @@ public record SquashCheck(BugSquash squash, Supplier<ProgramRunner> workshop) {
 
     private Judgement judge(Codebase code) throws InterruptedException {
         var submission = new Submission(squash.id(), code.language(), code.files(), Optional.empty());
-        return new SquashGrader(squash, workshop).grade(submission, new TestScope.All(), JudgingListener.NONE);
+        return new SquashGrader(squash, programRunner).grade(submission, new TestScope.All(), JudgingListener.NONE);
     }
 
     private static String why(Judgement judgement) {

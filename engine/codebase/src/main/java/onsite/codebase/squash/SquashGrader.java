@@ -33,7 +33,7 @@ import onsite.runner.sandbox.HostFailure;
 /// - [TestScope.Custom] runs inputs, and shows their output.
 ///
 /// The judgement's cases include only tests that candidates may see.
-public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) implements Grader {
+public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> programRunner) implements Grader {
     private static final int OWN_TESTS_MAX = 50;
 
     @Override
@@ -50,7 +50,7 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
             return judging.refused(
                     Verdict.COMPILE_ERROR, "This program is in " + language.label() + ", so your fix has to be, too.");
         }
-        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             return switch (CompiledCodebase.of(slot, new Codebase(language, submission.files()))) {
@@ -69,7 +69,7 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
     @Override
     public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
             throws IOException, InterruptedException {
-        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
+        try (ExecutionSlot slot = programRunner.get().awaitIdleSlot()) {
             return switch (CompiledCodebase.of(slot, new Codebase(squash.about().language(), draft.files()))) {
                 case Compilation.Rejected<CompiledCodebase>(var messages) -> Optional.of(messages);
                 case Compilation.Done<CompiledCodebase>(CompiledCodebase build) -> {
@@ -207,7 +207,7 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
         private Judgement judgement(Verdict verdict, Optional<Failure> failure) {
             Duration all = elapsed();
             var timings = new Judgement.Timings(compiling, all.minus(compiling), all);
-            String sandbox = workshop.get().sandbox(submission.language());
+            String sandbox = programRunner.get().sandbox(submission.language());
             return Judgement.of(submission, verdict, passed, total, failure, shown, messages, timings, sandbox);
         }
     }

@@ -97,7 +97,7 @@ final class AssistedTestRunnerTest {
 
     @BeforeAll
     static void open() throws IOException {
-        Path cache = Path.of("target/workshop").toAbsolutePath();
+        Path cache = Path.of("target/runner").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         programRunner = ProgramRunner.open(
                 ProgramRunnerSettings.in(cache).withToolchains(toolchains).forOneIn(Language.PYTHON));

@@ -135,7 +135,7 @@ class OnCallHabitsTest {
 
     /// Returns the errors of shops that broke.
     private static List<String> playAll(Path shops, Instant lastStart) throws Exception {
-        Path cache = Path.of("target/workshop").toAbsolutePath();
+        Path cache = Path.of("target/runner").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         var errors = new ArrayList<String>();
         try (ProgramRunner runner = ProgramRunner.open(ProgramRunnerSettings.in(cache)

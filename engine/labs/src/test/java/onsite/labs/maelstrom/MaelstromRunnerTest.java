@@ -51,7 +51,7 @@ class MaelstromRunnerTest {
 
     private static RunReport run(RunSettings settings, String bin, String... arguments) throws Exception {
         return MaelstromRunner.run(
-                Fixture.workshop(),
+                Fixture.programRunner(),
                 NodeLaunchSpec.of(bin, List.of(arguments), NODES),
                 settings,
                 new Random(1),
@@ -168,7 +168,7 @@ class MaelstromRunnerTest {
 
     @Test
     void aNodeSeesNoOtherFilesAndCannotChangeItsOwn(@TempDir Path elsewhere) throws Exception {
-        assumeTrue(Fixture.workshop().sandbox().startsWith("bubblewrap"), "needs bubblewrap");
+        assumeTrue(Fixture.programRunner().sandbox().startsWith("bubblewrap"), "needs bubblewrap");
 
         assertThat(result(echo("./broken.py", "checks-its-sandbox", "hidden=" + elsewhere)))
                 .startsWith("VALID");
