@@ -14,6 +14,7 @@ import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.assisted.round.AssistedRound;
 import onsite.codebase.assisted.round.AssistedScore;
 import onsite.codebase.assisted.round.AssistedStep;
+import onsite.codebase.assisted.round.PresentedProposal;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.text.HumanFormat;
 
@@ -85,14 +86,14 @@ public record AssistedDebrief(AssistedRound round, AssistedScore score, SessionS
     }
 
     private String cause(AssistedStep step) {
-        return round.offers().stream()
+        Optional<PresentedProposal> decided = round.offers().stream()
                 .filter(offer -> step.decides(offer.made()))
-                .filter(_ -> !step.is(AssistedEvent.Discarded.class))
-                .map(offer -> (step.is(AssistedEvent.Undid.class) ? "Undid “" : "Applied “")
-                        + offer.proposal().title()
-                        + "”")
-                .findFirst()
-                .orElse("Your own edits");
+                .findFirst();
+        if (decided.isEmpty() || step.is(AssistedEvent.Discarded.class)) {
+            return "Your own edits";
+        }
+        String verb = step.is(AssistedEvent.Undid.class) ? "Undid" : "Applied";
+        return verb + " “" + decided.get().proposal().title() + "”";
     }
 
     /// How long it took after the debrief until every test passed.

@@ -92,14 +92,15 @@ final class LevelsEditorAdapter implements EditorAdapter<LevelTask> {
                         && (failed.isEmpty() || test.name().equals(failed)))
                 .findFirst()
                 .ifPresent(test -> blocks.add(new ReportBlock.Output(test.printed())));
-        graded.previous()
-                .filter(_ -> graded.counts() && judgement.verdict() == Verdict.ACCEPTED)
-                .flatMap(before -> StageRework.between(before, graded.submission()))
-                .ifPresent(rework -> rework.diff().files().forEach(file -> {
-                    String change =
-                            rework.lines() == 0 ? "only new code" : HumanFormat.count(rework.lines(), "old line");
-                    blocks.add(new ReportBlock.Diff("What you changed", change, file.diff(), false));
-                }));
+        if (graded.counts() && judgement.verdict() == Verdict.ACCEPTED) {
+            graded.previous()
+                    .flatMap(before -> StageRework.between(before, graded.submission()))
+                    .ifPresent(rework -> rework.diff().files().forEach(file -> {
+                        String change =
+                                rework.lines() == 0 ? "only new code" : HumanFormat.count(rework.lines(), "old line");
+                        blocks.add(new ReportBlock.Diff("What you changed", change, file.diff(), false));
+                    }));
+        }
         String broken = timing(task).orElseThrow().broken(judgement, level).stream()
                 .findFirst()
                 .map(earlier -> " Level " + earlier + " fails, too.")

@@ -217,7 +217,7 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
                 .flatMap(sent -> mock.sessions().scores().judgement(sent.id()).stream())
                 .findFirst()
                 .map(Judgement::label)
-                .or(() -> Optional.of("Not submitted").filter(_ -> item.isProblem()))
+                .or(() -> item.isProblem() ? Optional.of("Not submitted") : Optional.empty())
                 .map(label -> mock.name(item) + ": " + label);
     }
 }

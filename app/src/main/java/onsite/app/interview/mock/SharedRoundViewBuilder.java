@@ -124,12 +124,11 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefBuilder 
 
     /// Empty if the text has no parts, or isn't YAML.
     static Optional<DesignCanvas> picture(String text) {
-        return Optional.of(text)
-                .filter(_ -> {
-                    int parts = DiagramShapeExtractor.names(text).size();
-                    return parts > 0 && parts <= SharedDiagramRoutes.PARTS_MAX && !DesignCanvas.isTooLarge(text);
-                })
-                .map(_ -> DesignCanvas.of(text, "", Map.of()));
+        int parts = DiagramShapeExtractor.names(text).size();
+        if (parts == 0 || parts > SharedDiagramRoutes.PARTS_MAX || DesignCanvas.isTooLarge(text)) {
+            return Optional.empty();
+        }
+        return Optional.of(DesignCanvas.of(text, "", Map.of()));
     }
 
     SharedRoundView.Debrief debrief(RoundWithFriend shared, SharedRoundView.Access access) {
