@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.app.platform.command.CommandContext;
-import onsite.app.platform.importing.ImportAnswers;
+import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.practice.PracticeHistory;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.store.Store;

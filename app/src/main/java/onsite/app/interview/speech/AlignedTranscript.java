@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.interview.speech.RecordedSession.Part;
 import onsite.app.platform.store.Transcript;
-import onsite.localmodels.hearing.TimeRange;
-import onsite.localmodels.hearing.Utterance;
+import onsite.localmodels.speech.TimeRange;
+import onsite.localmodels.speech.Utterance;
 
 /// A session's transcripts, aligned with its timeline.
 ///

@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Transcript;
-import onsite.localmodels.hearing.AudioBuffer;
-import onsite.localmodels.hearing.SpeechToText;
-import onsite.localmodels.hearing.SpeechTranscript;
-import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.speech.AudioBuffer;
+import onsite.localmodels.speech.SpeechToText;
+import onsite.localmodels.speech.SpeechTranscript;
+import onsite.localmodels.speech.TimeRange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

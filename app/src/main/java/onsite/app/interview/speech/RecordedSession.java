@@ -3,7 +3,7 @@ package onsite.app.interview.speech;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.speech.TimeRange;
 
 /// A recorded session: a mock round, or one answer to a question. Times are milliseconds on its own clock, which stops
 /// during a pause.

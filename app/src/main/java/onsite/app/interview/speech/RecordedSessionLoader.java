@@ -35,7 +35,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
-import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.speech.TimeRange;
 import onsite.systemdesign.DesignPhase;
 
 /// Reads an [RecordedSession] from a person's journal. A subject is the id of a round, or of a story or a

@@ -11,7 +11,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.store.Transcript;
 import onsite.exercise.ExerciseId;
-import onsite.localmodels.hearing.Utterance;
+import onsite.localmodels.speech.Utterance;
 import onsite.rubrics.Answer;
 import onsite.rubrics.Exchange;
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import onsite.app.interview.speech.RecordedSession.Event;
 import onsite.app.interview.speech.RecordedSession.Part;
 import onsite.app.interview.speech.SpeechFeedback.Tone;
-import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.speech.TimeRange;
 
 /// Finds long silences. Only recorded time counts.
 record SilenceDetector(AlignedTranscript heard) {

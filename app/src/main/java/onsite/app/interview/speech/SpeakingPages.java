@@ -19,9 +19,9 @@ import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
 import onsite.app.platform.web.Routes;
-import onsite.localmodels.hearing.AudioBuffer;
-import onsite.localmodels.hearing.SpeechToText;
 import onsite.localmodels.models.PretrainedModel;
+import onsite.localmodels.speech.AudioBuffer;
+import onsite.localmodels.speech.SpeechToText;
 
 /// Receives audio from the browser, and registers the transcript pages.
 public record SpeakingPages(AppContext app, AudioBuffers recordings) implements Routes {

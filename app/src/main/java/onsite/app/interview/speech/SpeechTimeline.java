@@ -3,7 +3,7 @@ package onsite.app.interview.speech;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.speech.TimeRange;
 
 /// A timeline of speaking and typing. Positions are percentages of the width, so it fits every screen.
 ///

@@ -3,7 +3,7 @@ package onsite.app.interview.speech;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.interview.speech.SpeechFeedback.Tone;
-import onsite.localmodels.hearing.Utterance;
+import onsite.localmodels.speech.Utterance;
 
 /// Measures an answer's length.
 record StorySpeechAnalyzer(AlignedTranscript heard, RecordedSession.Part part) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.rounds.ReadingView;
 import onsite.app.platform.web.FormattedTime;
-import onsite.localmodels.hearing.TimeRange;
-import onsite.localmodels.hearing.Utterance;
+import onsite.localmodels.speech.TimeRange;
+import onsite.localmodels.speech.Utterance;
 
 /// View model of a transcript and its feedback.
 ///

@@ -1,7 +1,7 @@
 /// Records a mock round or a story, transcribes it, measures its timing, and hands its words to a reader.
 ///
 /// In: audio from the browser, twice a second, with markers for typing ([SpeakingPages]). [AudioBuffers] buffers it
-/// until it's complete, has `onsite.localmodels.hearing` transcribe it, and deletes it. Out: a transcript in the
+/// until it's complete, has `onsite.localmodels.speech` transcribe it, and deletes it. Out: a transcript in the
 /// journal, and pages.
 ///
 /// A [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns

@@ -3,8 +3,8 @@ package onsite.app.platform.store;
 import java.time.Instant;
 import java.util.List;
 import onsite.exercise.KebabCaseEnum;
-import onsite.localmodels.hearing.SpeechTranscript;
-import onsite.localmodels.hearing.TimeRange;
+import onsite.localmodels.speech.SpeechTranscript;
+import onsite.localmodels.speech.TimeRange;
 
 /// A recording's transcript. All times are milliseconds since it began.
 ///

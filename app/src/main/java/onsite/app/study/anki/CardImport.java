@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.importing.ImportPreview;
-import onsite.app.platform.importing.PendingImport;
+import onsite.app.platform.importpreview.ImportPreview;
+import onsite.app.platform.importpreview.PendingImport;
 import onsite.app.platform.store.Journal;
 import onsite.exercise.text.HumanFormat;
 

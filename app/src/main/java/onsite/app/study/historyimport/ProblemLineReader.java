@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.platform.importing.ImportAnswers;
+import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.text.DisplaySanitizer;
 
 /// Reads a list in which a line has numbers and ranges, a title with or without its number, or links. It may also have

@@ -3,8 +3,8 @@ package onsite.app.study.historyimport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.app.platform.importing.ImportAnswers;
-import onsite.app.platform.importing.ImportQuestion.Choice;
+import onsite.app.platform.importpreview.ImportAnswers;
+import onsite.app.platform.importpreview.ImportQuestion.Choice;
 import onsite.app.platform.text.DisplaySanitizer;
 
 /// Asks whether something in a list means that a problem is solved. A result is empty while its question is open.

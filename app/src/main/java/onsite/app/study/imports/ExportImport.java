@@ -3,8 +3,8 @@ package onsite.app.study.imports;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
-import onsite.app.platform.importing.ImportPreview;
-import onsite.app.platform.importing.PendingImport;
+import onsite.app.platform.importpreview.ImportPreview;
+import onsite.app.platform.importpreview.PendingImport;
 import onsite.app.platform.store.ImportConflict;
 import onsite.app.platform.store.LoadedExport;
 

@@ -15,7 +15,7 @@ import onsite.app.career.applications.ApplicationImport;
 import onsite.app.career.applications.ImportApplicationsCommand;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.command.InputFile;
-import onsite.app.platform.importing.ImportDialog;
+import onsite.app.platform.importpreview.ImportDialog;
 import onsite.app.platform.rounds.ImportedRoundValidator;
 import onsite.app.platform.store.DailyTodoList;
 import onsite.app.platform.store.ExportArchive;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
-import onsite.app.platform.importing.ImportQuestion;
+import onsite.app.platform.importpreview.ImportQuestion;
 import onsite.app.platform.store.DailyTodoList;
 import onsite.app.platform.store.DatabaseDownException;
 import onsite.app.platform.store.DiskFullException;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import onsite.app.platform.importing.ImportPreview;
+import onsite.app.platform.importpreview.ImportPreview;
 import onsite.app.platform.store.ImportConflict;
 import onsite.app.platform.store.ImportLog;
 import onsite.app.platform.store.ImportResult;

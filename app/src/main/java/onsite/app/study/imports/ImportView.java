@@ -3,8 +3,8 @@ package onsite.app.study.imports;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.platform.importing.ImportPreview;
-import onsite.app.platform.importing.ImportQuestion;
+import onsite.app.platform.importpreview.ImportPreview;
+import onsite.app.platform.importpreview.ImportQuestion;
 import onsite.app.platform.text.SizeLimit;
 import onsite.app.study.historyimport.ImportedVerdicts;
 

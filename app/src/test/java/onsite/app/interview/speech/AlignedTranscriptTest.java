@@ -9,9 +9,9 @@ import onsite.app.interview.speech.RecordedSession.Event;
 import onsite.app.interview.speech.RecordedSession.Leg;
 import onsite.app.interview.speech.SpeechFeedback.Tone;
 import onsite.app.platform.store.Transcript;
-import onsite.localmodels.hearing.SpeechTranscript;
-import onsite.localmodels.hearing.TimeRange;
-import onsite.localmodels.hearing.Utterance;
+import onsite.localmodels.speech.SpeechTranscript;
+import onsite.localmodels.speech.TimeRange;
+import onsite.localmodels.speech.Utterance;
 import org.junit.jupiter.api.Test;
 
 /// What the debrief makes of a transcript. Times are seconds here.

@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.platform.importing.ImportAnswers;
+import onsite.app.platform.importpreview.ImportAnswers;
 import onsite.app.platform.store.CustomExercise;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;

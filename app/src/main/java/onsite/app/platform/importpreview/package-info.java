@@ -5,6 +5,6 @@
 /// so nothing is kept in between. [ImportDialog] does that in a terminal. [onsite.app.platform.store.ImportLog] undoes
 /// imports.
 @NullMarked
-package onsite.app.platform.importing;
+package onsite.app.platform.importpreview;
 
 import org.jspecify.annotations.NullMarked;

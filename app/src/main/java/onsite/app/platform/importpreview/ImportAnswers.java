@@ -1,4 +1,4 @@
-package onsite.app.platform.importing;
+package onsite.app.platform.importpreview;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import onsite.app.platform.importing.ImportQuestion.Choice;
+import onsite.app.platform.importpreview.ImportQuestion.Choice;
 
 /// The user's answers, and the questions that came up during one reading of the input.
 public final class ImportAnswers {

@@ -1,4 +1,4 @@
-package onsite.app.platform.importing;
+package onsite.app.platform.importpreview;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package onsite.localmodels.hearing;
+package onsite.localmodels.speech;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;

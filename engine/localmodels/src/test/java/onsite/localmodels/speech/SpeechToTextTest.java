@@ -1,4 +1,4 @@
-package onsite.localmodels.hearing;
+package onsite.localmodels.speech;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

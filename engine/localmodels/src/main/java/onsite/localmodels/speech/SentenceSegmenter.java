@@ -1,4 +1,4 @@
-package onsite.localmodels.hearing;
+package onsite.localmodels.speech;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package onsite.localmodels.hearing;
+package onsite.localmodels.speech;
 
 /// Transcribed text with its time range.
 public record Utterance(TimeRange time, String text) {}

@@ -7,6 +7,6 @@
 ///
 /// All times are milliseconds since the start of the recording. Supports only English, and doesn't tell speakers apart.
 @NullMarked
-package onsite.localmodels.hearing;
+package onsite.localmodels.speech;
 
 import org.jspecify.annotations.NullMarked;

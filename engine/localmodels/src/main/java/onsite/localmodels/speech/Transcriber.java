@@ -1,4 +1,4 @@
-package onsite.localmodels.hearing;
+package onsite.localmodels.speech;
 
 import ai.onnxruntime.OrtException;
 import java.nio.ShortBuffer;
