@@ -116,7 +116,7 @@ class KeptFactsTest {
     }
 
     /// Compares whole votes, because every "No vote" contains a "No".
-    private static List<String> changedVotes(ApiClient api, JsonNode votes) throws Exception {
+    static List<String> changedVotes(ApiClient api, JsonNode votes) throws Exception {
         List<String> changed = new ArrayList<>();
         for (var vote : votes.properties()) {
             Matcher heading = VOTE.matcher(page(api, vote.getKey()));

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import onsite.exercise.KebabCaseEnum;
@@ -261,16 +262,31 @@ class ReadingTest {
 
     @Test
     void erasingATranscriptKeepsTheVoteAndNoneOfItsWords() {
-        Answer aloud = story("").withSpoken("My secret is this.");
+        Answer aloud = story("").withSpoken("My nickname is this.");
         Reading unread = Reading.of(List.of(aloud), Level.SENIOR);
         Map<String, Finding> found = new HashMap<>(allBut(aloud));
-        found.put("lesson", new Finding(false, "", "You only mention a secret."));
+        found.put("lesson", new Finding(false, "", "You only mention a nickname."));
         Reading erased = unread.read(Map.of(0, found), CHAT).withoutSpoken();
 
         assertThat(erased.vote()).contains(Grade.YES);
         assertThat(erased.isOpenToFriend()).isFalse();
-        assertThat(erased.toString()).doesNotContain("secret");
+        assertThat(erased.toString()).doesNotContain("nickname");
         assertThat(unread.read(Map.of(0, found), APP).withoutSpoken().confirm().vote())
                 .isEmpty();
+    }
+
+    @Test
+    void aCountedReadingKeepsTheRubricOfItsTime() {
+        Reading today = voted("story=small");
+        Rubric rubric = AnswerType.STORY.rubric();
+        var earlier = new Rubric("Story", rubric.criteria().subList(0, 1), List.of(), List.of());
+        var tally = new Tally(Map.of(AnswerType.STORY, earlier), List.of(Grade.STRONG_YES), Level.SENIOR);
+        var stored = new Reading(
+                Level.SENIOR, today.parts(), today.attempt(), true, Optional.of(Grade.STRONG_YES), Optional.of(tally));
+
+        assertThat(today.tally().orElseThrow().fits()).isEqualTo(Level.JUNIOR);
+        assertThat(stored.fits()).isEqualTo(Level.SENIOR);
+        assertThat(stored.assessments().getFirst().counted()).isEqualTo(earlier.criteria());
+        assertThat(stored.confirm().withoutSpoken().tallied()).isEqualTo(stored);
     }
 }

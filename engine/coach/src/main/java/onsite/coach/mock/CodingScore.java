@@ -62,7 +62,7 @@ public final class CodingScore {
         List<Mark> marks = List.of(solution, question(round), test(round));
         return new Scorecard(
                 marks,
-                Optional.of(Grade.STRONG_NO).filter(_ -> telling),
+                telling ? Optional.of(Grade.STRONG_NO) : Optional.empty(),
                 List.of(solution.flaw()),
                 Optional.of(solution));
     }

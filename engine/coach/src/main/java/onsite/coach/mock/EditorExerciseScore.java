@@ -44,10 +44,11 @@ public record EditorExerciseScore(
                         ? "You didn't get through the last stage."
                         : "Your last submission: " + lastLabel + ".";
         String state = done ? "Your code is right." : "Your code isn't done.";
+        Grade vote = done && flaw.isEmpty() ? Grade.YES : Grade.NO;
+        boolean tooEarlyToTell = !done && early && NO_FAILURE.containsAll(verdicts);
         return new Scorecard(
                 List.of(new Mark("Solution", 0, 0, Duration.ZERO, said, "", "")),
-                Optional.of(done && flaw.isEmpty() ? Grade.YES : Grade.NO)
-                        .filter(_ -> done || !early || !NO_FAILURE.containsAll(verdicts)),
+                tooEarlyToTell ? Optional.empty() : Optional.of(vote),
                 flaw.map(it -> List.of(state, it)).orElse(List.of(state)),
                 Optional.empty());
     }
@@ -60,6 +61,9 @@ public record EditorExerciseScore(
         if (hintsTell && code.hints().stream().anyMatch(hint -> hint >= HINTS_MAX)) {
             return Optional.of("The third hint gave it away.");
         }
-        return Optional.of("It took too long.").filter(_ -> code.took().toMinutes() > minutes * 3L / 2);
+        if (code.took().toMinutes() > minutes * 3L / 2) {
+            return Optional.of("It took too long.");
+        }
+        return Optional.empty();
     }
 }

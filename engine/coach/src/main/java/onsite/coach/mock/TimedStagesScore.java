@@ -70,8 +70,9 @@ public record TimedStagesScore(
                 : stages.stream().allMatch(this::isInTime)
                         ? flawed.stream().max(Comparator.comparingInt(Mark::lost))
                         : flawed.stream().findFirst();
-        Optional<String> enough = Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
-                .filter(_ -> metExpectation());
+        Optional<String> enough = metExpectation()
+                ? Optional.of("That's what we'd expect in " + limit.toMinutes() + " minutes.")
+                : Optional.empty();
         Optional<String> remark = readSolution
                 ? Optional.of(help().flaw())
                 : weakest.map(Mark::flaw).or(() -> enough);
