@@ -253,7 +253,7 @@ class VerdictExplainerTest {
 
     /// Over all packages, three rounds, while another process loads the machine; the tables go to
     /// `engine/judge/target/explanations.md`: `mvn -pl engine/judge -am test
-    /// -Dtest=ExplanationsTest -Donsite.measurements=full -Dsurefire.failIfNoSpecifiedTests=false`
+    /// -Dtest=VerdictExplainerTest -Donsite.measurements=full -Dsurefire.failIfNoSpecifiedTests=false`
     @Test
     @EnabledIfSystemProperty(named = "onsite.measurements", matches = "full")
     @Tag("benchmark")

@@ -61,7 +61,7 @@ class ReportTest {
         Function<ReportBlock.Figure, Html> figures = figure -> new Html(figure.template());
         var page = new StringOutput();
         TemplateEngine.createPrecompiled(ContentType.Html)
-                .render("report/blocks.jte", Map.of("blocks", BLOCKS, "figures", figures), page);
+                .render("platform/report/blocks.jte", Map.of("blocks", BLOCKS, "figures", figures), page);
 
         for (String shown : List.of(terminal, new Html(page.toString()).plain())) {
             assertThat(shown)
