@@ -26,7 +26,7 @@ public record Reading(
         Optional<Grade> vote,
         Optional<Tally> tally) {
     /// Stands in for a deleted transcript that a vote rests on.
-    private static final String ERASED = "[deleted]";
+    public static final String ERASED = "[deleted]";
 
     public enum Status {
         /// Some words wait for a reader.

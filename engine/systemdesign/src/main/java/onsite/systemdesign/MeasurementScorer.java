@@ -198,8 +198,6 @@ final class MeasurementScorer {
         return row(Topic.COST, points, 2, measured, new Flaw(headline, measured, DIVIDE, session.latest()));
     }
 
-    /// Scores clarifying questions. One counts if it came before the drawing, and the final design meets its
-    /// requirement.
     /// By requirement, whether the design meets it.
     private Map<String, Boolean> requirementsMet() {
         Map<String, Boolean> met = new LinkedHashMap<>();
@@ -210,6 +208,8 @@ final class MeasurementScorer {
         return met;
     }
 
+    /// Scores clarifying questions. One counts if it came before the drawing, and the final design meets its
+    /// requirement.
     Row questions() {
         Map<String, Boolean> met = requirementsMet();
         Map<String, String> unasked = new LinkedHashMap<>();

@@ -53,12 +53,20 @@ record RepeatedStories(MockUserContext mock, List<RoundState> rounds) {
         List<String> reasons = new ArrayList<>(decision.reasons());
         for (RoundState round : rounds) {
             for (RoundExerciseState item : round.items()) {
-                String opening =
-                        story(round, item).map(RepeatedStories::opening).orElse("…");
+                String opening = hasDeletedTranscript(round)
+                        ? "…"
+                        : story(round, item).map(RepeatedStories::opening).orElse("…");
                 reasons.replaceAll(reason -> reason.replace(placeholder(round, item), opening));
             }
         }
         return new HiringDecision(decision.outcome(), reasons);
+    }
+
+    /// What's left of such a round may not be the story.
+    private boolean hasDeletedTranscript(RoundState round) {
+        return mock.sessions().scores().reading(round).stream()
+                .flatMap(reading -> reading.parts().stream())
+                .anyMatch(part -> part.answer().spoken().equals(Reading.ERASED));
     }
 
     private static String placeholder(RoundState round, RoundExerciseState item) {

@@ -82,6 +82,7 @@ record ScriptTranscript(InterviewScript.Brief brief, RoundExerciseState item) {
                 : "I'm out of hints. Write the simplest code that could work.";
     }
 
+    /// Whether any hints remained as of the event with this sequence number.
     boolean hasHint(int seq) {
         return item.hints().stream().filter(hint -> hint.seq() < seq).count()
                 < brief.hints().size();

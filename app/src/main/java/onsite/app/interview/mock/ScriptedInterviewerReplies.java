@@ -27,8 +27,6 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
                 && doubt(item.approaches().getLast()).isPresent();
     }
 
-    /// Whether any hints remained as of the event with this sequence number.
-
     ScriptTranscript transcript() {
         return new ScriptTranscript(ClarifyingQuestions.brief(problem), item);
     }

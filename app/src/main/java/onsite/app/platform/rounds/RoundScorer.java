@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
@@ -107,25 +108,26 @@ public final class RoundScorer {
     }
 
     /// @param judged the ids of the runs and submissions whose verdicts are in, sorted
-    /// @param complete whether every submission has its verdict
+    /// @param complete whether every run and submission has its verdict
     record Judging(List<String> judged, boolean complete) {}
 
     Judging judging(RoundState round) {
         Set<String> judged = new TreeSet<>();
         boolean complete = true;
         for (RoundExerciseState item : round.items()) {
-            for (StoredSubmission each : during(round, item.exercise()).toList()) {
+            List<StoredSubmission> all =
+                    new ArrayList<>(during(round, item.exercise()).toList());
+            Set<SubmissionId> listed = all.stream().map(StoredSubmission::id).collect(Collectors.toSet());
+            item.sent()
+                    .filter(sent -> !listed.contains(sent.id()))
+                    .forEach(sent -> journal.history().find(sent.id()).ifPresent(all::add));
+            for (StoredSubmission each : all) {
                 if (isExplained(each)) {
                     judged.add(each.id().text());
                 } else {
                     complete = false;
                 }
             }
-            item.sent()
-                    .filter(sent -> !judged.contains(sent.id().text()))
-                    .flatMap(sent -> journal.history().find(sent.id()).stream())
-                    .filter(RoundScorer::isExplained)
-                    .forEach(each -> judged.add(each.id().text()));
         }
         return new Judging(List.copyOf(judged), complete);
     }

@@ -67,7 +67,7 @@ public final class Templates {
         return assets.get();
     }
 
-    /// @param template its package and name, such as `plan/today`
+    /// @param template its package and name, such as `study/plan/today`
     public void show(Context context, String template, String title, PageLayout.Section section, Object view) {
         show(context, template, title, section, view, List::of);
     }
@@ -95,7 +95,7 @@ public final class Templates {
 
     /// Renders a template without a page around it.
     ///
-    /// @param template its package and name, such as `coding/result`
+    /// @param template its package and name, such as `platform/submissions/result`
     public void render(Context context, String template, Map<String, Object> parameters) {
         // Browsers may store a page, but must revalidate it.
         context.header("Cache-Control", RequestIdentity.of(context).inGroup() ? "private, no-cache" : "no-cache")

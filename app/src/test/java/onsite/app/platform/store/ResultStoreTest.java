@@ -69,6 +69,22 @@ class ResultStoreTest {
 
     @ParameterizedTest
     @MethodSource("onsite.app.platform.store.Databases#chosen")
+    void aResultWaitsForATestRun(Databases database) {
+        try (Store store = database.open(folder, "here")) {
+            var run = Submission.of(new Slug("two-sum"), Language.PYTHON, "pass");
+            add(store, RoundPlan.single(RoundType.CODING, run.exercise(), 40), NOON);
+            store.submissions()
+                    .accept(PersonId.LOCAL, SUBMISSION, run, new TestScope.Custom(List.of("[[1,2],3]")), NOON);
+            add(store, new MockEvent.Run(0, Optional.of(SUBMISSION)), NOON);
+            add(store, new MockEvent.Ended(OptionalInt.empty()), END);
+
+            assertThat(result(store, RoundRule.CODING).settled()).isFalse();
+            assertThat(stored(store)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("onsite.app.platform.store.Databases#chosen")
     void aResultWaitsForItsVerdicts(Databases database) {
         try (Store store = database.open(folder, "here")) {
             finish(store, KATA);
