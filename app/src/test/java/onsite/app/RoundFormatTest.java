@@ -154,7 +154,8 @@ class RoundFormatTest {
 
     @Test
     void theRoomOfACodeReviewSaysWhatItIs(@TempDir Path other) throws Exception {
-        try (Server withReviews = Server.start(ServerTest.surroundings(other, System.err), 0)) {
+        CommandContext usual = ServerTest.surroundings(other, System.err);
+        try (Server withReviews = Server.start(usual, 0)) {
             var client = new ApiClient(withReviews.address());
             String headers = client.form("/mocks/single", Map.of("type", "reviews"))
                     .headers()

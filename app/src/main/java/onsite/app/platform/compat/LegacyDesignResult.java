@@ -3,10 +3,10 @@ package onsite.app.platform.compat;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.mock.Scorecard;
-/// The result of a design interview from before readers. Those versions stored its total, but not its rows.
 import onsite.coach.session.SessionScore;
 import onsite.exercise.interview.Grade;
 
+/// The result of a design interview from before readers. Those versions stored its total, but not its rows.
 public record LegacyDesignResult(int points, Optional<Grade> vote, String headline) {
     private static final int STRONG_YES = 18;
     private static final int YES = 14;

@@ -2,9 +2,9 @@ package onsite.app.platform.compat;
 
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
-/// Reads names and ids as older versions stored them in rounds and loops.
 import onsite.exercise.interview.RoundType;
 
+/// Reads names and ids as older versions stored them in rounds and loops.
 public final class LegacySpellings {
     private LegacySpellings() {}
 

@@ -22,7 +22,6 @@ import onsite.rubrics.Rubric.Criterion;
 ///
 /// @param subject the key of the reading
 /// @param reading empty until somebody has tried to read
-
 public record ReadingView(String subject, Optional<Reading> reading, Role role) {
     /// What a reading means for the page's result.
     public enum Role {

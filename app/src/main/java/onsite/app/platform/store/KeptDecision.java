@@ -3,9 +3,9 @@ package onsite.app.platform.store;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.mock.HiringDecision;
-/// A loop's hiring decision. It holds until one of its rounds is repeated, or gets a new result.
 import onsite.exercise.interview.Grade;
 
+/// A loop's hiring decision. It holds until one of its rounds is repeated, or gets a new result.
 public record KeptDecision(List<Round> rounds, HiringDecision decision) {
 
     /// Identifies a round's result.

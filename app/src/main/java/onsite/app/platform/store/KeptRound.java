@@ -8,11 +8,11 @@ import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.mock.WordsVote;
 import onsite.coach.session.ScoreRow;
+import onsite.exercise.interview.Grade;
+
 /// A finished round's result, with the facts that it rests on. Only new facts can replace it.
 ///
 /// @param gradeRows the interviewer's grades, in the words that the rubric had at the time
-import onsite.exercise.interview.Grade;
-
 public record KeptRound(Work work, Words words, RoundResult result, List<ScoreRow> gradeRows) {
 
     /// The part that's final once the round has ended and its verdicts are in.
