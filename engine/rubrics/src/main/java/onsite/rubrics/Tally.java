@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
+
 /// How a [Reading] got its vote. It's stored, so that its debrief survives a change of the rubrics.
 ///
 /// @param rubrics as they were when the vote was counted
 /// @param votes one for each answer, in order
 /// @param fits see [Reading#fits]
-
 public record Tally(Map<AnswerType, Rubric> rubrics, List<Grade> votes, Level fits) {
     public Tally {
         rubrics = Map.copyOf(rubrics);

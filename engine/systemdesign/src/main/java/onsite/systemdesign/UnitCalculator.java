@@ -12,14 +12,17 @@ import java.util.regex.Pattern;
 public final class UnitCalculator {
     private static final int LENGTH_MAX = 300;
     private static final int DEPTH_MAX = 20;
+
+    /// Such as `86,400`, `1e6`, `20M` or `2 billion`.
     private static final Pattern NUMBER =
-            Pattern.compile("((?:\\d{1,3}(?:[,_']\\d{3})+|\\d+)(?:\\.\\d+)?|\\.\\d+)(?:[eE]([+-]?\\d{1,2}))?"
-                    + "(?:([KkMmBbTt])(?![a-zA-Z])|\\s*((?i:thousand|million|billion|trillion|bn|mil)|[KkM])\\b)?");
+            Pattern.compile("(?<digits>(?:\\d{1,3}(?:[,_']\\d{3})+|\\d+)(?:\\.\\d+)?|\\.\\d+)"
+                    + "(?:[eE](?<exponent>[+-]?\\d{1,2}))?" + "(?:(?<letter>[KkMmBbTt])(?![a-zA-Z])"
+                    + "|\\s*(?<word>(?i:thousand|million|billion|trillion|bn|mil)|[KkM])\\b)?");
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
     private static final Pattern ROUGHLY =
             Pattern.compile("[~≈<>]|(?i)\\b(about|around|roughly|approx(imately)?|under|over|say)\\b(?=\\s*[\\d.])");
     private static final Pattern EXPONENT = Pattern.compile("\\d+(\\.\\d+)?");
-    private static final Pattern TIMES = Pattern.compile("[xX](?!\\s*[\\d(.]|\\p{L})");
+    private static final Pattern FACTOR_SUFFIX = Pattern.compile("[xX](?!\\s*[\\d(.]|\\p{L})");
     private static final Pattern WORD = Pattern.compile("[\\p{L}][\\p{L}\\d-]*");
     private static final Map<String, Double> MULTIPLES = Map.of(
             "k",
@@ -85,9 +88,9 @@ public final class UnitCalculator {
     private Quantity sum() {
         Quantity left = product();
         while (true) {
-            if (isNext("+")) {
+            if (accept("+")) {
                 left = left.plus(product(), 1);
-            } else if (isNext("-", "−", "–")) {
+            } else if (accept("-", "−", "–")) {
                 left = left.plus(product(), -1);
             } else {
                 return left;
@@ -98,9 +101,9 @@ public final class UnitCalculator {
     private Quantity product() {
         Quantity left = power();
         while (true) {
-            if (isNext("×", "*", "·", "x", "X") || isNextWord("of")) { // 20% of 3M
+            if (accept("×", "*", "·", "x", "X") || acceptWord("of")) { // 20% of 3M
                 left = left.times(power()).reduced();
-            } else if (isNext("÷", "/", ":")) {
+            } else if (accept("÷", "/", ":")) {
                 left = left.dividedBy(power()).reduced();
             } else {
                 return left;
@@ -111,11 +114,11 @@ public final class UnitCalculator {
     /// The units after an exponent belong to the result: `2^30 bytes`.
     private Quantity power() {
         Quantity base = factor();
-        if (!isNext("^")) {
+        if (!accept("^")) {
             return base;
         }
-        double sign = isNext("-", "−") ? -1 : 1;
-        isAtEnd();
+        double sign = accept("-", "−") ? -1 : 1;
+        skipSpaces();
         Matcher exponent = EXPONENT.matcher(text).region(at, text.length());
         if (!base.isNumber() || !exponent.lookingAt()) {
             throw new IllegalArgumentException("Write plain numbers around ^, as in 62^7.");
@@ -126,27 +129,27 @@ public final class UnitCalculator {
     }
 
     private Quantity factor() {
-        if (isNext("(")) {
+        if (accept("(")) {
             if (++depth > DEPTH_MAX) {
                 throw new IllegalArgumentException("Use fewer parentheses.");
             }
             Quantity inside = sum();
-            if (!isNext(")")) {
+            if (!accept(")")) {
                 throw new IllegalArgumentException("Close the parenthesis.");
             }
             depth--;
             return inside.times(unit());
         }
-        if (isNext("-", "−")) {
+        if (accept("-", "−")) {
             return power().times(Quantity.of(-1));
         }
-        isAtEnd();
+        skipSpaces();
         boolean isFirst = text.substring(0, at).isBlank();
         Matcher number = NUMBER.matcher(text).region(at, text.length());
         if (number.lookingAt()) {
             at = number.end();
             // "1B people" means a billion, but in "200 × 8B" the B means bytes.
-            if ("B".equals(number.group(3)) && !isFirst && !isWord()) {
+            if ("B".equals(number.group("letter")) && !isFirst && !isWord()) {
                 at = number.end() - 1;
                 return Quantity.of(Double.parseDouble(digits(number))).times(unit());
             }
@@ -163,39 +166,39 @@ public final class UnitCalculator {
 
     private static double value(Matcher number) {
         double value = Double.parseDouble(digits(number));
-        if (number.group(2) != null) {
-            value *= Math.pow(10, Integer.parseInt(number.group(2)));
+        if (number.group("exponent") != null) {
+            value *= Math.pow(10, Integer.parseInt(number.group("exponent")));
         }
-        String multiple = number.group(3) != null ? number.group(3) : number.group(4);
+        String multiple = number.group("letter") != null ? number.group("letter") : number.group("word");
         return multiple == null ? value : value * MULTIPLES.getOrDefault(multiple.toLowerCase(Locale.ROOT), 1.0);
     }
 
     private static String digits(Matcher number) {
-        return number.group(1).replaceAll("[,_']", "");
+        return number.group("digits").replaceAll("[,_']", "");
     }
 
     private boolean isWord() {
-        isAtEnd();
+        skipSpaces();
         Matcher word = WORD.matcher(text).region(at, text.length());
         return word.lookingAt() && !word.group().matches("per|each|[xX]\\d*");
     }
 
     /// Parses the units after a number, such as `posts/person/day`; returns 1 if there are none.
     private Quantity unit() {
-        if (isNext("%")) {
+        if (accept("%")) {
             return Quantity.of(0.01);
         }
         // The x in "× 2x peak" isn't an operator.
         if (at > 0
                 && Character.isDigit(text.charAt(at - 1))
-                && TIMES.matcher(text).region(at, text.length()).lookingAt()) {
+                && FACTOR_SUFFIX.matcher(text).region(at, text.length()).lookingAt()) {
             at++;
         }
         Quantity unit = Quantity.of(1);
         while (true) {
             int before = at;
-            boolean isPer = isNext("/") || isNextWord("per") || isNextWord("a") || isNextWord("an");
-            isAtEnd();
+            boolean isPer = accept("/") || acceptWord("per") || acceptWord("a") || acceptWord("an");
+            skipSpaces();
             Matcher word = WORD.matcher(text).region(at, text.length());
             if (!word.lookingAt() || word.group().matches("[xX]\\d*") || isName(isPer, word)) {
                 at = before;
@@ -219,8 +222,8 @@ public final class UnitCalculator {
                 && names.containsKey(word.group().toLowerCase(Locale.ROOT));
     }
 
-    private boolean isNextWord(String word) {
-        isAtEnd();
+    private boolean acceptWord(String word) {
+        skipSpaces();
         if (text.regionMatches(true, at, word, 0, word.length()) && isWordEnd(at + word.length())) {
             at += word.length();
             return true;
@@ -232,8 +235,9 @@ public final class UnitCalculator {
         return index >= text.length() || !Character.isLetterOrDigit(text.charAt(index));
     }
 
-    private boolean isNext(String... signs) {
-        isAtEnd();
+    /// Consumes one of these signs, if it comes next.
+    private boolean accept(String... signs) {
+        skipSpaces();
         for (String sign : signs) {
             if (text.startsWith(sign, at)) {
                 at += sign.length();
@@ -243,11 +247,14 @@ public final class UnitCalculator {
         return false;
     }
 
-    /// Skips spaces.
-    private boolean isAtEnd() {
+    private void skipSpaces() {
         while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
             at++;
         }
+    }
+
+    private boolean isAtEnd() {
+        skipSpaces();
         return at >= text.length();
     }
 

@@ -2,8 +2,8 @@ package onsite.app.platform.compat;
 
 import java.util.List;
 import onsite.exercise.interview.RoundType;
-/// The rules under which a mock round began. Each method is one difference between them.
 
+/// The rules under which a mock round began. Each method is one difference between them.
 public enum RuleVersion {
     /// Rounds from before format 226. A round that a friend conducts is stored the same way.
     BEFORE_READERS,

@@ -47,34 +47,41 @@ final class ApplicationConflicts {
     private static Optional<Conflict> fork(String id, List<Row> ourRows, List<Row> theirRows) {
         Set<String> ourIds = ourRows.stream().map(Row::id).collect(Collectors.toSet());
         Set<String> theirIds = theirRows.stream().map(Row::id).collect(Collectors.toSet());
-        if (ourIds.containsAll(theirIds) || theirIds.containsAll(ourIds)) {
+        boolean oneSideHasEverything = ourIds.containsAll(theirIds) || theirIds.containsAll(ourIds);
+        if (oneSideHasEverything) {
             return Optional.empty();
         }
         List<Step> ours = steps(ourRows);
         List<Step> theirs = steps(theirRows);
-        if (ours.isEmpty()
-                || theirs.isEmpty()
-                || theirIds.contains(ours.getLast().id())
-                || ourIds.contains(theirs.getLast().id())) {
+        if (ours.isEmpty() || theirs.isEmpty()) {
             return Optional.empty();
         }
-        StoredChange here = ours.getLast().entered();
-        StoredChange there = theirs.getLast().entered();
-        boolean overtaken = there.at().isAfter(here.at());
-        Application hidden = (overtaken ? here : there).after();
+        boolean oneSideIsUpToDate = theirIds.contains(ours.getLast().id())
+                || ourIds.contains(theirs.getLast().id());
+        if (oneSideIsUpToDate) {
+            return Optional.empty();
+        }
+        StoredChange ourLast = ours.getLast().entered();
+        StoredChange theirLast = theirs.getLast().entered();
+        boolean theirsIsNewer = theirLast.at().isAfter(ourLast.at());
+        Application losingState = theirsIsNewer ? ourLast.after() : theirLast.after();
         // Sending an email is a step, too, but often changes nothing that could get lost.
-        boolean isUnchanged = ours.reversed().stream()
-                .filter(step -> theirIds.contains(step.id()))
-                .limit(1)
-                .anyMatch(shared -> shared.entered().after().equals(hidden));
-        if (isUnchanged || here.after().equals(there.after())) {
+        boolean losesNothing = lastSharedState(ours, theirIds).equals(Optional.of(losingState));
+        if (losesNothing || ourLast.after().equals(theirLast.after())) {
             return Optional.empty();
         }
         List<Row> unknown = theirRows.stream()
                 .filter(row -> !ourIds.contains(row.id()))
                 .distinct()
                 .toList();
-        return Optional.of(new Conflict(state(id, here), state(id, there), overtaken, unknown));
+        return Optional.of(new Conflict(state(id, ourLast), state(id, theirLast), theirsIsNewer, unknown));
+    }
+
+    private static Optional<Application> lastSharedState(List<Step> ours, Set<String> theirIds) {
+        return ours.reversed().stream()
+                .filter(step -> theirIds.contains(step.id()))
+                .findFirst()
+                .map(step -> step.entered().after());
     }
 
     /// Those that weren't undone, the oldest first.

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /// One person's kept results of one kind, by the id of their round, loop or session.
 ///
 /// Results are only appended, and the oldest one that applies counts. So two servers agree, and so do two computers
 /// after they exchange exports. A damaged row is skipped, and its result is computed again.
-
 public final class ResultStore<T> {
     private static final Logger log = LoggerFactory.getLogger(ResultStore.class);
 

@@ -61,24 +61,27 @@ public final class LoopDecision {
                 : withLevel(withRedFlags(decision, results), results.values());
     }
 
-    /// The graded rounds decide only what no reading could change, and a round that no reading could save must not hide
-    /// behind them.
+    /// Keeps the decision of the graded rounds only if no reading could change it. A loop hasn't "passed so far" if an
+    /// unread round has already failed its measurements.
     private static HiringDecision awaitingReader(HiringDecision partial, SequencedMap<LoopRound, RoundResult> results) {
-        String lost = titles(results, result -> result.awaitsReader() && result.failedMeasurements());
-        boolean stands = switch (partial.outcome()) {
+        String failedRounds = titles(results, result -> result.awaitsReader() && result.failedMeasurements());
+        boolean keepsOutcome = switch (partial.outcome()) {
             case NO_HIRE -> atBest(results) == Outcome.NO_HIRE;
-            case PASSED_SO_FAR -> lost.isEmpty();
+            case PASSED_SO_FAR -> failedRounds.isEmpty();
             case UNDECIDED -> true;
             case REPEAT_INTERVIEW, HIRE -> false;
         };
-        List<String> reasons = new ArrayList<>(
-                partial.reasons().subList(0, stands ? partial.reasons().size() - 1 : 0));
+        List<String> reasons = new ArrayList<>();
+        if (keepsOutcome) {
+            reasons.addAll(partial.reasons());
+            reasons.removeLast(); // "Nobody graded …", which the next sentence replaces
+        }
         reasons.add("Nobody has read your answers in " + titles(results, RoundResult::awaitsReader)
                 + ". For a full decision, get a reader on each debrief.");
-        if (!lost.isEmpty()) {
-            reasons.add("Even perfect answers couldn't make " + lost + " a yes.");
+        if (!failedRounds.isEmpty()) {
+            reasons.add("Even perfect answers couldn't make " + failedRounds + " a yes.");
         }
-        return new HiringDecision(stands ? partial.outcome() : Outcome.UNDECIDED, reasons);
+        return new HiringDecision(keepsOutcome ? partial.outcome() : Outcome.UNDECIDED, reasons);
     }
 
     /// The outcome if every open round got the best vote that it still can.
@@ -113,18 +116,20 @@ public final class LoopDecision {
     }
 
     private static HiringDecision withLevel(HiringDecision decision, Collection<RoundResult> results) {
-        Stream<String> level = results.stream()
+        if (decision.outcome() != Outcome.HIRE) {
+            return decision;
+        }
+        Optional<String> role = results.stream()
                 .map(RoundResult::wordsVote)
-                .filter(words ->
-                        decision.outcome() == Outcome.HIRE && words.lowerLevel().isPresent())
+                .filter(words -> words.lowerLevel().isPresent())
                 .min(Comparator.comparing(words -> words.lowerLevel().orElseThrow()))
-                .flatMap(WordsVote::role)
-                .map(role ->
-                        "Some of your stories only show the scope of " + role + ", so the offer might be for that.")
-                .stream();
-        return new HiringDecision(
-                decision.outcome(),
-                Stream.concat(decision.reasons().stream(), level).toList());
+                .flatMap(WordsVote::role);
+        if (role.isEmpty()) {
+            return decision;
+        }
+        List<String> reasons = new ArrayList<>(decision.reasons());
+        reasons.add("Some of your stories only show the scope of " + role.get() + ", so the offer might be for that.");
+        return new HiringDecision(Outcome.HIRE, reasons);
     }
 
     /// @param votes of the graded rounds, in order

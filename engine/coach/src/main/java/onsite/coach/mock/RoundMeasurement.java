@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.exercise.interview.Grade;
+
 /// The scorecards of a round's exercises, and their combined vote. Later grades and readings don't change it.
 ///
 /// @param scores by item index
 /// @param vote empty if no exercise has one
-
 public record RoundMeasurement(Map<Integer, Scorecard> scores, Optional<Grade> vote) {
     public RoundMeasurement {
         scores = Map.copyOf(scores);

@@ -3,13 +3,13 @@ package onsite.coach.session;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.interview.Grade;
+
 /// The points and lines of a finished session's debrief. The components are part of the data format.
 ///
 /// @param vote empty if there's too little evidence
 /// @param headline not empty
 /// @param result the total, such as `16 of 20: Yes`
 /// @param why an explanation beyond the rows; may be empty
-
 public record SessionScore(
         int points,
         Optional<Grade> vote,

@@ -1,12 +1,12 @@
 package onsite.judge.tests;
 
 import java.util.Optional;
+
 /// A test with its expected answer, both as canonical JSON.
 ///
 /// @param size n if the test's family has several sizes, 0 otherwise
 /// @param followUp the follow-up question that it raises; empty if it's within the problem's standard version
 /// @param level the 1-based level of a task that it counts toward, if any
-
 public record TestCase(
         Kind kind, String name, int size, String input, String expected, String followUp, Optional<Integer> level) {
     private static final String SIZE = " n=";
