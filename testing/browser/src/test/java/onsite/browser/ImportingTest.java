@@ -30,7 +30,7 @@ final class ImportingTest {
             visit.seeNoBarrier("a preview");
             page.getByLabel("3004. Fourth").uncheck();
             visit.button("Import 2 problems").click();
-            visit.button("Undo the import of 2 problems").click();
+            visit.button("Undo the import of 2 problems from pasted text").click();
 
             assertThat(outcome).containsText("Undid the import of 2 problems.");
         }
