@@ -255,7 +255,7 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private String lastPoint() throws Exception {
-        String totals = parts(api.get("/pay").body(), "</p><b>([^<]*)</b>");
+        String totals = parts(api.get("/pay").body(), "</p>\\s*<b>([^<]*)</b>");
         return totals.substring(totals.lastIndexOf(' ') + 1);
     }
 
