@@ -22,7 +22,12 @@
       @if(now.isOpen() && now.stage() == ApplicationStage.SAVED)
       <p class="row hint-line">Click Applied once you've applied. Or close it: <button name="to" value="withdrawn">I won't apply</button></p>
       @elseif(now.isOpen())
-      <p class="row hint-line">Click a stage when you reach it. Or close it: <span class="row"><button name="to" value="rejected">They said no</button><button name="to" value="${now.stage() == ApplicationStage.OFFER ? "declined" : "withdrawn"}">${now.stage() == ApplicationStage.OFFER ? "I declined" : "I withdrew"}</button></span></p>
+      <p class="row hint-line">Click a stage when you reach it. Or close it:
+        <span class="row">
+          <button name="to" value="rejected">They said no</button>
+          <button name="to" value="${now.stage() == ApplicationStage.OFFER ? "declined" : "withdrawn"}">${now.stage() == ApplicationStage.OFFER ? "I declined" : "I withdrew"}</button>
+        </span>
+      </p>
       @else<p><b>${now.outcome().label()}.</b> Click a stage to reopen it.</p>@endif
     </form>
   </section>

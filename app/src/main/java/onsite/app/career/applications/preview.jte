@@ -25,7 +25,12 @@
   @endfor
   @if(table.ambiguousDate().isPresent())
   <div class="field">
-    <label for="order">${table.ambiguousDate().get()} starts with</label><select id="order" name="order" aria-invalid="${table.order().isEmpty() ? "true" : null}"><option value="">Choose…</option><option value="mdy" selected="${table.order().equals("mdy")}">The month</option><option value="dmy" selected="${table.order().equals("dmy")}">The day</option></select>
+    <label for="order">${table.ambiguousDate().get()} starts with</label>
+    <select id="order" name="order" aria-invalid="${table.order().isEmpty() ? "true" : null}">
+      <option value="">Choose…</option>
+      <option value="mdy" selected="${table.order().equals("mdy")}">The month</option>
+      <option value="dmy" selected="${table.order().equals("dmy")}">The day</option>
+    </select>
   </div>
   @endif
 </div>

@@ -4,7 +4,13 @@
 @param PageLayout chrome
 @param NegotiationResultView view
 @template.platform.rounds.debrief(chrome = chrome, view = view.debrief(), moment = @`
-  @if(view.percent() > 0)<svg class="won-share" role="img" aria-label="${view.debrief().result()}"><rect class="missing" x="1" y="1" width="99.6%" height="26" rx="4"/><rect width="${view.percent()}%" height="28" rx="4"/></svg><p class="list-head hint-line"><span>First offer</span> <span>${view.practice().setup().recruiter().person()}’s limit</span></p>@endif
+  @if(view.percent() > 0)
+  <svg class="won-share" role="img" aria-label="${view.debrief().result()}">
+    <rect class="missing" x="1" y="1" width="99.6%" height="26" rx="4"/>
+    <rect width="${view.percent()}%" height="28" rx="4"/>
+  </svg>
+  <p class="list-head hint-line"><span>First offer</span> <span>${view.practice().setup().recruiter().person()}’s limit</span></p>
+  @endif
 `, next = @`
   @if(view.analysis().next().isPresent())
   !{var next = view.analysis().next().get();}

@@ -67,7 +67,14 @@
       </form>`)
       @template.platform.web.fold(title = "What works", note = "Average gain over four years", content = @`
       <div class="inside">
-        <dl class="pairs">@for(var row : view.outcomes())<div><dt><b>${row.strategy().words()}</b>@if(row.nothing() > 0)<br><span class="nowrap">No gain ${String.format(java.util.Locale.ROOT, "%,d", row.nothing())} times.</span>@endif@if(row.lost() > 0) <span class="nowrap">Offer lost ${row.lost()} times.</span>@endif</dt><dd>${row.averageWords()}</dd></div>@endfor</dl>
+        <dl class="pairs">
+          @for(var row : view.outcomes())
+          <div><dt><b>${row.strategy().words()}</b>
+              @if(row.nothing() > 0)<br><span class="nowrap">No gain ${String.format(java.util.Locale.ROOT, "%,d", row.nothing())} times.</span>@endif
+              @if(row.lost() > 0) <span class="nowrap">Offer lost ${row.lost()} times.</span>@endif</dt>
+            <dd>${row.averageWords()}</dd></div>
+          @endfor
+        </dl>
         <details class="more"><summary>We tried each 1,000 times on our simulated recruiters</summary>@for(String each : view.assumptions())<p class="hint-line">${each}</p>@endfor</details>
       </div>`)
     </div>

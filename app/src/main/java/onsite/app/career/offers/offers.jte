@@ -38,7 +38,12 @@
     @if(view.rates().isPresent() && view.rates().get().isOpen())<div class="folds missing-rates">@template.career.offers.rates(rates = view.rates().get())</div>@endif
     <div id="averages" class="narrow-only" hidden="${view.offers().size() < 2}">
       <p class="muted">Average pay per year</p>
-      <dl class="lengths">@for(var offer : view.ranked())<div><dt>${offer.name()}@if(offer.belowLimit())<br><small class="complaint">Below your limit</small>@endif</dt><dd>@if(offer.share() > 0)<progress max="100" value="${offer.share()}" aria-hidden="true"></progress>@endif${offer.average()}</dd></div>@endfor</dl>
+      <dl class="lengths">
+        @for(var offer : view.ranked())
+        <div><dt>${offer.name()}@if(offer.belowLimit())<br><small class="complaint">Below your limit</small>@endif</dt>
+          <dd>@if(offer.share() > 0)<progress max="100" value="${offer.share()}" aria-hidden="true"></progress>@endif${offer.average()}</dd></div>
+        @endfor
+      </dl>
     </div>
     <details class="fold" id="years" open data-wide="${view.offers().size() > 1 ? "true" : null}">
       <summary class="narrow-only" hidden="${view.offers().size() < 2}"><h2 class="what">Year by year</h2><span class="much">Terms and editing</span></summary>
@@ -99,9 +104,23 @@
         <thead><tr><th scope="col">What matters</th><th scope="col">Weight</th>@for(var offer : view.offers())<th scope="col">${offer.name()}</th>@endfor</tr></thead>
         <tbody>@for(var each : onsite.app.career.offers.OfferFitScore.CRITERIA)
           <tr><th scope="row">${each.name()}</th>
-            <td><input type="hidden" name="weight-${each.id()}-was" value="${view.fit().weight(each)}"><select name="weight-${each.id()}" aria-label="How much it matters: ${each.name()}">@for(int weight = 0; weight <= 5; weight++)<option value="${weight}" selected="${weight == view.fit().weight(each)}">${weight == 0 ? "None" : String.valueOf(weight)}</option>@endfor</select></td>
+            <td>
+              <input type="hidden" name="weight-${each.id()}-was" value="${view.fit().weight(each)}">
+              <select name="weight-${each.id()}" aria-label="How much it matters: ${each.name()}">
+                @for(int weight = 0; weight <= 5; weight++)
+                <option value="${weight}" selected="${weight == view.fit().weight(each)}">${weight == 0 ? "None" : String.valueOf(weight)}</option>
+                @endfor
+              </select>
+            </td>
             @for(int i = 0; i < view.offers().size(); i++)
-            <td><input type="hidden" name="rate-${each.id()}-${view.offers().get(i).id()}-was" value="${view.fit().rating(each, view.offers().get(i).id())}"><select name="rate-${each.id()}-${view.offers().get(i).id()}" aria-label="${each.name()} at ${view.offers().get(i).name()}">@for(int rating = 0; rating <= 5; rating++)<option value="${rating}" selected="${rating == view.fit().rating(each, view.offers().get(i).id())}">${rating == 0 ? "–" : String.valueOf(rating)}</option>@endfor</select></td>
+            <td>
+              <input type="hidden" name="rate-${each.id()}-${view.offers().get(i).id()}-was" value="${view.fit().rating(each, view.offers().get(i).id())}">
+              <select name="rate-${each.id()}-${view.offers().get(i).id()}" aria-label="${each.name()} at ${view.offers().get(i).name()}">
+                @for(int rating = 0; rating <= 5; rating++)
+                <option value="${rating}" selected="${rating == view.fit().rating(each, view.offers().get(i).id())}">${rating == 0 ? "–" : String.valueOf(rating)}</option>
+                @endfor
+              </select>
+            </td>
             @endfor
           </tr>
         @endfor</tbody>

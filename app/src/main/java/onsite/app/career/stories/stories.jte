@@ -66,7 +66,8 @@
         @for(var row : group.rows())
         !{boolean good = row.status() == TopicStatus.GOOD;}
         <li class="${good ? "done" : null}">
-          <a href="${row.address()}">${Icons.of(good ? "circle-check" : "circle")}<span class="name">${row.topic().name()}</span> @if(!row.stories().isEmpty())<small>${String.join(", ", row.stories().stream().map(story -> story.title()).toList())}</small> @endif<span class="time">${row.label()}</span></a>
+          <a href="${row.address()}">${Icons.of(good ? "circle-check" : "circle")}<span class="name">${row.topic().name()}</span>
+            @if(!row.stories().isEmpty())<small>${String.join(", ", row.stories().stream().map(story -> story.title()).toList())}</small> @endif<span class="time">${row.label()}</span></a>
         </li>
         @endfor
       </ul>`)

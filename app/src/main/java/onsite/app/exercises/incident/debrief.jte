@@ -50,7 +50,12 @@
     <pre id="markdown" hidden>${view.markdown()}</pre>
     <div class="part"><h3>Impact <small>from the record</small></h3><div><p>${evaluation.impact()}</p></div></div>
     <div class="part"><h3>Diagnosis <small>yours</small></h3><div>
-      <p class="row named">@for(var part : evaluation.diagnosis().parts())<span class="state ${part.right() ? "solved" : ""}">${Icons.of(part.right() ? "check" : "x")}<span><span class="unseen">${part.right() ? "Right:" : "Wrong:"}</span> ${part.right() ? part.chosen() : (part.chosen().isEmpty() ? "No answer" : "Not “" + part.chosen() + "”") + ". It was “" + part.answer() + "”."}</span></span>@endfor</p>
+      <p class="row named">
+        @for(var part : evaluation.diagnosis().parts())
+        <span class="state ${part.right() ? "solved" : ""}">${Icons.of(part.right() ? "check" : "x")}<span><span class="unseen">${part.right() ? "Right:" : "Wrong:"}</span>
+          ${part.right() ? part.chosen() : (part.chosen().isEmpty() ? "No answer" : "Not “" + part.chosen() + "”") + ". It was “" + part.answer() + "”."}</span></span>
+        @endfor
+      </p>
       <p>${drill.cause().says()}</p>
       @if(!evaluation.missed().isEmpty())
       <details class="more">

@@ -15,7 +15,12 @@
     <label>Retries <select name="retries"><option value="">none</option><option selected="${retries.equals("1")}">1</option><option selected="${!retries.matches("[01]?")}">2</option></select></label>
     <label>Backoff <input type="text" name="backoff" value="${call.setting("backoff")}" placeholder="none" autocomplete="off" size="6"></label>
     <label>Idempotency key <select name="key"><option value="">no</option><option value="true" selected="${call.isKeyed()}">yes</option></select></label>
-    <label>Fallback <select name="fallback"><option value="">none</option>@for(String other : board.names())@if(!other.equals(from) && !other.equals(call.to()))<option value="${other}" selected="${other.equals(call.setting("fallback"))}">${MetricFormat.label(other)}</option>@endif@endfor</select></label>
+    <label>Fallback <select name="fallback">
+      <option value="">none</option>
+      @for(String other : board.names())@if(!other.equals(from) && !other.equals(call.to()))
+      <option value="${other}" selected="${other.equals(call.setting("fallback"))}">${MetricFormat.label(other)}</option>
+      @endif@endfor
+    </select></label>
     <button>Change</button>
     @if(order.indexOf(call.to()) > 0)<button form="earlier" class="plain">Call before ${MetricFormat.label(order.get(order.indexOf(call.to()) - 1))}</button>@endif
     <button form="disconnect" class="plain">${Icons.of("x")}Remove arrow</button>

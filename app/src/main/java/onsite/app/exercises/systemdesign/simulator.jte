@@ -53,7 +53,14 @@
     <div id="mistakes" role="status">@for(String mistake : view.mistakes())<p class="complaint">${mistake}</p>@endfor</div>
   </form>
   @if(!view.examples().isEmpty())
-  <aside aria-labelledby="failures"><div class="list-head"><h2 id="failures">Or watch a typical failure</h2></div><ul class="examples">@for(var each : view.examples())<li><a href="/simulator?example=${each.name()}">${MetricFormat.label(each.name())}</a><p class="hint-line">${each.about()}</p></li>@endfor</ul></aside>
+  <aside aria-labelledby="failures">
+    <div class="list-head"><h2 id="failures">Or watch a typical failure</h2></div>
+    <ul class="examples">
+      @for(var each : view.examples())
+      <li><a href="/simulator?example=${each.name()}">${MetricFormat.label(each.name())}</a><p class="hint-line">${each.about()}</p></li>
+      @endfor
+    </ul>
+  </aside>
   @endif
 </div>
 `)

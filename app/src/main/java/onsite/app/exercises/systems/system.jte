@@ -131,7 +131,10 @@
     `)
     @template.platform.web.fold(
         title = "Run it in your terminal",
-        content = @`<div class="inside prose"><p><code>./onsite system run ${guide.slug()} --instances 3@for(var option : new java.util.TreeMap<>(guide.options()).entrySet()) --${option.getKey()} ${option.getValue()}@endfor</code></p><p>While it runs, type commands in that terminal, such as <code>load 50</code>.</p></div>`)
+        content = @`<div class="inside prose">
+          <p><code>./onsite system run ${guide.slug()} --instances 3@for(var option : new java.util.TreeMap<>(guide.options()).entrySet()) --${option.getKey()} ${option.getValue()}@endfor</code></p>
+          <p>While it runs, type commands in that terminal, such as <code>load 50</code>.</p>
+        </div>`)
   </div>
   </section>
 </div>

@@ -59,7 +59,10 @@
         <div class="inside">
           @for(var chapter : ofType.chapters().entrySet())
           <fieldset class="choices"><legend>${chapter.getKey()}</legend>
-            @for(var exercise : chapter.getValue())<label><input type="checkbox" name="exercise" value="${exercise.id().text()}" checked="${view.isChecked(exercise)}"> <span>${exercise.name()}@if(exercise.id().is(onsite.exercise.ExerciseId.PROBLEM)) <small>${exercise.difficulty().id()}</small>@endif</span></label>@endfor
+            @for(var exercise : chapter.getValue())
+            <label><input type="checkbox" name="exercise" value="${exercise.id().text()}" checked="${view.isChecked(exercise)}">
+              <span>${exercise.name()}@if(exercise.id().is(onsite.exercise.ExerciseId.PROBLEM)) <small>${exercise.difficulty().id()}</small>@endif</span></label>
+            @endfor
           </fieldset>
           @endfor
         </div>

@@ -28,7 +28,11 @@
       @if(!notes.clarifications().isEmpty())
       <h3>If the candidate asks</h3>
       <ul>
-        @for(int i = 0; i < notes.clarifications().size(); i++)!{var answer = notes.clarifications().get(i);}<li>@if(item.hasAsked(i))<span class="state solved">${Icons.of("check")}asked</span> @endif<span>${answer.question()}</span><div class="answer prose">${Markdown.render(answer.answer())}</div></li>@endfor
+        @for(int i = 0; i < notes.clarifications().size(); i++)
+        !{var answer = notes.clarifications().get(i);}
+        <li>@if(item.hasAsked(i))<span class="state solved">${Icons.of("check")}asked</span> @endif<span>${answer.question()}</span>
+          <div class="answer prose">${Markdown.render(answer.answer())}</div></li>
+        @endfor
       </ul>
       @endif
       @if(!script.typed().isEmpty())

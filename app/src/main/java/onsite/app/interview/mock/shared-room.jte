@@ -50,7 +50,12 @@
   <section class="desk" id="coding" aria-label="${coding ? "Shared code" : "Shared drawing"}">
     <div class="pane-head">
       @if(coding && running)
-      <fieldset class="languages" id="languages"><legend class="unseen">Language</legend>@for(var language : view.languages())<label><input type="radio" name="language" value="${language.id()}" checked="${language.id().equals(view.language())}"><span>${language.label()}</span></label>@endfor</fieldset>
+      <fieldset class="languages" id="languages">
+        <legend class="unseen">Language</legend>
+        @for(var language : view.languages())
+        <label><input type="radio" name="language" value="${language.id()}" checked="${language.id().equals(view.language())}"><span>${language.label()}</span></label>
+        @endfor
+      </fieldset>
       @endif
       <span class="space"></span>
       <span class="presence" id="presence" role="status" data-there="${seat.there() ? "true" : "unknown"}">${seat.there() ? seat.other() + " is here" : "Connecting"}</span>

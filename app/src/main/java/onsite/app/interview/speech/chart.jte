@@ -13,7 +13,11 @@
   </svg>
   <figcaption class="hint-line" aria-hidden="true">
     <span>0:00</span>
-    <span class="row"><span><i class="voiced"></i>spoke</span>@if(!chart.typed().isEmpty())<span><i class="keyed"></i>typed</span>@endif @if(!chart.silent().isEmpty())<span><i class="silent"></i>silence</span>@endif @if(!chart.unrecorded().isEmpty())<span><i class="unheard"></i>not recorded</span>@endif</span>
+    <span class="row">
+      <span><i class="voiced"></i>spoke</span>
+      @if(!chart.typed().isEmpty())<span><i class="keyed"></i>typed</span>@endif
+      @if(!chart.silent().isEmpty())<span><i class="silent"></i>silence</span>@endif
+      @if(!chart.unrecorded().isEmpty())<span><i class="unheard"></i>not recorded</span>@endif</span>
     <span>${chart.end()}</span>
   </figcaption>
 </figure>

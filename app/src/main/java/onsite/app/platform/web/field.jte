@@ -11,7 +11,9 @@
 !{String complaint = form.complaint(name);}
 <div class="field">
   <label for="${name}">${label}</label>
-  <input id="${name}" type="${type}" name="${name}" maxlength="${length}" autocomplete="off" list="${list}" max="${max}" autofocus="${!complaint.isEmpty()}" value="${form.value(name)}" placeholder="${example.isEmpty() ? "" : "e.g. " + example}" aria-invalid="${complaint.isEmpty() ? null : "true"}" aria-describedby="${complaint.isEmpty() && hint.isEmpty() ? null : name + "-about"}">
+  <input id="${name}" type="${type}" name="${name}" maxlength="${length}" autocomplete="off" list="${list}" max="${max}"
+      autofocus="${!complaint.isEmpty()}" value="${form.value(name)}" placeholder="${example.isEmpty() ? "" : "e.g. " + example}"
+      aria-invalid="${complaint.isEmpty() ? null : "true"}" aria-describedby="${complaint.isEmpty() && hint.isEmpty() ? null : name + "-about"}">
   @if(!complaint.isEmpty())<p id="${name}-about" class="complaint">${complaint}</p>@elseif(!hint.isEmpty())<p id="${name}-about" class="hint-line">${hint}</p>@endif
   @template.platform.web.choices(form = form, name = name)
 </div>

@@ -64,7 +64,8 @@
       <input type="hidden" name="seen" value="${String.valueOf(card.seen())}">
       <input type="hidden" name="since" value="${String.valueOf(card.since())}">
       @for(var grade : answer.grades())
-      <button name="rating" value="${String.valueOf(grade.number())}" class="${grade.offered() ? "primary" : null}" aria-keyshortcuts="${grade.number()}" data-key="${String.valueOf(grade.number())}"><span><b>${grade.label()}</b> <kbd aria-hidden="true">${grade.number()}</kbd></span><small>back in ${grade.interval()}</small></button>
+      <button name="rating" value="${String.valueOf(grade.number())}" class="${grade.offered() ? "primary" : null}" aria-keyshortcuts="${grade.number()}" data-key="${String.valueOf(grade.number())}">
+        <span><b>${grade.label()}</b> <kbd aria-hidden="true">${grade.number()}</kbd></span><small>back in ${grade.interval()}</small></button>
       @endfor
     </form>
     @endif

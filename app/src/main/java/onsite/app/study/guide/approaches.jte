@@ -17,7 +17,8 @@
   <ul class="tiles" aria-label="Chapters">
     @for(var row : view.categories())
     <li>
-      <a href="${row.address()}">@template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.exercise.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a>
+      <a href="${row.address()}">@template.platform.web.sketch(sketch = onsite.app.platform.web.ExerciseThumbnail.ofChapter("problem", row.label()))
+        <b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.exercise.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a>
     </li>
     @endfor
   </ul>

@@ -59,6 +59,9 @@
     @endfor
     </tbody>
   </table>
-  <p class="hint-line last">@if(bars.targeted())Total: problems in Onsite. Guide: what the interview guide recommends, ${bars.total().target()} problems in all. @endif<span class="key"><svg class="bar" viewBox="0 0 10 6" width="10" height="6" aria-hidden="true"><rect class="fill" width="10" height="6"/></svg>solved</span> <span class="key"><svg class="bar" viewBox="0 0 10 6" width="10" height="6" aria-hidden="true"><rect class="there" width="10" height="6"/></svg>available</span>@if(bars.targeted()) <span class="key"><svg class="bar" viewBox="0 0 10 6" width="10" height="6" aria-hidden="true"><rect class="track" width="10" height="6"/></svg>recommended</span>@endif</p>
+  <p class="hint-line last">@if(bars.targeted())Total: problems in Onsite. Guide: what the interview guide recommends, ${bars.total().target()} problems in all. @endif
+    <span class="key"><svg class="bar" viewBox="0 0 10 6" width="10" height="6" aria-hidden="true"><rect class="fill" width="10" height="6"/></svg>solved</span>
+    <span class="key"><svg class="bar" viewBox="0 0 10 6" width="10" height="6" aria-hidden="true"><rect class="there" width="10" height="6"/></svg>available</span>
+    @if(bars.targeted()) <span class="key"><svg class="bar" viewBox="0 0 10 6" width="10" height="6" aria-hidden="true"><rect class="track" width="10" height="6"/></svg>recommended</span>@endif</p>
   </div>
 </div>

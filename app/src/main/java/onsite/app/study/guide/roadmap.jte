@@ -31,7 +31,9 @@
         content = @`<ul class="tasks">
       @for(var topic : topics)
       <li class="${topic.id().equals(view.current()) ? "now" : standing.id()}">
-        <a href="${topic.address()}" aria-label="${topic.spokenRow()}">${standing.svg()}<span class="name">${topic.name()}</span> <small>@if(!topic.importance().isEmpty())<b>${topic.importance()}</b> @endif${standing == TopicStatus.LATER ? "Builds on " + topic.needs() + "." : topic.sentence()}</small>@if(topic.solved() > 0)<progress max="${topic.total()}" value="${topic.solved()}" aria-hidden="true"></progress>@endif<span class="time">${topic.tally()}</span></a>
+        <a href="${topic.address()}" aria-label="${topic.spokenRow()}">${standing.svg()}<span class="name">${topic.name()}</span>
+          <small>@if(!topic.importance().isEmpty())<b>${topic.importance()}</b> @endif${standing == TopicStatus.LATER ? "Builds on " + topic.needs() + "." : topic.sentence()}</small>
+          @if(topic.solved() > 0)<progress max="${topic.total()}" value="${topic.solved()}" aria-hidden="true"></progress>@endif<span class="time">${topic.tally()}</span></a>
       </li>
       @endfor
     </ul>`)@endif
