@@ -29,6 +29,7 @@ import onsite.app.exercises.systems.CachePatternPages;
 import onsite.app.exercises.systems.LiveSystemRegistry;
 import onsite.app.exercises.systems.SystemPages;
 import onsite.app.interview.mcp.BriefingRoutes;
+import onsite.app.interview.mock.DraftJudge;
 import onsite.app.interview.mock.InterviewPages;
 import onsite.app.interview.mock.InterviewerPages;
 import onsite.app.interview.mock.LiveSocketRoutes;
@@ -171,7 +172,7 @@ record RouteTableFactory(
                 clock,
                 ZoneId.systemDefault(),
                 random);
-        var mocks = new MockContext(app, formats, sessions, live, shared::canRun);
+        var mocks = new MockContext(app, formats, sessions, live, new DraftJudge(app.submissions()), shared::canRun);
         var drills = new DrillPages(app, shops);
         var table = new RouteTable(
                 routes(app, mocks, drills, readiness, plans, lists),

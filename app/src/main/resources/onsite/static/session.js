@@ -3,6 +3,7 @@
 import { fetchPage, say, tabs, takeParts } from "./page.js";
 import { saveBeforeLeaving } from "./leaving.js";
 import { openLine, tickClocks } from "./live.js";
+import { beforeEachMessage, showLatest } from "./talk.js";
 
 const byId = (id) => document.getElementById(id);
 const session = byId("session");
@@ -33,47 +34,18 @@ document.addEventListener("submit", async (event) => {
 const texts = [];
 saveBeforeLeaving(texts, byId("ending-unsaved"));
 
-// The interviewer's latest words stay in view, even if a form opens below them.
-function showLatest() {
-  const log = byId("talk-log");
-  if (log) log.scrollTop = log.scrollHeight;
-}
-showLatest();
-document.addEventListener("onsite:parts", (event) => {
-  if (event.detail.includes("talk-log")) showLatest();
-});
-byId("talk")?.addEventListener("toggle", showLatest, true);
-
 // A phone shows one part of a coding round at a time.
 const phoneTabs = document.querySelector(".phone-tabs");
 const showTab = phoneTabs && tabs(phoneTabs, (tab) => {
   session.dataset.shown = tab.id.slice("show-".length);
   showLatest();
 });
-const awaited = () => byId("explain")?.matches(".awaited");
-showTab?.(!awaited() ? "show-code" : byId("explain").open ? "show-talk" : "show-problem");
-// After the first stage, the interviewer waits for the approach.
-document.addEventListener("onsite:parts", (event) => {
-  if (!event.detail.includes("session-head") || !awaited() || !document.querySelector(".road .done")) return;
-  byId("explain").open = true;
-  showTab("show-talk");
-});
+const isExplained = () => Boolean(byId("session-head").dataset.explained);
+showTab?.(isExplained() ? "show-code" : "show-problem");
 
-// A reply replaces the form that sent the message, so nobody should type there while a model thinks.
+// A reply replaces the form for an answer, so nobody should type there while a model thinks.
 document.addEventListener("beforeinput", (event) => {
-  if (event.target.form?.dataset.busy) event.preventDefault();
-});
-
-// A message in the box replaces the form for the approach, too. What's typed there stays.
-let unsentApproach = null;
-document.addEventListener("input", (event) => {
-  if (event.target.id === "approach") unsentApproach = event.target.value;
-});
-document.addEventListener("submit", (event) => {
-  if (event.target.contains(byId("approach"))) unsentApproach = null;
-});
-document.addEventListener("onsite:parts", (event) => {
-  if (event.detail.includes("explain") && unsentApproach !== null) byId("approach").value = unsentApproach;
+  if (event.target.form?.matches("[data-parts][data-busy]")) event.preventDefault();
 });
 
 // Notes, and answers that aren't sent yet. The default value is what the server has.
@@ -209,15 +181,13 @@ async function startEditor(problem) {
   });
 
   texts.push({ isSaved: drafts.isSaved, save: drafts.flush });
+  beforeEachMessage(drafts.flush);
 
   const words = (text) => (byId("progress-words").textContent = text);
   const trouble = (text, broken = true) => {
     byId("trouble").classList.toggle("bad", broken);
-    // A phone shows the approach form instead of the result, so that says why, too.
-    for (const notice of [byId("trouble"), ...(byId("approach").defaultValue ? [] : [byId("explain-first")])]) {
-      notice.hidden = !text;
-      notice.textContent = text;
-    }
+    byId("trouble").hidden = !text;
+    byId("trouble").textContent = text;
   };
   const setBusy = (is) => {
     busy = is;
@@ -230,7 +200,7 @@ async function startEditor(problem) {
       onStep: (step) => words(step),
       onVerdict: async () => {
         try {
-          takeParts(await fetchPage(location.pathname), ["runs", "session-head", "talk-log", "final-costs"]);
+          takeParts(await fetchPage(location.pathname), ["runs", "session-head", "talk-log"]);
           say(document.querySelector("#runs .verdict-line .verdict")?.textContent.trim() ?? "Judged");
           words("");
         } catch (error) {
@@ -239,7 +209,6 @@ async function startEditor(problem) {
           setBusy(false);
         }
       },
-      // The explanation may have a smaller input for the interviewer to point at.
       onExplained: () => addEvidence(id, location.pathname).then(look, (error) => trouble(error.message)),
       onLoss: (name, why) => {
         if (name === "noWorker") words(why);
@@ -253,8 +222,7 @@ async function startEditor(problem) {
     if (busy) return;
     setBusy(true);
     trouble("");
-    const explained = byId("approach").defaultValue !== "";
-    if (!explained) byId("explain").open = true;
+    const explained = isExplained();
     showTab(explained ? "show-result" : "show-talk");
     byId("tests").open = explained && !document.querySelector("#own-tests tbody");
     words("Sending");
@@ -273,6 +241,7 @@ async function startEditor(problem) {
       setBusy(false);
       words("");
       trouble(error instanceof TypeError ? "Onsite isn't responding. Is it still running?" : error.message, error instanceof TypeError || (explained && !byId("tests").open));
+      if (!explained) await look(); // the interviewer has asked for the approach
     }
   }
 

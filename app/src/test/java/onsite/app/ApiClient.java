@@ -62,6 +62,10 @@ public record ApiClient(String address, Map<String, String> headers) {
         return send(to(path).POST(BodyPublishers.ofString(body)).header("Content-Type", "application/json"));
     }
 
+    public HttpResponse<String> put(String path, String body) throws Exception {
+        return send(to(path).PUT(BodyPublishers.ofString(body)).header("Content-Type", "application/json"));
+    }
+
     /// Sends what a browser sends for a form.
     public HttpResponse<String> form(String path, Map<String, String> fields) throws Exception {
         String body = fields.entrySet().stream()

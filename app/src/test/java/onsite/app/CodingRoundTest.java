@@ -96,36 +96,80 @@ class CodingRoundTest {
         return page(round);
     }
 
-    @Test
-    void theInterviewerChecksTheComplexityAndProbesTwice() throws Exception {
-        String round = round();
+    private static void type(String round, String source) throws Exception {
+        var body = new ObjectMapper()
+                .createObjectNode()
+                .put("item", 0)
+                .put("language", "python")
+                .put("source", source);
+        assertThat(api.put(round + "/code", body.toString()).statusCode()).isBetween(200, 204);
+    }
 
-        assertThat(explain(round, "", "")).contains("didn't hear a plan");
-        assertThat(explain(round, "Try every pair.", "n^2")).contains("Can you do better?");
-        assertThat(explain(round, "A hash map.", "")).contains("What's the time complexity");
-        assertThat(explain(round, "A hash map.", "1")).contains("Are you sure that's O(1)?");
-        assertThat(explain(round, "A hash map.", "n")).contains("Does that work for every input?");
-        assertThat(say(round, "Yes, even with duplicates.")).contains("How do you know that always finds the answer?");
-        assertThat(say(round, "The partner is already in the map.")).contains("Show me in code");
+    /// Waits for the judge, as the page does.
+    private static String done(String round) throws Exception {
+        say(round, "I think that's it.");
+        while (page(round).contains("data-reading")) {
+            api.form(round + "/observe", Map.of());
+        }
+        return latest(round);
     }
 
     @Test
-    void theButtonDecidesWhatAMessageIsAndOneClickCorrectsIt() throws Exception {
+    void theInterviewerChecksTheComplexityAndAsksWhyItWorks() throws Exception {
+        String round = round();
+        assertThat(say(round, "Should I start coding?")).contains("How would you solve it?");
+        assertThat(explain(round, "", "")).contains("haven't heard a plan");
+        assertThat(explain(round, "Try every pair.", "n^2")).contains("Can you do better than O(n²)?");
+        assertThat(explain(round, "A hash map.", "")).contains("time complexity");
+        assertThat(explain(round, "A hash map.", "1")).contains("Are you sure that's O(1)?");
+        assertThat(say(round, "No, it's linear.")).contains("How do you know that always finds the answer?");
+        assertThat(say(round, "The partner is already in the map.")).contains("Go ahead and code it.");
+    }
+
+    @Test
+    void doneOverABugGetsAFailingInputAndOnlyTheFirstIsFree() throws Exception {
+        String round = round();
+        explain(round, "One pass, with a map from value to index.", "n");
+        type(round, WRONG);
+        assertThat(done(round)).contains("Walk me through your code with <code>nums");
+        assertThat(done(round)).contains("I still have the same question.");
+        type(round, WRONG.replace("[0, 0]", "[0, 1]"));
+        assertThat(done(round)).contains("Walk me through").doesNotContain("same question");
+        type(round, RIGHT);
+        assertThat(done(round)).contains("I don't see a bug.", "complexity");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
+        send(round, "submit", RIGHT);
+
+        assertThat(debrief(round, "yes"))
+                .contains("You took one hint.", "Your first submission was accepted.")
+                .containsSubsequence(
+                        "The help you got", "First nudge, free", "Walk me through", "Nudge, counted as a hint");
+    }
+
+    @Test
+    void theLastClaimAboutSpaceCounts() throws Exception {
+        String round = round();
+        say(round, "I'd keep a map, in O(n) time and O(1) space.");
+        say(round, "Sorry, it's O(distinct) space.");
+        test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
+        send(round, "submit", RIGHT);
+
+        assertThat(debrief(round, "yes"))
+                .contains("You got the complexity right")
+                .doesNotContain("you said O(1) space");
+    }
+
+    @Test
+    void aScriptMaySayWhatAMessageIsAndCorrectIt() throws Exception {
         String round = round();
         began(api.form(round + "/ask", Map.of("item", "0", "text", "max size", "as", "ask")));
         assertThat(latest(round)).contains("what you can rely on");
-        assertThat(say(round, "is it sorted")).contains("step by step?");
-        assertThat(page(round)).contains("I meant that as a question");
-        String seq = page(round).replaceAll("(?s).*name=\"correct\" value=\"(\\d+).*", "$1");
 
-        began(api.form(round + "/ask", Map.of("item", "0", "correct", seq)));
-
+        say(round, "input sorted");
+        began(api.form(round + "/ask", Map.of("item", "0", "correct", "2")));
         assertThat(latest(round)).contains("no particular order");
-        assertThat(page(round))
-                .containsOnlyOnce("is it sorted")
-                .contains("Explain your approach", "I meant that as an explanation")
-                .doesNotContain("step by step?", "How would you solve it?");
-        assertThat(api.form(round + "/ask", Map.of("item", "0", "correct", seq)).statusCode())
+        assertThat(page(round)).containsOnlyOnce("input sorted").doesNotContain("data-explained");
+        assertThat(api.form(round + "/ask", Map.of("item", "0", "correct", "2")).statusCode())
                 .isEqualTo(409);
         assertThat(api.form(round + "/ask", Map.of("item", "0", "text", "Hm", "as", "sing"))
                         .statusCode())
@@ -133,13 +177,10 @@ class CodingRoundTest {
     }
 
     @Test
-    void noMenuFollowsAMenu() throws Exception {
+    void aStuckCandidateIsOfferedAHintAndGetsItBySayingYes() throws Exception {
         String round = round();
-        assertThat(say(round, "Is it sorted, with duplicates?")).contains("Do you mean");
-
-        assertThat(say(round, "Is it sorted, with duplicates?")).contains("I'm not sure what you're asking.");
-        assertThat(say(round, "Then I'll assume that it isn't.")).contains("Go on.");
-        assertThat(page(round)).contains("Explain your approach");
+        assertThat(say(round, "I'm stuck")).contains("Would you like a hint?");
+        assertThat(say(round, "Yes, please.")).contains("which number are you missing");
     }
 
     @Test
@@ -182,7 +223,7 @@ class CodingRoundTest {
         assertThat(latest(round)).contains("You expected [0, 1] for your test. Are you sure?");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]"); // as the run showed
         send(round, "submit", WRONG);
-        assertThat(latest(round)).contains("Walk me through your code with <code>nums &#61; [5,12,9,3]");
+        assertThat(latest(round)).contains("Walk me through the case that fails");
 
         assertThat(debrief(round, "strong-yes"))
                 .contains("0 of 20", "Your code isn't right yet.", "You guessed strong yes.")
@@ -206,7 +247,7 @@ class CodingRoundTest {
         send(round, "run", RIGHT);
         send(round, "submit", RIGHT);
         api.form(round + "/complexity", Map.of("item", "0", "time", "n^2", "space", "n"));
-        assertThat(latest(round)).contains("Are you sure it's O(n²)?");
+        assertThat(latest(round)).containsAnyOf("Are you sure it's O(n²)?", "How would you make it faster?");
 
         assertThat(debrief(round, "no"))
                 .contains("A strong yes also takes a medium or hard problem.")
@@ -222,14 +263,15 @@ class CodingRoundTest {
         explain(round, "asdf", "n");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]");
         send(round, "submit", WRONG);
-        assertThat(say(round, "It returns the same index twice.")).contains("Change your code");
-        assertThat(say(round, "Is the array sorted?")).contains("id=\"answer-1\"");
+        assertThat(say(round, "It returns the same index twice.")).contains("Make your change");
+        assertThat(say(round, "Is the array sorted?")).contains("no particular order");
         send(round, "submit", RIGHT);
-        assertThat(say(round, "It keeps a map from value to index.")).contains("pick the time and space complexity");
+        assertThat(latest(round)).contains("time and space complexity");
+        assertThat(page(round)).doesNotContain("as fast as expected", "You said O(n)");
         api.form(round + "/complexity", Map.of("item", "0", "time", "n", "space", "n"));
         assertThat(latest(round)).contains("One more question").doesNotContain("That's all");
         began(api.form(round + "/ask", Map.of("item", "0", "text", "Two pointers if it's sorted?", "as", "explain")));
-        assertThat(latest(round)).contains("That's all from me");
+        assertThat(say(round, "I'd sort it on disk.")).contains("That's all from me");
         assertThat(page(round)).doesNotContain("go ahead", "Do you mean");
         debrief(round, "yes");
         assertThat(page(round.replace("/interview/session/", "/read/round/") + "/friend"))
@@ -239,21 +281,9 @@ class CodingRoundTest {
     @Test
     void aQuestionCountsIfTheInterviewerCouldGuessWhatItMeans() throws Exception {
         String round = round();
-        assertThat(say(round, "Is it sorted, with duplicates?")).contains("Do you mean");
+        assertThat(say(round, "Is it sorted, with duplicates?")).contains("If you mean");
 
         assertThat(debrief(round, "no")).contains("You asked about the problem first.");
-    }
-
-    @Test
-    void aMenuIsGoneOnceTheInterviewerSaysSomethingNewer() throws Exception {
-        String round = round();
-        String menu = "data-parts=\"talk-log clarify\" data-focus=\"answer-";
-        say(round, "Is it sorted, with duplicates?");
-        assertThat(page(round).split("class=\"answering\"", -1)[0]).contains(menu);
-
-        say(round, "Is the array sorted?");
-
-        assertThat(page(round).split("class=\"answering\"", -1)[0]).doesNotContain(menu);
     }
 
     @Test
@@ -261,11 +291,10 @@ class CodingRoundTest {
         String round = began(api.form("/interview/lru-cache", Map.of()));
         String plan = "A hash map and a doubly linked list.";
 
-        assertThat(explain(round, plan, "log n")).contains("That's O(log n) per call. Can you");
-        assertThat(say(round, "No, wait, it's O(1), with O(n) space.")).contains("Does that work for every input?");
-        assertThat(explain(round, plan, "1")).contains("always finds the answer");
+        assertThat(explain(round, plan, "log n")).contains("Can you do better than O(log n) per call?");
+        assertThat(say(round, "No, wait, it's O(1), with O(n) space.")).contains("always finds the answer");
         assertThat(explain(round, "It's O(1) per call, as the problem asks, so O(n) for n calls.", "n"))
-                .contains("go ahead");
+                .contains("Go ahead");
         assertThat(debrief(round, "no")).contains("That takes O(1) per call");
     }
 

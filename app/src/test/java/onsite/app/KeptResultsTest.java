@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -160,7 +161,8 @@ class KeptResultsTest {
         Consumer<MockEvent> add =
                 event -> MockEventCodec.append(candidate.journal().sessions(), id, event, clock.instant());
         if (format.rule() == RoundRule.CODING) {
-            add.accept(MockEvent.Asked.chosen(0, 0));
+            add.accept(new MockEvent.Asked(
+                    0, "", OptionalInt.of(0), Optional.empty(), Optional.empty(), Optional.empty()));
             add.accept(new MockEvent.Approach(0, "One pass with a hash map.", "n", "n", false, Optional.empty()));
         }
         clock.pass(Duration.ofMinutes(plan.minutes() / 2));

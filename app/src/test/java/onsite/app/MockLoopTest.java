@@ -330,7 +330,7 @@ class MockLoopTest {
         }
 
         assertThat(get(session).body())
-                .contains("Nice, that passes all the tests.")
+                .contains("That passes all the tests.")
                 .doesNotContain("this round won't count", "One more question");
         form(session + "/complexity", costs);
         assertThat(get(session).body()).contains("One more question");
@@ -476,6 +476,6 @@ class MockLoopTest {
                 "time", "n",
                 "space", "n");
         assertThat(form(session + "/approach", fields).statusCode()).isEqualTo(422);
-        assertThat(get(session).body()).contains("id=\"approach\"");
+        assertThat(get(session).body()).contains("id=\"own-question\"");
     }
 }

@@ -107,13 +107,13 @@ class RoundFormatTest {
                 .doesNotContain("English.");
 
         api.form(round + "/ask", Map.of("item", "0", "text", "Which language do you speak?"));
-        api.form(round + "/ask", Map.of("item", "0", "text", "I would print a word."));
+        api.form(round + "/ask", Map.of("item", "0", "text", "My plan is to print a word."));
         for (int hint = 0; hint < 3; hint++) {
             api.form(round + "/hint", Map.of("item", "0"));
         }
 
         String probe =
-                AnswerType.APPROACH.rubric().criterion("steps").orElseThrow().probe();
+                AnswerType.APPROACH.rubric().criterion("argument").orElseThrow().probe();
         assertThat(api.get(round).body()).containsSubsequence("English.", probe, "Think of a phone call.");
         assertThat(solve(round)).contains("The third hint gave it away.");
     }

@@ -17,7 +17,6 @@ import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
 import onsite.app.platform.rounds.RoundRule;
@@ -39,7 +38,8 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
-import onsite.rubrics.AnswerType;
+import onsite.interviewer.Agenda;
+import onsite.interviewer.Brief;
 
 /// Describes and grades toys.
 public final class ToyType implements ExerciseType<Toy> {
@@ -114,14 +114,18 @@ public final class ToyType implements ExerciseType<Toy> {
     public List<RoundFormat> formats() {
         var facts = new TreeMap<>(
                 Map.of(0, new InterviewerNotes.Question("Which language do you speak?", "English.", List.of())));
-        var brief = new InterviewScript.Brief(
+        var brief = new Brief(
                 "Greet the interviewer.",
                 facts,
-                List.of("Think of a phone call.", "It has five letters.", "Say hello."),
-                AnswerType.APPROACH.rubric());
+                "Print a greeting.",
+                Brief.numbered(List.of("Think of a phone call.", "It has five letters.", "Say hello.")),
+                0,
+                List.of(),
+                Optional.empty(),
+                Agenda.CODING);
         return List.of(RoundFormat.builder("manners", names().kind(), RoundType.CODING, RoundLength.fixed(7))
                 .menu(15, "Manners")
-                .script((_, _) -> Optional.of(brief))
+                .script((_, _, _) -> Optional.of(brief))
                 .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
                 .overMcp()
                 .build());

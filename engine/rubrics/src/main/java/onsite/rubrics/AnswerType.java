@@ -13,7 +13,15 @@ public enum AnswerType implements KebabCaseEnum {
     DESIGN_DATA,
     DESIGN_DIVE,
     POSTMORTEM,
-    STATUS_UPDATE;
+    STATUS_UPDATE,
+    PROGRAM,
+    DIAGNOSIS,
+    QUERY,
+    OBJECT_MODEL,
+    COORDINATION,
+    VERIFICATION,
+    /// A whole conversation, to count the help that a model gave in it.
+    INDEPENDENCE;
 
     public Rubric rubric() {
         return Rubrics.of(this);

@@ -69,7 +69,7 @@ public record Assessment(
                 .skip(1) // the opening question
                 .filter(each -> isFollowUp(each.interviewer()))
                 .filter(each -> DECLINED.matcher(each.candidate().strip()).matches())
-                .map(each -> each.interviewer().replace(Answer.FOLLOW_UP, ""))
+                .map(each -> each.interviewer().replaceFirst("(?s).*" + Answer.FOLLOW_UP, ""))
                 .toList();
     }
 
@@ -77,7 +77,7 @@ public record Assessment(
         if (CONVERSATIONAL.contains(answer.type())) {
             return question.endsWith("?") && !question.equals(Retelling.OBJECTION);
         }
-        return question.startsWith(Answer.FOLLOW_UP);
+        return question.contains(Answer.FOLLOW_UP);
     }
 
     /// The highest level whose scope the answer has, up to the candidate's own.

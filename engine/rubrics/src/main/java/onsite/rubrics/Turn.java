@@ -10,7 +10,15 @@ import java.util.Set;
 /// @param unknown whether it asks something that isn't prepared
 /// @param hint whether it asks for help
 /// @param covered the topics that the candidate has already dealt with
-public record Turn(List<String> facts, boolean unknown, boolean hint, Set<String> covered, Optional<Probe> probe) {
+/// @param speech empty if the reply has no `say`. Apps that were written for earlier versions send `covered` and
+///     `probe` instead, and the built-in interviewer speaks for them
+public record Turn(
+        List<String> facts,
+        boolean unknown,
+        boolean hint,
+        Set<String> covered,
+        Optional<Probe> probe,
+        Optional<Speech> speech) {
     /// The turn without a model.
     public static final Turn NONE = new Turn(List.of(), false, false, Set.of(), Optional.empty());
 
@@ -22,6 +30,18 @@ public record Turn(List<String> facts, boolean unknown, boolean hint, Set<String
 
     /// @param question empty if the model's own wasn't usable
     public record Probe(String topic, String question) {}
+
+    /// A model's own words.
+    ///
+    /// @param words plain text; empty to keep quiet
+    /// @param help 0 if they give nothing away, 1 for a nudge, and 2 if they name the technique, the bug or the fix
+    /// @param topic one of the request's; may be empty
+    public record Speech(String words, int help, String topic) {}
+
+    /// A turn without words of the model's own.
+    public Turn(List<String> facts, boolean unknown, boolean hint, Set<String> covered, Optional<Probe> probe) {
+        this(facts, unknown, hint, covered, probe, Optional.empty());
+    }
 
     public Turn {
         facts = List.copyOf(facts);

@@ -19,14 +19,16 @@ import onsite.exercise.interview.Level;
 /// fact: it picks prepared questions, and Onsite gives their answers.
 ///
 /// @param statement the exercise, without solutions, hidden facts or notes
-/// @param facts the prepared questions, by id, without their answers
+/// @param facts the prepared questions, by id
 /// @param topics what the interviewer wants to find out, by id
+/// @param notes what the interviewer knows and the candidate doesn't, by name; never reference code
 /// @param work the candidate's code or drawing, and its results; may be empty
 /// @param conversation ends with the message to react to
 public record TurnRequest(
         String statement,
         SequencedMap<String, String> facts,
         SequencedMap<String, String> topics,
+        SequencedMap<String, String> notes,
         String work,
         List<Exchange> conversation) {
     private static final String UNKNOWN = "unknown";
@@ -41,6 +43,24 @@ public record TurnRequest(
     private static final Pattern NUMBER =
             Pattern.compile("\\d+(?:[.,]\\d+)*|\\b(?:three|four|five|six|seven|eight|nine|ten|eleven|twelve|dozen"
                     + "|(?:thir|fou?r|fif|six|seven|eigh|nine|twen)(?:teen|ty)|hundred|thousand|[mb]illion)(?=s?\\b)");
+
+    /// Twice what the prompt allows. A longer reply is a lecture.
+    private static final int SPEECH_WORDS_MAX = 80;
+
+    private static final int SPEECH_CHARACTERS_MAX = 800;
+
+    /// Keeps a long round within a small context.
+    private static final int EXCHANGES_MAX = 40;
+
+    /// A request without private notes.
+    public TurnRequest(
+            String statement,
+            SequencedMap<String, String> facts,
+            SequencedMap<String, String> topics,
+            String work,
+            List<Exchange> conversation) {
+        this(statement, facts, topics, new LinkedHashMap<>(), work, conversation);
+    }
 
     /// A rubric's criteria as topics.
     public static SequencedMap<String, String> topics(Rubric rubric, Level level) {
@@ -61,10 +81,14 @@ public record TurnRequest(
         ObjectNode round = Resources.JSON.createObjectNode().put("statement", statement);
         round.set("facts", Resources.JSON.valueToTree(facts));
         round.set("topics", Resources.JSON.valueToTree(topics));
+        if (!notes.isEmpty()) {
+            round.set("private", Resources.JSON.valueToTree(notes));
+        }
         if (!work.isBlank()) {
             round.set("work", Resources.JSON.valueToTree(work.lines().toList()));
         }
-        round.set("conversation", Resources.JSON.valueToTree(conversation));
+        int first = Math.max(0, conversation.size() - EXCHANGES_MAX);
+        round.set("conversation", Resources.JSON.valueToTree(conversation.subList(first, conversation.size())));
         return Resources.prompt("turn.md", Map.of("round", round.toPrettyString()));
     }
 
@@ -72,7 +96,7 @@ public record TurnRequest(
     ///
     /// @return empty if the reply isn't a turn at all
     public Optional<Turn> check(String reply) {
-        Map<String, JsonNode> given = JsonReplies.values(reply, List.of("facts", "covered", "probe"));
+        Map<String, JsonNode> given = JsonReplies.values(reply, List.of("facts", "say", "covered", "probe"));
         if (given.isEmpty()) {
             return Optional.empty();
         }
@@ -87,12 +111,35 @@ public record TurnRequest(
                 .collect(Collectors.toSet());
         List<String> known =
                 asked.stream().filter(facts::containsKey).distinct().toList();
+        if (given.containsKey("say")) {
+            return speech(reply)
+                    .map(speech -> new Turn(known, false, false, covered, Optional.empty(), Optional.of(speech)));
+        }
         return Optional.of(new Turn(
                 known,
                 asked.contains(UNKNOWN),
                 asked.contains(HINT),
                 covered,
                 probe(given.getOrDefault("probe", none), words)));
+    }
+
+    /// Empty if nobody would say the words aloud, or the model didn't count their help.
+    private Optional<Turn.Speech> speech(String reply) {
+        JsonNode given = Resources.JSON.valueToTree(JsonReplies.values(reply, List.of("say", "help", "topic")));
+        String words = given.path("say").asText("").replaceAll("\\s+", " ").strip();
+        if (words.isEmpty()) {
+            return Optional.of(new Turn.Speech("", 0, ""));
+        }
+        String help = given.path("help").asText("");
+        String topic = given.path("topic").asText("");
+        boolean speakable = words.length() <= SPEECH_CHARACTERS_MAX
+                && words.split(" ", -1).length <= SPEECH_WORDS_MAX
+                && words.chars().anyMatch(Character::isLetter)
+                && !words.contains("```");
+        if (!speakable || !help.matches("[012]")) {
+            return Optional.empty();
+        }
+        return Optional.of(new Turn.Speech(words, Integer.parseInt(help), topics.containsKey(topic) ? topic : ""));
     }
 
     private Optional<Turn.Probe> probe(JsonNode probe, List<String> words) {

@@ -211,13 +211,9 @@ final class BarriersTest {
             assertThat(page.locator("#problem")).isVisible();
             visit.seeNoBarrier("a round");
             visit.shown("Interviewer");
-            page.locator("#explain summary").click();
-            page.locator("#approach").fill("A map.");
-            page.locator("#approach-time").selectOption("n");
-            page.locator("#approach-space").selectOption("n");
-            page.locator("form[action$='/approach'] button").click();
-            assertThat(page.locator("#approach-reply")).isVisible();
-            // The live connection can bring the reply first. The form's own may still switch tabs.
+            page.locator("#own-question").fill("A map.");
+            page.locator("#own-question").press("Enter");
+            assertThat(page.locator("#listening")).isVisible();
             assertThat(page.locator("form[data-busy]")).hasCount(0);
             visit.shown("Code");
             assertThat(visit.editor()).isVisible();

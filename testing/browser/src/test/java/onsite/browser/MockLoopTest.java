@@ -24,24 +24,18 @@ final class MockLoopTest {
         form.locator("button").click();
     }
 
-    private static void costs(Locator form) {
-        form.locator("select[name=time]").selectOption("n");
-        form.locator("select[name=space]").selectOption("n");
+    private static void say(Page page, String words) {
+        page.locator("#own-question").fill(words);
+        page.locator("#own-question").press("Enter");
+        assertThat(page.locator("#talk-log .me[id]").last()).containsText(words);
+        assertThat(page.locator("form[data-busy]")).hasCount(0);
     }
 
     /// Explains an approach and adds a test, so that code can run.
     private static void prepare(Page page) {
         assertThat(page.locator(".cm-content")).isVisible();
-        if (!page.locator("#approach").isVisible()) {
-            page.locator("#explain summary").click();
-        }
-        Locator approach = page.locator("form[action$='/approach']");
-        approach.locator("textarea").fill("Brute force first, then a map of what was seen.");
-        costs(approach);
-        approach.locator("button").click();
-        assertThat(page.locator("#approach-reply")).isVisible();
-        // With an interviewer, the reply can arrive before the form's own answer.
-        assertThat(page.locator("#approach")).containsText("Brute force first");
+        say(page, "Brute force first, then a map of what was seen. That's O(n) time and space.");
+        say(page, "Every earlier value is in the map.");
         page.locator("#submit").click();
         assertThat(page.locator("#trouble")).containsText("add a test with the answer you expect");
         Locator test = page.locator("#own-tests form");
@@ -68,10 +62,10 @@ final class MockLoopTest {
             visit.button("Start the round").click();
 
             assertThat(page.locator(".road li[aria-current=step]")).containsText("Clarify");
-            assertThat(page.locator("#answer-0")).hasCount(0);
+            assertThat(page.locator("#reply-1")).hasCount(0);
             page.locator("#clarify summary").click();
             page.locator("#clarify button[aria-label^='Ask: ']").first().click();
-            assertThat(page.locator("#answer-0")).isVisible();
+            assertThat(page.locator("#reply-1")).isVisible();
             visit.button("Next stage").click();
             assertThat(page.locator(".road li[aria-current=step]")).containsText("Think");
 
@@ -86,11 +80,8 @@ final class MockLoopTest {
             page.locator("#submit").click();
             assertThat(page.locator("#runs > details > ul > li")).hasCount(2);
             seeAccepted(page.locator("#runs"));
-            Locator complexity = page.locator("#final-costs form");
-            complexity.locator("select[name=time]").selectOption("n");
-            complexity.locator("select[name=space]").selectOption("1");
-            complexity.locator("button").click();
-            assertThat(page.locator("#restated")).containsText("O(1) space");
+            say(page, "O(n) time and O(1) space.");
+            assertThat(page.locator("#talk-log .latest")).containsText("One more question");
 
             visit.button("Pause").click();
             assertThat(page.locator("#session")).containsText("Paused");

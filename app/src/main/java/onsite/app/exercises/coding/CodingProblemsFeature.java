@@ -11,7 +11,6 @@ import onsite.app.platform.editor.EditorRoutes;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
 import onsite.app.platform.practice.PracticeMenuPlacement;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
@@ -32,6 +31,7 @@ import onsite.exercise.Grader;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Agenda;
 import onsite.judge.ProblemGrader;
 
 /// Registers coding problems as an exercise type.
@@ -91,7 +91,7 @@ public final class CodingProblemsFeature implements Feature {
         return RoundFormat.builder(type.id(), ExerciseId.PROBLEM, type, RoundLength.fixed(45))
                 .draw(new ExerciseDraw.AsInLoop())
                 .rule(RoundRule.CODING)
-                .script((id, content) -> content.catalog().problem(id.slug()).map(ClarifyingQuestions::brief));
+                .script(new ProblemScript(type == RoundType.CODING ? Agenda.CODING : Agenda.DEBUGGING));
     }
 
     @Override

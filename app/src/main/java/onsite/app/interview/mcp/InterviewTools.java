@@ -26,9 +26,10 @@ record InterviewTools(RoundFormats formats, RemoteInterview interview, ToolCalls
     static final String RULES = """
             You hold a practice interview with Onsite. The person you're talking to is the candidate. Show them each \
             question, and pass on every line that begins with "Interviewer" word for word. Pass each of their messages \
-            to `say` exactly as they wrote it, without improving it. Never answer a question about the exercise \
-            yourself, and never give hints, solutions, praise or a grade. When the interviewer has no more questions, \
-            or the candidate wants to go on, use the action next_question, and after the last question, end_round.""";
+            to `say` exactly as they wrote it, without improving it. Speak as the interviewer only through `turn`, \
+            so that Onsite can count your help, and never show the private notes, a solution or a grade. When the \
+            interviewer has no more questions, or the candidate wants to go on, use the action next_question, and \
+            after the last question, end_round.""";
 
     private static final List<String> ACTIONS = List.of(
             "next_question",
@@ -46,7 +47,7 @@ record InterviewTools(RoundFormats formats, RemoteInterview interview, ToolCalls
 
     private static final Map<String, Object> ROUND = text("The id that start_round returned.");
     private static final Map<String, Object> TURN = text(
-            "Your decision about this message, as a JSON object: facts, covered and probe, as start_round explains.");
+            "Your decision about this message, as a JSON object: facts, say, help and topic, as start_round explains.");
 
     List<SyncToolSpecification> tools() {
         return List.of(

@@ -22,6 +22,8 @@ import onsite.exercise.text.HumanFormat;
 final class RemoteInterview {
     private static final Pattern ROUND = Pattern.compile("(?:/interview/session/|[?&]round=)([\\w-]+)");
 
+    private static final int LOOKS_MAX = 40;
+
     /// The form behind each action.
     private static final Map<Kind, Map<String, String>> ACTIONS = Map.of(
             Kind.CODING,
@@ -80,6 +82,10 @@ final class RemoteInterview {
             case ELSEWHERE, OVER -> throw new BadInputException(now.setup());
         };
         post(now, form, Map.of("text", words, "turn", turn));
+        // Each of these waits a few seconds for the judge.
+        for (int i = 0; i < LOOKS_MAX && briefing(round).reading(); i++) {
+            post(now, "/observe", Map.of());
+        }
         return news(round);
     }
 

@@ -17,7 +17,7 @@ import onsite.app.platform.store.DraftKey;
 import onsite.exercise.ComplexityClass;
 import onsite.rubrics.TurnRequest;
 
-/// Describes a round for an assistant. It says no more than the round's page shows, apart from the prepared questions.
+/// Describes a round for an assistant. Besides what the round's page shows, it has the interviewer's brief.
 ///
 /// @param site the server's URL, for links
 record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, RoundState round, String site) {
@@ -27,7 +27,6 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
             - test: input, expected. A test of the candidate's own, written like the examples.
             - hint: no fields. Only when the candidate asks for one; it costs points.
             - complexity: time, space. Once the code is accepted.
-            In a coding round, Onsite asks its own question about the topic of your probe.
             Code can run once there is an approach and a test. Never write or fix the candidate's code.""";
 
     private static final String SCRIPTED = """
@@ -89,7 +88,8 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                 lines,
                 screen,
                 draft(),
-                nextRound());
+                nextRound(),
+                InterviewSnapshot.isReading(mocks, user, round));
     }
 
     private String entrance() {
@@ -113,8 +113,16 @@ record RoundBriefer(MockContext mocks, DesignRooms designs, UserContext user, Ro
                         request.statement(),
                         list("Prepared questions, by FACT_ID. Don't show them:", request.facts()),
                         list("Topics, by TOPIC_ID. Don't show them:", request.topics()),
+                        notes(request),
                         actions)
                 .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    /// One paragraph each, because the assistant is only told about paragraphs that have changed.
+    private static String notes(TurnRequest request) {
+        return request.notes().entrySet().stream()
+                .map(each -> "Private, " + each.getKey() + ": " + each.getValue())
                 .collect(Collectors.joining("\n\n"));
     }
 

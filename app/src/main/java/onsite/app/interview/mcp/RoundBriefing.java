@@ -13,6 +13,7 @@ import onsite.exercise.KebabCaseEnum;
 /// @param screen what else the candidate sees; may be empty
 /// @param draft the code in Onsite's editor
 /// @param nextRound the path that starts the next round of its loop; empty if there is none
+/// @param reading whether the interviewer is waiting for the judge
 record RoundBriefing(
         Kind kind,
         int item,
@@ -23,7 +24,8 @@ record RoundBriefing(
         List<String> lines,
         String screen,
         Optional<Code> draft,
-        String nextRound) {
+        String nextRound,
+        boolean reading) {
     static final String CANDIDATE = "Candidate: ";
 
     enum Kind implements KebabCaseEnum {

@@ -6,7 +6,8 @@
 /// round ([RoundBriefer]) and its reading ([ReadingBriefer]) as text. [ToolCalls] hands out results that are too slow
 /// or too long for an app.
 ///
-/// The assistant sees what the candidate sees, and the prepared questions without their answers. Its reading counts
+/// The assistant sees what the candidate sees, and the interviewer's brief. It has no reference code.
+/// Its reading counts
 /// only after the candidate has confirmed the transcript in the browser. A group's server refuses these routes.
 @NullMarked
 package onsite.app.interview.mcp;

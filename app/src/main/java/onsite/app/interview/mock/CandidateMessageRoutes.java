@@ -6,18 +6,21 @@ import io.javalin.http.HttpStatus;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
-import onsite.app.interview.mock.InterviewerTurn.Purpose;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Costs;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Routes;
 import onsite.exercise.InterviewerNotes.Question;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.ComplexityClaim;
+import onsite.interviewer.DialogueAct;
 
 /// Routes for the candidate's messages to the interviewer: questions, explanations, approaches and answers.
 final class CandidateMessageRoutes implements Routes {
-    private static final int QUESTIONS_MAX = 50;
+    /// Enough for somebody who talks through a whole round.
+    private static final int MESSAGES_MAX = 500;
 
     private final MockContext mocks;
 
@@ -34,6 +37,10 @@ final class CandidateMessageRoutes implements Routes {
                 RoundExerciseRequest.form(mocks, CandidateMessageRoutes::approach));
         routes.post(
                 RoundActionRoutes.PATH + "answer", RoundExerciseRequest.form(mocks, CandidateMessageRoutes::answer));
+        routes.post(
+                RoundActionRoutes.PATH + "complexity",
+                RoundExerciseRequest.form(mocks, CandidateMessageRoutes::complexity));
+        routes.post(RoundActionRoutes.PATH + "observe", mocks.withUser(CandidateMessageRoutes::observe));
         // A page from an earlier version may still post this.
         routes.post(
                 RoundActionRoutes.PATH + "remark",
@@ -48,46 +55,36 @@ final class CandidateMessageRoutes implements Routes {
         if (context.formParam("correct") != null) {
             correct(request, MockFormFields.number(context, "correct"));
         } else if (context.formParam("question") == null) {
-            Optional<Purpose> purpose = purpose(MockFormFields.text(context, "as"));
-            reply(request, MockFormFields.required(context, "text", "a question"), purpose);
+            new InterviewerTurn(request).replyTo(message(context));
         } else {
             int number = MockFormFields.number(context, "question");
             if (!questions.containsKey(number)) {
                 throw HttpErrors.notFound("Not found", "There is no question " + number + ".");
             }
-            request.add(MockEvent.Asked.chosen(request.index(), number));
+            new InterviewerTurn(request).answer(number);
         }
     }
 
-    /// @param chosen empty if the candidate pressed neither button
-    private static void reply(RoundExerciseRequest request, String text, Optional<Purpose> chosen) {
-        var turn = new InterviewerTurn(request, text);
-        if (chosen.orElseGet(turn::likelyPurpose) == Purpose.ASK) {
-            turn.answerQuestion();
-        } else if (request.item().isProblem()) {
-            new CodingInterviewer(request, turn).explanation();
-        } else {
-            turn.probeExplanation();
-        }
-    }
-
-    private static void checkLimit(RoundExerciseRequest request) {
-        if (request.item().asked().size() >= QUESTIONS_MAX) {
-            throw HttpErrors.conflict("Too many messages", "You can send up to " + QUESTIONS_MAX + " messages.");
-        }
-    }
-
-    private static Optional<Purpose> purpose(String field) {
-        return switch (field) {
-            case "" -> Optional.empty();
-            case "ask" -> Optional.of(Purpose.ASK);
-            case "explain" -> Optional.of(Purpose.EXPLAIN);
+    /// A script may say what its message is, in the field `as`.
+    private static CandidateMessage message(Context context) {
+        CandidateMessage message = CandidateMessage.of(MockFormFields.required(context, "text", "a question"));
+        return switch (MockFormFields.text(context, "as")) {
+            case "" -> message;
+            case "ask" -> message.act() == DialogueAct.STATEMENT ? message.as(DialogueAct.QUESTION) : message;
+            case "explain" -> message.as(DialogueAct.STATEMENT);
             default ->
                 throw HttpErrors.unprocessable("Unknown kind of message", "The field 'as' must be ask or explain.");
         };
     }
 
-    /// Sends the latest message again as the other kind.
+    private static void checkLimit(RoundExerciseRequest request) {
+        if (request.item().asked().size() + request.item().approaches().size() >= MESSAGES_MAX) {
+            throw HttpErrors.conflict("Too many messages", "You can send up to " + MESSAGES_MAX + " messages.");
+        }
+    }
+
+    /// Replaces the latest message with the field `text`. Without that, it turns a question into an explanation, or
+    /// back.
     private static void correct(RoundExerciseRequest request, int seq) {
         RoundExerciseState item = request.item();
         if (seq != item.latestSeq() || !item.reply(seq).correctable()) {
@@ -97,8 +94,25 @@ final class CandidateMessageRoutes implements Routes {
         String text = asked.map(RoundExerciseState.Asked::text)
                 .orElseGet(() -> item.approaches().getLast().text());
         boolean wasQuestion = asked.filter(each -> each.intent().asks()).isPresent();
+        CandidateMessage corrected = request.context().formParam("text") != null
+                ? message(request.context())
+                : CandidateMessage.of(text).as(wasQuestion ? DialogueAct.STATEMENT : DialogueAct.QUESTION);
         request.add(new MockEvent.Withdrawn(request.index(), seq));
-        reply(request.reloaded(), text, Optional.of(wasQuestion ? Purpose.EXPLAIN : Purpose.ASK));
+        new InterviewerTurn(request.reloaded()).replyTo(corrected);
+    }
+
+    /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
+    private static void observe(MockUserContext mock, Context context) {
+        RoundState round = mock.round(context);
+        Optional<RoundExerciseState> item =
+                round.current().filter(each -> mock.brief(round, each).isPresent());
+        if (!round.ended()
+                && item.isPresent()
+                && new InterviewerTurn(new RoundExerciseRequest(context, mock, round, item.get())).interject()) {
+            context.redirect(round.address(), HttpStatus.SEE_OTHER);
+        } else {
+            context.status(HttpStatus.NO_CONTENT);
+        }
     }
 
     /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays there
@@ -127,19 +141,38 @@ final class CandidateMessageRoutes implements Routes {
 
     private static void hint(RoundExerciseRequest request) {
         int hints = request.brief().hints().size();
-        int next = IntStream.range(0, hints)
-                .filter(hint -> !request.item().hasHint(hint))
-                .findFirst()
+        int next = request.brief()
+                .nextHint(request.item()::hasHint)
                 .orElseThrow(() -> HttpErrors.conflict("No more hints", "You've seen all " + hints + " hints."));
         request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
     }
 
+    /// For apps and scripts, which send the complexity in fields of its own.
     private static void approach(RoundExerciseRequest request) {
         Context context = request.context();
         var costs = new Costs(
                 MockFormFields.text(context, "time").isEmpty() ? "" : MockFormFields.growth(context, "time"),
                 MockFormFields.text(context, "space").isEmpty() ? "" : MockFormFields.space(request));
-        new CodingInterviewer(request, new InterviewerTurn(request, MockFormFields.text(context, "text")))
-                .approach(costs);
+        String text = MockFormFields.text(context, "text");
+        new InterviewerTurn(request)
+                .replyTo(
+                        new CandidateMessage(
+                                text,
+                                DialogueAct.STATEMENT,
+                                !text.isBlank(),
+                                new ComplexityClaim(costs.time(), costs.space(), "")),
+                        costs,
+                        !text.isBlank());
+    }
+
+    private static void complexity(RoundExerciseRequest request) {
+        var costs = new Costs(MockFormFields.growth(request.context(), "time"), MockFormFields.space(request));
+        if (request.mock().brief(request.round(), request.item()).isPresent()
+                && request.item().approach().isPresent()) {
+            new InterviewerTurn(request)
+                    .replyTo(CandidateMessage.of("My code takes " + costs.sentence()), costs, false);
+        } else {
+            request.add(new MockEvent.Complexity(request.index(), costs.time(), costs.space()));
+        }
     }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.platform.editor.ComplexityOption;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
@@ -25,10 +24,10 @@ import onsite.app.platform.submissions.SubmissionResultView;
 import onsite.app.platform.submissions.VerdictBadge;
 import onsite.app.platform.web.Html;
 import onsite.catalog.InputNotation;
-import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
 import onsite.runner.language.StarterCode;
 
@@ -47,10 +46,6 @@ public record CodingView(
     public record OwnTest(String input, String expected) {}
 
     public record Run(String id, String title, VerdictBadge verdict) {}
-
-    public List<ComplexityOption> growths() {
-        return ComplexityOption.all();
-    }
 
     /// The editor's configuration, as JSON that's safe inside a script element.
     public Html json(String session, int item, boolean live) {
@@ -78,21 +73,11 @@ public record CodingView(
         return ProblemStatement.of(problem, ClarifyingQuestions.statement(problem));
     }
 
-    /// Whether the interviewer is waiting for a better approach, and not for the reply to a probe.
-    public boolean doubted() {
-        return sent.isEmpty()
-                && new ScriptedInterviewerReplies(problem, item).doubts()
-                && item.reply(item.approaches().getLast().seq()).probe().isEmpty();
-    }
-
-    /// Whether the interviewer has asked for the code's complexity.
-    public boolean askedForCosts() {
-        return item.stage() == CodingTranscript.COMPLEXITY && item.plan().type() == RoundType.CODING;
-    }
-
-    /// Whether the interviewer asks for the time per call.
-    public boolean perCall() {
-        return TargetComplexity.of(problem).perCall();
+    /// Ignores whitespace, because the editor indents the starter code as the candidate likes it.
+    boolean isStarter(Draft draft) {
+        String typed = draft.text().source().replaceAll("\\s", "");
+        return codes().stream()
+                .anyMatch(code -> code.starter().replaceAll("\\s", "").equals(typed));
     }
 
     public List<OwnTest> tests() {
@@ -108,7 +93,20 @@ public record CodingView(
 
     /// The result of the newest run or submission.
     public Optional<SubmissionResultView> result() {
-        return sent.stream().findFirst().map(run -> mock.app().results().view(run, Optional.of(problem)));
+        return sent.stream()
+                .findFirst()
+                .map(run -> mock.app().results().view(withoutMeasurements(run), Optional.of(problem)));
+    }
+
+    /// They would answer the interviewer's question about the complexity. The debrief has them.
+    private static StoredSubmission withoutMeasurements(StoredSubmission run) {
+        Optional<StoredSubmission.Judged> judged = run.judged()
+                .map(it -> new StoredSubmission.Judged(
+                        it.judgement().withoutComplexity(),
+                        it.at(),
+                        it.explained() || it.judgement().verdict() == Verdict.ACCEPTED));
+        return new StoredSubmission(
+                run.id(), run.submission().withStatedTime(Optional.empty()), run.scope(), run.at(), run.owed(), judged);
     }
 
     /// The first example's input; empty without one.

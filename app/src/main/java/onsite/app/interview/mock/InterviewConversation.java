@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.interview.mock.ConversationLine.Choice;
 import onsite.app.platform.modelclient.StoredRemark;
-import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Dialogue;
+import onsite.interviewer.Move;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.Turn;
 
@@ -27,15 +28,13 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
 
     static InterviewConversation of(MockUserContext mock, RoundState round, RoundExerciseState item) {
         List<ConversationLine> lines = new ArrayList<>(announcement(mock, round, item));
-        item.said()
+        item.said().stream()
+                .filter(said -> item.reply(said.seq()).spoken().isEmpty())
                 .forEach(
                         said -> lines.add(ConversationLine.interviewer(said.seq(), "said-" + said.seq(), said.text())));
-        String onward = item.index() + 1 < round.items().size()
-                ? "When you're ready, let's move on to my next question."
-                : "That's all from me, so you can end the round.";
-        lines.addAll(mock.problem(item)
-                .map(problem -> new CodingTranscript(problem, item, mock.sessions(), onward).lines())
-                .or(() -> mock.brief(item).map(brief -> scriptLines(brief, item)))
+        String onward = onward(round, item);
+        lines.addAll(mock.brief(round, item)
+                .map(brief -> new ScriptTranscript(brief, item, new CandidateWork(mock, round, item), onward).lines())
                 .orElseGet(() -> questionLines(QuestionView.of(mock, item), item, onward)));
         lines.addAll(remarks(mock, round, item));
         lines.sort(Comparator.comparingInt(ConversationLine::seq));
@@ -61,12 +60,11 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
                         .aside());
     }
 
-    private static List<ConversationLine> scriptLines(InterviewScript.Brief brief, RoundExerciseState item) {
-        List<ConversationLine> lines = new ArrayList<>();
-        lines.add(ConversationLine.scripted(0, "opening", brief.statement()));
-        lines.addAll(new ScriptTranscript(brief, item)
-                .lines(message -> message.intent().asks() ? "" : "Go on."));
-        return lines;
+    /// The sentence that leads on from an exercise.
+    static String onward(RoundState round, RoundExerciseState item) {
+        return item.index() + 1 < round.items().size()
+                ? "When you're ready, let's move on to my next question."
+                : "That's all from me, so you can end the round.";
     }
 
     private static List<ConversationLine> questionLines(QuestionView question, RoundExerciseState item, String onward) {
@@ -140,28 +138,23 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
         return line.equals(latest()) ? line.choices() : List.of();
     }
 
-    /// Whether the interviewer just asked "Did you mean …?" with this question first.
-    public boolean asksBackWith(Choice choice) {
-        return latest().choices().stream().limit(1).anyMatch(choice::equals);
-    }
-
-    /// The label of the button that turns the candidate's latest message into the other kind; empty for other lines.
-    public String correction(ConversationLine line) {
-        if (!line.mine()
-                || line.seq() != item.latestSeq()
-                || !item.reply(line.seq()).correctable()) {
-            return "";
-        }
-        return item.latestAsked().filter(asked -> asked.intent().asks()).isPresent()
-                ? "I meant that as an explanation"
-                : "I meant that as a question";
-    }
-
     /// Whether the interviewer has just offered a hint in this line.
     public boolean offersHint(ConversationLine line) {
-        return line.equals(latest())
-                && line.seq() == item.latestSeq()
-                && item.reply(line.seq()).hint();
+        return line.equals(latest()) && line.move() == Move.OFFER_HINT;
+    }
+
+    /// Whether the interviewer let the candidate's last words pass without a reply.
+    public boolean isListening() {
+        return lines.getLast().mine();
+    }
+
+    /// Whether the interviewer is waiting for the judge.
+    public boolean isReading() {
+        return dialogue().pending().move() == Move.READ_WORK;
+    }
+
+    Dialogue dialogue() {
+        return ConversationLine.dialogue(lines);
     }
 
     /// Whether the interviewer of a question round has no more questions.
@@ -177,7 +170,7 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
         String failure = item.reply(latest).failure();
         boolean told = item.replies().entrySet().stream()
                 .anyMatch(each ->
-                        each.getKey() < latest && each.getValue().failure().equals(failure));
+                        each.getKey() < latest && !each.getValue().failure().isEmpty());
         return told ? "" : failure;
     }
 
@@ -193,7 +186,7 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
                 exchanges.add(new Exchange(String.join("\n", said), line.words()));
                 said.clear();
             } else {
-                said.add(line.shared());
+                said.add(line.words());
             }
         }
         if (!said.isEmpty() || !next.isBlank()) {

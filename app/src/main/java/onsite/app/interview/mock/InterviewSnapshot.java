@@ -41,6 +41,15 @@ public record InterviewSnapshot(
                         mock.entrance(round)));
     }
 
+    /// Whether the interviewer is waiting for the judge.
+    public static boolean isReading(MockContext mocks, UserContext user, RoundState round) {
+        return !round.ended()
+                && round.current()
+                        .filter(item -> InterviewConversation.of(mocks.user(user), round, item)
+                                .isReading())
+                        .isPresent();
+    }
+
     private static String starters(CodingView coding) {
         return coding.codes().stream()
                 .filter(InitialEditorCode::available)

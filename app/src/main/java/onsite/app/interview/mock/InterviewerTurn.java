@@ -1,118 +1,219 @@
 package onsite.app.interview.mock;
 
-import java.util.HashSet;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import onsite.app.platform.modelclient.TurnDecision;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
-import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundExerciseState.Costs;
 import onsite.app.platform.rounds.RoundExerciseState.Intent;
+import onsite.app.platform.rounds.RoundState;
+import onsite.exercise.ComplexityClass;
+import onsite.interviewer.Brief;
+import onsite.interviewer.BuiltInInterviewer;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.ComplexityGoal;
+import onsite.interviewer.Dialogue;
+import onsite.interviewer.DialogueAct;
+import onsite.interviewer.FactAnswers;
+import onsite.interviewer.Interjections;
+import onsite.interviewer.ModelInterviewer;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Situation;
 import onsite.localmodels.questions.KeywordMatcher.Match;
-import onsite.rubrics.Prober;
 import onsite.rubrics.Turn;
 
-/// The interviewer's reply to one message, in any format that has a script: it answers a question from the facts, or
-/// probes an explanation. The candidate or a model says which of the two the message is.
+/// Has the interviewer take one turn, in any format that has a script, and stores it.
 final class InterviewerTurn {
-    /// Few, so that the candidate gets to work.
-    private static final int PROBES_MAX = 2;
+    /// After this, the interviewer says that it's still reading.
+    private static final Duration JUDGE_PATIENCE = Duration.ofSeconds(3);
 
-    enum Purpose {
-        ASK,
-        EXPLAIN
-    }
+    /// After these, the reply may depend on the current draft.
+    private static final Set<DialogueAct> ABOUT_WORK = Set.of(
+            DialogueAct.DONE,
+            DialogueAct.CHECK_WORK,
+            DialogueAct.CHECK_IN,
+            DialogueAct.STUCK,
+            DialogueAct.ASK_HINT,
+            DialogueAct.QUESTION);
 
     private final RoundExerciseRequest request;
     private final RoundExerciseState item;
-    private final InterviewScript.Brief brief;
-    private final String text;
-    private final TurnDecision decision;
-    private final Turn turn;
+    private final Brief brief;
+    private final Situations situations;
 
-    /// Blocks until a model has decided about the message, if there is a model.
-    InterviewerTurn(RoundExerciseRequest request, String text) {
+    InterviewerTurn(RoundExerciseRequest request) {
         this.request = request;
         this.item = request.item();
         this.brief = request.brief();
-        this.text = text;
-        this.decision = request.decide(text);
-        this.turn = decision.turn().orElse(Turn.NONE);
+        this.situations = new Situations(request.mock(), request.round(), item, brief);
     }
 
-    String text() {
-        return text;
+    /// Blocks until a model has replied, if there is one.
+    void replyTo(CandidateMessage message) {
+        Dialogue dialogue = situations.conversation().dialogue();
+        // A follow-up is another problem, with another complexity.
+        boolean isFollowUp = dialogue.has(Move.FOLLOW_UP);
+        Costs claimed = isFollowUp ? Costs.NONE : claimed(message, dialogue);
+        replyTo(message, claimed, !isFollowUp && BuiltInInterviewer.isPlan(message, dialogue));
     }
 
-    /// Empty without a model.
-    Optional<Turn> modelTurn() {
-        return decision.turn();
+    /// A remark such as "this loop is linear" isn't a claim about the whole solution, and neither is a question.
+    private Costs claimed(CandidateMessage message, Dialogue dialogue) {
+        Move pending = dialogue.pending().move();
+        boolean asked = pending == Move.ASK_COMPLEXITY || pending == Move.ASK_FINAL_COMPLEXITY;
+        boolean inPassing = dialogue.has(Move.GO_AHEAD) && message.act() == DialogueAct.STATEMENT && !message.sumsUp();
+        if (brief.complexity().isEmpty()
+                || (!asked && (inPassing || (message.act() == DialogueAct.QUESTION && !message.describesPlan())))) {
+            return Costs.NONE;
+        }
+        ComplexityGoal goal = brief.complexity().get();
+        return new Costs(
+                goal.readTime(message.claim()).map(ComplexityClass::notation).orElse(""),
+                goal.readSpace(message.claim()));
     }
 
-    /// The reply before any probe.
-    ///
-    /// @param correctable whether the candidate may say that they meant the message the other way
-    InterviewerReply reply(boolean correctable) {
-        return InterviewerReply.of(turn, decision.failure(), correctable);
+    /// @param plan whether the message describes one
+    void replyTo(CandidateMessage message, Costs claimed, boolean plan) {
+        Situation now =
+                situations.after(plan, claimed, ABOUT_WORK.contains(message.act()) ? JUDGE_PATIENCE : Duration.ZERO);
+        var facts = new FactAnswers(brief, this::findFact);
+        boolean withFriend = request.mock().hasInterviewer(request.round());
+        TurnDecision decision = withFriend
+                ? TurnDecision.PLAIN
+                : request.decide(message.text(), () -> situations.request(now, message.text()));
+        Turn turn = decision.turn().orElse(Turn.NONE);
+        Optional<Reply> byModel = new ModelInterviewer(now).reply(turn, message);
+        Reply reply = withFriend
+                ? Reply.SILENCE.withFacts(facts.askedFor(message))
+                : byModel.orElseGet(() -> new BuiltInInterviewer(now, facts, message).reply(turn));
+
+        String author = byModel.isPresent() ? decision.model() : repeatedAuthor(message);
+        // A model may hear a plan where the wording shows none.
+        boolean heardPlan = plan
+                || (byModel.isPresent() && message.explains() && !now.progress().planned());
+        var stored =
+                InterviewerReply.saying(reply, brief.answers(reply.facts()), heardPlan, author, decision.failure());
+        store(message, claimed, now, stored);
+        follow(reply);
     }
 
-    /// For a message whose sender pressed neither button.
-    Purpose likelyPurpose() {
-        boolean looksLikeQuestion = turn.isQuestion()
-                || text.endsWith("?")
-                || ClarifyingQuestions.quoted(text, brief.facts()).isPresent();
-        return looksLikeQuestion && turn.probe().isEmpty() ? Purpose.ASK : Purpose.EXPLAIN;
+    /// A model's words stay its own when the built-in interviewer repeats them.
+    private String repeatedAuthor(CandidateMessage message) {
+        ConversationLine latest = situations.conversation().latest();
+        boolean repeats = message.act() == DialogueAct.ASK_REPEAT || message.act() == DialogueAct.ASK_MEANING;
+        return repeats && latest.byModel() ? item.reply(latest.seq()).model() : "";
     }
 
-    void answerQuestion() {
-        if (turn.isQuestion()) {
-            store(turn.hint() && turn.facts().isEmpty() ? Intent.STUCK : Intent.QUESTION, reply(true));
-        } else {
-            match(reply(true));
+    private Optional<FactAnswers.Found> findFact(String sentence) {
+        Match match = ClarifyingQuestions.meant(request.mock().app().understanding(), sentence, brief.facts());
+        return match.questions().stream().findFirst().map(number -> new FactAnswers.Found(number, match.sure()));
+    }
+
+    /// The first explanation counts as the approach even if it isn't worded like a plan, because only a reader can
+    /// tell.
+    private void store(CandidateMessage message, Costs claimed, Situation now, InterviewerReply reply) {
+        boolean claims = !claimed.equals(Costs.NONE);
+        boolean isFirst =
+                item.approach().isEmpty() && message.explains() && reply.facts().isEmpty();
+        if (isFirst
+                || (!now.progress().solved()
+                        && (claims || reply.spoken().orElseThrow().plan()))) {
+            request.add(new MockEvent.Approach(
+                    item.index(), message.text(), claimed.time(), claimed.space(), false, Optional.of(reply)));
+            return;
+        }
+        request.add(MockEvent.Asked.typed(item.index(), message.text(), intent(message, now), Optional.of(reply)));
+        if (claims) {
+            Costs costs = item.stated().updatedBy(claimed);
+            request.add(new MockEvent.Complexity(item.index(), costs.time(), costs.space()));
         }
     }
 
-    void probeExplanation() {
-        store(Intent.REMARK, withProbe(reply(true), Set.of()));
+    private static Intent intent(CandidateMessage message, Situation now) {
+        Move pending = now.dialogue().pending().move();
+        if (pending == Move.FOLLOW_UP) {
+            return Intent.FOLLOW_UP;
+        }
+        if (message.explains() || pending == Move.PROBE || pending == Move.REVIEW) {
+            return now.progress().solved() ? Intent.EXPLANATION : Intent.REMARK;
+        }
+        return switch (message.act()) {
+            case QUESTION, MAY_CHANGE_INPUT -> Intent.QUESTION;
+            case STUCK, ASK_HINT -> Intent.STUCK;
+            default -> Intent.ASIDE;
+        };
     }
 
-    private void match(InterviewerReply reply) {
-        Match meant = ClarifyingQuestions.meant(request.mock().app().understanding(), text, brief.facts());
-        boolean afterMenu =
-                item.latestAsked().filter(last -> !last.maybe().isEmpty()).isPresent();
+    /// Gives the hint, or moves to the stage, that a reply calls for.
+    private void follow(Reply reply) {
+        if (reply.move() == Move.HINT) {
+            brief.nextHint(item::hasHint)
+                    .ifPresent(hint -> request.add(new MockEvent.Hint(item.index(), OptionalInt.of(hint), true)));
+        }
+        // A friend says "go ahead" on the call.
+        boolean sentToWork = request.mock().hasInterviewer(request.round())
+                && request.reloaded().item().approach().isPresent();
+        int stage = CodingStage.after(sentToWork ? Move.GO_AHEAD : reply.move())
+                .map(CodingStage::index)
+                .orElse(0);
+        if (item.isProblem()
+                && item.stage() < stage
+                && stage < request.mock().mocks().stages(item).size()) {
+            request.add(new MockEvent.Stage(item.index(), stage));
+        }
+    }
+
+    /// Answers a question that the candidate picked from the suggestions.
+    void answer(int fact) {
+        List<Integer> facts = List.of(fact);
+        var reply = InterviewerReply.saying(
+                Reply.of(Move.ANSWER, "").withFacts(facts), brief.answers(facts), false, "", "");
         request.add(new MockEvent.Asked(
-                item.index(),
-                text,
-                meant.sure() ? OptionalInt.of(meant.questions().getFirst()) : OptionalInt.empty(),
-                meant.sure() ? Optional.empty() : Optional.of(afterMenu ? List.of() : meant.questions()),
-                Optional.empty(),
-                Optional.of(reply)));
+                item.index(), "", OptionalInt.of(fact), Optional.empty(), Optional.empty(), Optional.of(reply)));
     }
 
-    /// Adds the next prepared probe, until the first submission. A friend asks their own questions.
-    ///
-    /// @param skipped the rubric's topics that it must not ask about
-    InterviewerReply withProbe(InterviewerReply reply, Set<String> skipped) {
-        if (turn.unknown()
-                || turn.hint()
-                || !item.submissions().isEmpty()
-                || request.mock().hasInterviewer(request.round())) {
-            return reply;
+    /// For a candidate who wants to run code that they haven't explained.
+    void askForApproach() {
+        if (situations.conversation().latest().move() != Move.ASK_APPROACH) {
+            say(Reply.of(Move.ASK_APPROACH, "Before you run it, tell me how it works."));
         }
-        Set<String> covered = new HashSet<>(skipped);
-        covered.addAll(turn.covered());
-        item.covered().forEach(covered::add);
-        return new Prober(brief.rubric(), request.mock().level(request.round()), PROBES_MAX, false)
-                .next(item.probes(), covered, turn.probe())
-                .map(probe -> reply.asking(probe, ""))
-                .orElse(reply);
     }
 
-    void store(Intent intent, InterviewerReply reply) {
-        request.add(MockEvent.Asked.typed(item.index(), text, intent, Optional.of(reply)));
+    /// Speaks up if there's a reason to.
+    ///
+    /// @return whether it did
+    boolean interject() {
+        RoundState round = request.round();
+        if (round.paused() || request.mock().hasInterviewer(round)) {
+            return false;
+        }
+        // Every event restarts the round's clock.
+        Instant active = Stream.concat(round.runningSince().stream(), situations.work().editedAt().stream())
+                .max(Instant::compareTo)
+                .orElseThrow();
+        Optional<Reply> reply = Interjections.next(
+                situations.after(false, Costs.NONE, JUDGE_PATIENCE),
+                Duration.between(active, request.mock().app().now()));
+        // The candidate, or another tab, may have spoken while the judge worked.
+        if (reply.isEmpty() || !request.reloaded().item().equals(item)) {
+            return false;
+        }
+        say(reply.get());
+        return true;
+    }
+
+    private void say(Reply reply) {
+        request.add(new MockEvent.Said(
+                item.index(), reply.words(), Optional.of(InterviewerReply.saying(reply, "", false, "", ""))));
+        follow(reply);
     }
 }

@@ -112,7 +112,8 @@ public record LoopView(MockUserContext mock, InterviewLoopState loop, List<Round
     /// A note that rounds need a reader; empty if none does, or once it's over.
     public String friend() {
         boolean words = loop.loop().rounds().stream()
-                .anyMatch(round -> RoundPlan.of(loop.id(), round).withRubrics().needsReader());
+                .anyMatch(round ->
+                        RoundPlan.of(loop.id(), round).withCurrentRules().needsReader());
         return !words || isOver()
                 ? ""
                 : "For a hiring decision, your answers need a reader: a language model, any chat, or a friend. You can get one after each round.";

@@ -34,6 +34,7 @@ public record MockContext(
         RoundFormats formats,
         PerPersonCache<MockSessionService> sessions,
         RoomPresenceRegistry live,
+        DraftJudge drafts,
         Predicate<Language> available) {
 
     MockUserContext user(Context context) {

@@ -110,7 +110,7 @@ public record MockSessionService(
 
     public SessionId begin(RoundPlan plan) {
         SessionId id = SessionId.next(random);
-        append(id, plan.foreseeing(foreseen.apply(plan.type())).withRubrics());
+        append(id, plan.foreseeing(foreseen.apply(plan.type())).withCurrentRules());
         return id;
     }
 

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.ExerciseRegistry;
-import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -21,6 +20,7 @@ import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
+import onsite.interviewer.Brief;
 
 /// One candidate's mock interviews: their sessions, and the content that their rounds ask.
 record MockUserContext(MockContext mocks, UserContext user, MockSessionService sessions) {
@@ -80,8 +80,11 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     /// Empty if the item's format has no script, or its exercise no longer exists.
-    Optional<InterviewScript.Brief> brief(RoundExerciseState item) {
-        return mocks.formats().script(item.plan()).flatMap(script -> script.brief(item.exercise(), app().content()));
+    Optional<Brief> brief(RoundState round, RoundExerciseState item) {
+        return mocks.formats()
+                .script(item.plan())
+                .flatMap(script ->
+                        script.brief(item.exercise(), new CandidateWork(this, round, item).stage(), app().content()));
     }
 
     Level level(RoundState round) {

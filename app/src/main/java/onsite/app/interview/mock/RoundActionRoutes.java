@@ -28,7 +28,7 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
         routes.post(PATH + "item", onItem(request -> new MockEvent.Moved(request.index())));
         new CandidateMessageRoutes(mocks).addTo(routes);
         routes.post(PATH + "test", onItem(this::test));
-        routes.post(PATH + "complexity", onItem(RoundActionRoutes::complexity));
+
         routes.post(PATH + "notes", onItem(RoundActionRoutes::notes));
         routes.post(PATH + "pause", onClock(new MockEvent.Paused(OptionalInt.empty())));
         routes.post(PATH + "resume", onClock(new MockEvent.Resumed(OptionalInt.empty())));
@@ -65,11 +65,6 @@ public record RoundActionRoutes(MockContext mocks) implements Routes {
             throw HttpErrors.conflict("Last stage", "There is no stage after this one.");
         }
         return new MockEvent.Stage(request.index(), next);
-    }
-
-    private static MockEvent complexity(RoundExerciseRequest request) {
-        String time = MockFormFields.growth(request.context(), "time");
-        return new MockEvent.Complexity(request.index(), time, MockFormFields.space(request));
     }
 
     private static MockEvent notes(RoundExerciseRequest request) {

@@ -104,6 +104,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
             throw HttpErrors.conflict("Paused", "Resume the round before you run your code.");
         }
         if (item.approach().isEmpty()) {
+            new InterviewerTurn(request).askForApproach();
             throw HttpErrors.conflict("No approach yet", "First tell the interviewer how your code works.");
         }
         if (!item.mayRun()) {
@@ -120,7 +121,7 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
                 .filter(each -> TargetComplexity.of(each).perCall())
                 .isPresent();
         Optional<ComplexityClass> stated =
-                !perCall ? item.stated().flatMap(costs -> ComplexityClass.of(costs.time())) : Optional.empty();
+                !perCall ? ComplexityClass.of(item.stated().time()) : Optional.empty();
         Submission code = MockFormFields.submission(item, language, source).withStatedTime(stated);
         SubmissionId id = mocks.app().submissions().submit(mock.user().person(), code, scope);
         mocks.app().submissions().keepMeasuring(id); // the score depends on it
@@ -140,9 +141,9 @@ public record RoundCodeRoutes(MockContext mocks) implements Routes {
         RoundExerciseState item = round.items().get(index);
         if (!round.ended()
                 && item.plan().type() == RoundType.CODING
-                && item.stage() < CodingTranscript.COMPLEXITY
+                && item.stage() < CodingStage.COMPLEXITY.index()
                 && mock.sessions().accepted(item).isPresent()) {
-            mock.sessions().add(round, new MockEvent.Stage(index, CodingTranscript.COMPLEXITY));
+            mock.sessions().add(round, new MockEvent.Stage(index, CodingStage.COMPLEXITY.index()));
         }
     }
 }

@@ -88,6 +88,13 @@ public record RoundDebrief(MockUserContext mock, RoundState round, RoundResult r
                 .toList();
     }
 
+    public List<HelpView> help() {
+        return round.items().stream()
+                .filter(item -> item.rules().converses())
+                .flatMap(item -> HelpView.of(InterviewConversation.of(mock, round, item)).stream())
+                .toList();
+    }
+
     /// The work on each exercise that has timed stages.
     public List<TimedStagesAttempt> stages() {
         return round.items().stream()

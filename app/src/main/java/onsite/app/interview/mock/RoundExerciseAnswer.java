@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.interview.mock.ConversationLine.Role;
 import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -13,22 +14,68 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
 import onsite.exercise.text.HumanFormat;
+import onsite.interviewer.Brief;
 import onsite.rubrics.Answer;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
 
-/// Turns the conversation about a question or a coding problem into an [Answer].
+/// Turns the conversation about one exercise into [Answer]s.
 record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExerciseState item) {
-    private static final String VARIANT = "\nThe interviewer's “One more question” is about a variant of the problem,"
-            + " so the reply to it doesn't describe the method or the code.";
+    private static final String VARIANT = "\nThe interviewer's follow-ups are about variants of the problem,"
+            + " so the replies to them don't describe the method or the code.";
 
-    /// Empty for other exercises, and for a problem without an approach.
-    Optional<Answer> answer() {
+    /// Empty if there's nothing to read.
+    List<Answer> answers() {
+        return answer().stream()
+                .flatMap(answer -> Stream.concat(Stream.of(answer), independence().stream()))
+                .toList();
+    }
+
+    private Optional<Answer> answer() {
+        if (!item.isProblem() && item.rules().converses()) {
+            Optional<Brief> brief = mock.brief(round, item);
+            if (brief.isPresent()) {
+                return Optional.of(explanation(brief.get()));
+            }
+        }
         if (item.isProblem() && item.approach().isPresent()) {
             return mock.problem(item).map(this::approach);
         }
         return mock.question(item)
                 .map(question -> QuestionAnswers.of(mock.app().interview(), question, conversation(item.notes())));
+    }
+
+    private Answer explanation(Brief brief) {
+        List<Exchange> conversation = new ArrayList<>(conversation(""));
+        if (conversation.isEmpty() || conversation.getFirst().candidate().isBlank()) {
+            conversation = List.of(new Exchange(
+                    brief.agenda().answerType().rubric().criteria().getFirst().probe(), ""));
+        }
+        String context = brief.statement()
+                + (brief.approach().isEmpty() ? "" : "\nThe interviewer's notes: " + brief.approach())
+                + VARIANT;
+        return new Answer(
+                        brief.agenda().answerType(),
+                        mock.name(item) + ": your explanation",
+                        context,
+                        Map.of(),
+                        conversation)
+                .withCode(new CandidateWork(mock, round, item).text());
+    }
+
+    /// A model counts its own help, so the reader counts it again.
+    private Optional<Answer> independence() {
+        InterviewConversation whole = InterviewConversation.of(mock, round, item);
+        if (!item.rules().converses() || whole.lines().stream().noneMatch(ConversationLine::byModel)) {
+            return Optional.empty();
+        }
+        return mock.brief(round, item)
+                .map(brief -> new Answer(
+                        AnswerType.INDEPENDENCE,
+                        mock.name(item) + ": the help you got",
+                        brief.statement(),
+                        Map.of(),
+                        whole.exchanges(_ -> true, "")));
     }
 
     private Answer approach(Problem problem) {
@@ -39,16 +86,17 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
                 0, new Exchange(("How would you solve it?\n" + first.interviewer()).strip(), first.candidate()));
         Optional<Exchange> followUp = followUp();
         followUp.ifPresent(conversation::add);
+        boolean hasFollowUp = item.asked().stream().anyMatch(each -> each.intent() == Intent.FOLLOW_UP);
         return new Answer(
                         AnswerType.APPROACH,
                         problem.name() + ": your approach",
-                        problem.statement() + notation(problem) + (followUp.isPresent() ? VARIANT : ""),
+                        problem.statement() + notation(problem) + (hasFollowUp ? VARIANT : ""),
                         Map.of(),
                         conversation)
                 .withCode(mock.submitted(item).or(() -> mock.draft(round, item)).orElse(""));
     }
 
-    /// Whatever the candidate said after stating the complexity, with the question that it replies to.
+    /// In a round of an earlier version, whatever the candidate said after stating the complexity, with its question.
     private Optional<Exchange> followUp() {
         String replies = item.asked().stream()
                 .filter(each -> each.intent() == Intent.FOLLOW_UP)
@@ -62,7 +110,7 @@ record RoundExerciseAnswer(MockUserContext mock, RoundState round, RoundExercise
 
     /// Without this, a reader would hold the form's short list of complexities against the candidate.
     private static String notation(Problem problem) {
-        return "\nA complexity at the end of a message was picked from this list, so the closest one is right: "
+        return "\nA complexity on a line of its own was picked from this list, so the closest one is right: "
                 + ComplexityClass.notations() + "."
                 + HumanFormat.aboutN(problem.complexity().sizeMeans());
     }

@@ -3,17 +3,24 @@ package onsite.app.interview.mock;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;
+import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import onsite.app.platform.modelclient.TurnDecision;
-import onsite.app.platform.roundformats.InterviewScript;
 import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.Problem;
+import onsite.interviewer.Brief;
+import onsite.rubrics.TurnRequest;
 
 /// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
 record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
+    /// After two failures within this time, the built-in interviewer takes over.
+    private static final Duration MODEL_REST = Duration.ofMinutes(15);
+
     /// Rejects the request if the round is over, or has no such exercise.
     static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
         if (round.ended()) {
@@ -57,16 +64,30 @@ record RoundExerciseRequest(Context context, MockUserContext mock, RoundState ro
 
     /// Has a model decide about the candidate's message, if there is one. Blocks until it replies.
     TurnDecision decide(String message) {
-        return message.isBlank()
-                ? TurnDecision.PLAIN
-                : TurnDecision.of(
-                        context,
-                        mock.app().ownModel(),
-                        () -> new TurnRequests(mock, round, item).after(message).orElseThrow());
+        return decide(
+                message,
+                () -> new TurnRequests(mock, round, item).after(message).orElseThrow());
     }
 
-    InterviewScript.Brief brief() {
-        return mock.brief(item)
+    TurnDecision decide(String message, Supplier<TurnRequest> request) {
+        boolean resting = isModelResting() && FormParams.field(context, "turn").isEmpty();
+        return message.isBlank() || resting
+                ? TurnDecision.PLAIN
+                : TurnDecision.of(context, mock.app().ownModel(), request);
+    }
+
+    /// Nobody should wait for a model that keeps failing.
+    private boolean isModelResting() {
+        Duration since = item.used().minus(MODEL_REST);
+        return item.replies().entrySet().stream()
+                        .filter(each -> !each.getValue().failure().isEmpty()
+                                && item.at(each.getKey()).compareTo(since) > 0)
+                        .count()
+                >= 2;
+    }
+
+    Brief brief() {
+        return mock.brief(round, item)
                 .orElseThrow(() -> HttpErrors.conflict(
                         "Nothing prepared", "This exercise has no prepared answers or hints, or no longer exists."));
     }

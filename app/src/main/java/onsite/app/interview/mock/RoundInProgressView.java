@@ -32,7 +32,7 @@ public record RoundInProgressView(
                 mock.sessions().result(round).counts(),
                 mock.entrance(round).orElse(""),
                 current.flatMap(mock::ownPage),
-                current.flatMap(item -> mock.brief(item).map(brief -> new MessageBoxView(brief, item))),
+                current.flatMap(item -> mock.brief(round, item).map(brief -> new MessageBoxView(brief, item))),
                 current.flatMap(item -> CodingView.of(mock, round, item)),
                 current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, item)),
                 current.map(item -> InterviewConversation.of(mock, round, item)),

@@ -57,7 +57,7 @@ public record RoundSubjects(MockContext mocks, List<RoomAnswerSource> rooms, Spe
     private Stream<Answer> answers(MockUserContext mock, RoundState round, RoundExerciseState item) {
         String aloud = spoken.during(mock.user(), round, item);
         return Stream.concat(
-                        new RoundExerciseAnswer(mock, round, item).answer().stream(),
+                        new RoundExerciseAnswer(mock, round, item).answers().stream(),
                         rooms.stream().flatMap(room -> room.answers(mock.user(), item).stream()))
                 .map(answer -> answer.withSpoken(aloud));
     }

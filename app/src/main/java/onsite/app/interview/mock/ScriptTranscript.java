@@ -1,38 +1,101 @@
 package onsite.app.interview.mock;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.interview.mock.ConversationLine.Role;
-import onsite.app.platform.roundformats.InterviewScript;
+import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Intent;
-import onsite.exercise.InterviewerNotes.Question;
-import onsite.localmodels.questions.KeywordMatcher;
-import onsite.rubrics.Turn;
+import onsite.coach.mock.CodingEvidence.Tested;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Judgement;
+import onsite.exercise.Problem;
+import onsite.interviewer.Brief;
+import onsite.interviewer.ComplexityClaim;
+import onsite.interviewer.Dialogue;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.interviewer.Situation;
+import onsite.interviewer.WorkCheck;
+import onsite.interviewer.WorkDiscussion;
 
-/// The lines that every format with a script has: hints, questions and their answers, and probes.
-record ScriptTranscript(InterviewScript.Brief brief, RoundExerciseState item) {
+/// The conversation about an exercise that has a script. Replies to messages are stored, and reactions to verdicts and
+/// tests follow from those.
+///
+/// @param onward the sentence that leads on from this exercise
+record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work, String onward) {
     /// Unsorted, except for the lines of one event.
-    ///
-    /// @param reaction what to say to a message that gets no probe
-    List<ConversationLine> lines(Function<RoundExerciseState.Asked, String> reaction) {
+    List<ConversationLine> lines() {
         List<ConversationLine> lines = new ArrayList<>();
+        lines.add(ConversationLine.of(
+                        0, "opening", Reply.of(Move.OPEN, brief.agenda().opening()))
+                .aside());
         item.hints().forEach(hint -> lines.addAll(hint(hint)));
-        item.asked().forEach(message -> lines.addAll(typed(message, reaction.apply(message))));
+        item.asked().forEach(message -> lines.addAll(exchange(message.seq(), words(message), isForReader(message))));
+        item.approaches().forEach(approach -> lines.addAll(exchange(approach.seq(), words(approach), true)));
+        item.said()
+                .forEach(said -> ConversationLine.stored(said.seq(), item.reply(said.seq()))
+                        .ifPresent(lines::add));
+
+        MockSessionService sessions = work.mock().sessions();
+        Optional<Problem> problem = work.mock().problem(item);
+        problem.ifPresent(it -> lines.addAll(tests(new CandidateTestChecker(it, item, sessions.scores()::judgement))));
+        if (item.rules().converses()) {
+            for (CandidateWork.Judged judged : work.judged()) {
+                reaction(judged, lines)
+                        .ifPresent(reply -> lines.add(ConversationLine.of(judged.seq(), "on-" + judged.seq(), reply)));
+            }
+        } else if (problem.isPresent()) {
+            lines.addAll(new LegacyCodingTranscript(problem.get(), brief, item, sessions, onward).lines());
+        }
         return lines;
     }
 
-    private List<ConversationLine> hint(RoundExerciseState.Hint hint) {
-        List<String> texts = brief.hints();
-        if (hint.index() < 0 || hint.index() >= texts.size()) {
+    private static boolean isForReader(RoundExerciseState.Asked message) {
+        return !message.intent().asks() && message.intent() != Intent.ASIDE;
+    }
+
+    private String words(RoundExerciseState.Asked message) {
+        return message.text().isEmpty()
+                ? message.index()
+                        .map(brief.facts()::get)
+                        .map(InterviewerNotes.Question::question)
+                        .orElse("…")
+                : message.text();
+    }
+
+    /// An app sends the complexity in fields of its own.
+    private static String words(RoundExerciseState.Approach approach) {
+        String costs =
+                ComplexityClaim.in(approach.text()).isEmpty() ? approach.costs().sentence() : "";
+        String words = (approach.text() + "\n" + costs).strip();
+        return words.isEmpty() ? "…" : words;
+    }
+
+    private List<ConversationLine> exchange(int seq, String words, boolean forReader) {
+        InterviewerReply reply = item.reply(seq);
+        if (reply.spoken().isEmpty()) {
             return List.of();
         }
-        ConversationLine given = ConversationLine.scripted(hint.seq(), "hint-" + hint.index(), texts.get(hint.index()))
+        ConversationLine message = ConversationLine.candidate(seq, words);
+        return Stream.concat(
+                        Stream.of(forReader ? message : message.aside()),
+                        ConversationLine.stored(seq, reply)
+                                .map(line -> line.move() == Move.ANSWER ? line.aside() : line)
+                                .stream())
+                .toList();
+    }
+
+    private List<ConversationLine> hint(RoundExerciseState.Hint hint) {
+        String text = brief.hints().get(hint.index());
+        if (text == null) {
+            return List.of();
+        }
+        ConversationLine given = ConversationLine.of(hint.seq(), "hint-" + hint.index(), Reply.of(Move.HINT, text))
                 .aside();
         return hint.given()
                 ? List.of(given)
@@ -42,49 +105,62 @@ record ScriptTranscript(InterviewScript.Brief brief, RoundExerciseState item) {
                         given);
     }
 
-    private List<ConversationLine> typed(RoundExerciseState.Asked typed, String reaction) {
-        int seq = typed.seq();
-        InterviewerReply decided = item.reply(seq);
-        if (typed.intent() == Intent.QUESTION && decided.facts().isEmpty() && !decided.unknown()) {
-            return ClarificationTranscript.of(typed, brief.facts(), item.asked());
+    /// The page shows the failure, and shrinks it later, so the interviewer doesn't quote it.
+    private Optional<Reply> reaction(CandidateWork.Judged judged, List<ConversationLine> lines) {
+        Dialogue before = ConversationLine.dialogue(lines.stream()
+                .filter(line -> line.seq() <= judged.seq())
+                .sorted(Comparator.comparingInt(ConversationLine::seq))
+                .toList());
+        return switch (judged.judgement().verdict()) {
+            case JUDGE_ERROR -> Optional.empty();
+            case ACCEPTED -> Optional.of(accepted(judged, before));
+            case COMPILE_ERROR ->
+                Optional.of(Reply.of(Move.ACKNOWLEDGE, "That doesn't run yet. Start with the first message."));
+            case TIME_LIMIT_EXCEEDED ->
+                Optional.of(Reply.of(Move.CHALLENGE, "That doesn't finish in time. Where does the time go?"));
+            default ->
+                Optional.of(Reply.of(
+                        Move.CHALLENGE,
+                        before.vary(
+                                "That's not right yet. Walk me through the case that fails. Where does it go wrong?",
+                                "Not yet. What does this failure tell you?")));
+        };
+    }
+
+    private Reply accepted(CandidateWork.Judged judged, Dialogue before) {
+        boolean planned = item.hasPlanBefore(judged.seq());
+        Optional<Judgement.FollowUp> followUp = judged.judgement().followUp();
+        if (followUp.isPresent()) {
+            return Reply.of(
+                    Move.CHALLENGE,
+                    "That solves the problem as stated. Here's a follow-up: "
+                            + followUp.get().question());
         }
-        String reply = reply(seq, typed.text(), reaction);
-        // A follow-up is about another problem, so a reader gets it separately.
-        boolean explains = !typed.intent().asks() && typed.intent() != Intent.FOLLOW_UP;
-        Role role = explains ? Role.ANSWER : Role.ASIDE;
-        return List.of(
-                ConversationLine.candidate(seq, typed.text()).as(role),
-                ConversationLine.scripted(seq, "reply-" + seq, reply).as(role));
+        var progress = new Situation.Progress(planned, Optional.empty(), Optional.empty(), true, true, true, false);
+        Duration left = Duration.ofMinutes(item.plan().minutes()).minus(item.at(judged.seq()));
+        var then = new Situation(brief, before, progress, left, onward, WorkCheck.Unknown::new);
+        return new WorkDiscussion(then).next().after("That passes all the tests.");
     }
 
-    /// The whole reply to a message: the facts that it asks for, and then at most one question.
-    ///
-    /// @param reaction what to say if the stored decision has no question; may be empty
-    String reply(int seq, String typed, String reaction) {
-        InterviewerReply decided = item.reply(seq);
-        Map<Integer, Question> questions = brief.facts();
-        Stream<String> facts = decided.facts().stream()
-                .flatMap(number -> Stream.ofNullable(questions.get(number))
-                        .map(question -> KeywordMatcher.answer(typed, number, question)));
-        String last = decided.hint()
-                ? offer(seq)
-                : decided.unknown()
-                        ? (decided.facts().isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED)
-                        : decided.probe().map(Turn.Probe::question).orElse(reaction);
-        return Stream.concat(facts.distinct(), Stream.of(last))
-                .collect(Collectors.joining("\n\n"))
-                .strip();
-    }
-
-    String offer(int seq) {
-        return hasHint(seq)
-                ? "Would you like a hint? It costs points."
-                : "I'm out of hints. Write the simplest code that could work.";
-    }
-
-    /// Whether any hints remained as of the event with this sequence number.
-    boolean hasHint(int seq) {
-        return item.hints().stream().filter(hint -> hint.seq() < seq).count()
-                < brief.hints().size();
+    private static List<ConversationLine> tests(CandidateTestChecker tests) {
+        List<ConversationLine> lines = new ArrayList<>();
+        for (RoundExerciseState.OwnTest test : tests.item().tests()) {
+            int run = tests.item().runs().stream()
+                    .map(RoundExerciseState.Sent::seq)
+                    .filter(seq -> seq > test.seq())
+                    .filter(seq -> tests.of(test, seq) != Tested.NOT_RUN)
+                    .findFirst()
+                    .orElse(test.seq());
+            Tested tested = tests.of(test, run);
+            String id = "test-" + test.seq();
+            if (tested == Tested.EXAMPLE) {
+                String asks = "That's my example. Can you find an input that breaks your code?";
+                lines.add(ConversationLine.scripted(test.seq(), id, asks).aside());
+            } else if (tested == Tested.WRONG) {
+                String asks = "You expected " + test.expected() + " for your test. Are you sure?";
+                lines.add(ConversationLine.interviewer(run, id, asks).aside());
+            }
+        }
+        return lines;
     }
 }

@@ -11,6 +11,7 @@
   @if(!view.round().remark().isEmpty())<dl class="moment"><div><dt>Interviewer</dt><dd class="asks">${view.round().remark()}</dd></div></dl>@endif
   @template.platform.answers.slot(chrome = chrome, subject = view.round().address().substring(view.round().address().lastIndexOf('/') + 1))
 `, more = @`
+  @template.interview.mock.help(help = view.help())
   @for(var attempt : view.stages())@for(int stage : attempt.numbers())
   !{var rework = attempt.rework(stage); String title = attempt.timing().noun() + " " + stage + ": what you changed";}
   @if(rework.isPresent())@template.platform.rounds.fold(title = title, content = @`@template.platform.editor.changes(view = rework.get().diff(), label = title)`)@endif

@@ -2,7 +2,9 @@
 ///
 /// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
 /// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
-/// [InterviewerTurn], [CodingInterviewer] and [QuestionInterviewer] decide how to reply, and store the reply.
+/// [InterviewerTurn] and [QuestionInterviewer] get the interviewer's reply, and store it. The rules are in
+/// `onsite.interviewer`: [Situations] describes the round to them, and [CandidateWork] has the current draft judged.
+/// The classes that start with `Legacy` only rebuild the conversations of earlier versions.
 /// [InterviewConversation] turns the events into lines, [RoundExerciseAnswer] prepares them for a reader, and
 /// [RoundDebrief] describes the result.
 ///

@@ -7,6 +7,8 @@ import onsite.exercise.interview.RoundType;
 public enum RuleVersion {
     /// Rounds from before format 226. A round that a friend conducts is stored the same way.
     BEFORE_READERS,
+    /// Rounds of format 226, whose interviewer only answered prepared questions.
+    BEFORE_CONVERSATIONS,
     CURRENT;
 
     /// An approach that the candidate stated.
@@ -18,26 +20,34 @@ public enum RuleVersion {
         boolean offTopic();
     }
 
-    /// @param rubrics the field of that name in a round's first event
-    public static RuleVersion of(boolean rubrics) {
-        return rubrics ? CURRENT : BEFORE_READERS;
+    /// The parameters are the fields of these names in a round's first event.
+    public static RuleVersion of(boolean rubrics, boolean conversation) {
+        if (!rubrics) {
+            return BEFORE_READERS;
+        }
+        return conversation ? CURRENT : BEFORE_CONVERSATIONS;
+    }
+
+    /// Whether every format has a conversation, which counts.
+    public boolean converses() {
+        return this == CURRENT;
     }
 
     /// Whether a reader can vote on the candidate's words.
     public boolean hasReaders() {
-        return this == CURRENT;
+        return this != BEFORE_READERS;
     }
 
     /// Whether the stated space complexity has to be right.
     public boolean checksSpace() {
-        return this == CURRENT;
+        return this != BEFORE_READERS;
     }
 
     /// Whether an approach counts for the points.
     ///
     /// @param all the approaches to the same exercise
     public boolean isClear(RoundType type, Approach approach, List<? extends Approach> all) {
-        return this == CURRENT ? !approach.text().isBlank() : LegacyApproachRule.isClear(type, approach, all);
+        return this != BEFORE_READERS ? !approach.text().isBlank() : LegacyApproachRule.isClear(type, approach, all);
     }
 
     /// Whether an approach that isn't clear still counts as stated.

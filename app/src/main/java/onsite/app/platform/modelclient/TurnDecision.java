@@ -40,17 +40,20 @@ public record TurnDecision(Optional<Turn> turn, String model, String failure) {
     }
 
     /// A typical request. Setup shows it, and tests a server with it: a model that can say hello may still think too
-    /// long about this.
+    /// long about this. Its exercise isn't one of Onsite's, because it shows the approach.
     public static TurnRequest sample() {
         var facts = new LinkedHashMap<String, String>();
-        facts.put("0", "Can there be duplicates?");
-        facts.put("1", "Is the array sorted?");
+        facts.put("0", "Can the log be empty? The log has at least one line.");
+        facts.put("1", "Are the lines sorted? The lines come in no particular order.");
+        var notes = new LinkedHashMap<String, String>();
+        notes.put("approach", "Go through the lines once, and keep the largest timestamp of an error.");
         return new TurnRequest(
-                "Given an array of integers and a target, return the indices of the two values that add up to the target.",
+                "Given the lines of a log, return the time of the latest error.",
                 facts,
                 TurnRequest.topics(AnswerType.APPROACH.rubric(), Level.SENIOR),
+                notes,
                 "",
-                List.of(new Exchange("What would you like to know first?", "Do the numbers come in order?")));
+                List.of(new Exchange("What would you like to know first?", "Do the lines come in order?")));
     }
 
     /// Blocks until the model replies or runs out of time.

@@ -14,7 +14,6 @@ import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.KeywordMatcher.Match;
 import onsite.localmodels.questions.QuestionMatcher;
 import onsite.localmodels.questions.StatementSentenceAnswers;
-import onsite.rubrics.AnswerType;
 
 /// A problem's clarifying questions in a mock round, keyed by the number that its events store.
 ///
@@ -56,11 +55,6 @@ public final class ClarifyingQuestions {
 
     private static String words(String text) {
         return text.toLowerCase(Locale.ROOT).replaceAll("[\\s?.,!`'’]", "");
-    }
-
-    public static InterviewScript.Brief brief(Problem problem) {
-        return new InterviewScript.Brief(
-                statement(problem), of(problem), problem.interview().hints(), AnswerType.APPROACH.rubric());
     }
 
     /// The prepared questions, the one about the constraints, and the [StatementSentenceAnswers] of the statement.

@@ -65,17 +65,20 @@ public sealed interface MockEvent
             Optional<Intent> intent,
             Optional<InterviewerReply> reply)
             implements OfItem {
-        public static Asked chosen(int item, int question) {
-            return new Asked(item, "", OptionalInt.of(question), Optional.empty(), Optional.empty(), Optional.empty());
-        }
 
         public static Asked typed(int item, String text, Intent intent, Optional<InterviewerReply> reply) {
             return new Asked(item, text, OptionalInt.empty(), Optional.empty(), Optional.of(intent), reply);
         }
     }
 
-    /// The interviewer said something.
-    record Said(int item, String text) implements OfItem {}
+    /// The interviewer said something unprompted.
+    ///
+    /// @param reply empty if a person did
+    record Said(int item, String text, Optional<InterviewerReply> reply) implements OfItem {
+        public Said(int item, String text) {
+            this(item, text, Optional.empty());
+        }
+    }
 
     /// @param given whether the interviewer offered it
     record Hint(int item, OptionalInt hint, boolean given) implements OfItem {}
@@ -89,7 +92,7 @@ public sealed interface MockEvent
             Optional<InterviewerReply> reply)
             implements OfItem {}
 
-    /// The candidate took back a message that was taken the wrong way. It follows again as the other kind.
+    /// The candidate took back a message that was taken the wrong way. It follows again, corrected.
     ///
     /// @param message the sequence number of its event
     record Withdrawn(int item, int message) implements OfItem {}

@@ -141,7 +141,8 @@ public record ReadingView(String subject, Optional<Reading> reading, Role role) 
         return switch (type) {
             case STORY -> "Your story";
             case PROJECT, ANSWER -> "Your answer";
-            case APPROACH -> "Your explanation";
+            case APPROACH, PROGRAM, DIAGNOSIS, QUERY, OBJECT_MODEL, COORDINATION, VERIFICATION -> "Your explanation";
+            case INDEPENDENCE -> "Your own part";
             case DESIGN_API -> "Your API";
             case DESIGN_DATA -> "Your data model";
             case DESIGN_DIVE -> "A deep dive";

@@ -84,7 +84,10 @@ final class RoundExerciseReplay {
         switch (event) {
             case MockEvent.Stage it -> stage(it.stage(), seq);
             case MockEvent.Asked it -> ask(it, seq);
-            case MockEvent.Said it -> said.add(new RoundExerciseState.Said(seq, it.text()));
+            case MockEvent.Said it -> {
+                said.add(new RoundExerciseState.Said(seq, it.text()));
+                it.reply().ifPresent(reply -> replies.put(seq, reply));
+            }
             case MockEvent.Hint it ->
                 it.hint().stream()
                         .filter(index -> hints.stream().noneMatch(each -> each.index() == index))
@@ -127,10 +130,12 @@ final class RoundExerciseReplay {
         asked.add(now);
     }
 
-    /// An approach that's withdrawn takes the stage that it began with it.
+    /// An approach that's withdrawn takes the stage that it began with it. Help still counts.
     private void withdraw(int message) {
         asked.removeIf(each -> each.seq() == message);
-        replies.remove(message);
+        if (replies.getOrDefault(message, InterviewerReply.NONE).help() == 0) {
+            replies.remove(message);
+        }
         if (approaches.removeIf(each -> each.seq() == message) && stageSeq == message + 1) {
             stage = previousStage;
             stageSeq = previousStageSeq;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
 import onsite.rubrics.Turn;
 
 /// The state of one exercise in a round.
@@ -99,7 +103,25 @@ public record RoundExerciseState(
     public record Hint(int seq, int index, boolean given) {}
 
     /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.
-    public record Costs(String time, String space) {}
+    public record Costs(String time, String space) {
+        public static final Costs NONE = new Costs("", "");
+
+        public Costs updatedBy(Costs later) {
+            return new Costs(later.time.isEmpty() ? time : later.time, later.space.isEmpty() ? space : later.space);
+        }
+
+        /// Such as `O(n) time and O(1) space.`
+        public String sentence() {
+            var parts = new StringJoiner(" and ", "", ".").setEmptyValue("");
+            if (!time.isEmpty()) {
+                parts.add("O(" + HumanFormat.growth(time) + ") time");
+            }
+            if (!space.isEmpty()) {
+                parts.add("O(" + HumanFormat.growth(space) + ") space");
+            }
+            return parts.toString();
+        }
+    }
 
     /// @param offTopic only stored under [RuleVersion#BEFORE_READERS]
     public record Approach(int seq, String text, Costs costs, boolean offTopic) implements RuleVersion.Approach {}
@@ -210,17 +232,39 @@ public record RoundExerciseState(
         }
         return asked.stream()
                 .filter(each -> each.intent() == Intent.QUESTION && each.firstSeq() < begun)
-                .map(each -> each.index().isEmpty() && each.maybe().isEmpty()
-                        ? Questioned.NOT_UNDERSTOOD
-                        : Questioned.UNDERSTOOD)
+                .map(each -> wasAnswered(each) ? Questioned.UNDERSTOOD : Questioned.NOT_UNDERSTOOD)
                 .max(Questioned::compareTo)
                 .orElse(Questioned.NONE);
     }
 
-    /// The most recently stated complexity.
-    public Optional<Costs> stated() {
-        boolean restated = approach().filter(each -> each.seq() > complexitySeq).isPresent();
-        return complexity.isEmpty() || restated ? approach().map(Approach::costs) : complexity;
+    private boolean wasAnswered(Asked question) {
+        boolean inOwnWords = reply(question.seq())
+                .spoken()
+                .filter(it -> it.move() == Move.ANSWER || it.move() == Move.SPEAK)
+                .isPresent();
+        return inOwnWords || question.index().isPresent() || !question.maybe().isEmpty();
+    }
+
+    /// The most recently stated time, and the most recently stated space.
+    public Costs stated() {
+        var claims = new TreeMap<Integer, Costs>();
+        approaches.forEach(each -> claims.put(each.seq(), each.costs()));
+        complexity.ifPresent(costs -> claims.put(complexitySeq, costs));
+        return claims.values().stream().reduce(Costs.NONE, Costs::updatedBy);
+    }
+
+    /// The sequence numbers of the replies whose help counts like a hint, in order. As in a real interview, the first
+    /// nudge is free.
+    public List<Integer> countedHelp() {
+        List<Integer> helped = replies.keySet().stream()
+                .filter(seq -> reply(seq).help() > 0)
+                .sorted()
+                .toList();
+        int free = helped.stream()
+                .filter(seq -> reply(seq).help() == Reply.NUDGE)
+                .findFirst()
+                .orElse(-1);
+        return helped.stream().filter(seq -> seq != free).toList();
     }
 
     /// Code may be run once there is an approach and a test.
@@ -274,5 +318,15 @@ public record RoundExerciseState(
     /// Runs, then submissions.
     public Stream<Sent> sent() {
         return Stream.concat(runs.stream(), submissions.stream());
+    }
+
+    /// Whether the interviewer had heard a plan by then, and not just thinking aloud.
+    public boolean hasPlanBefore(int seq) {
+        return approaches.stream()
+                .filter(each -> each.seq() <= seq && !each.text().isBlank())
+                .anyMatch(each -> reply(each.seq())
+                        .spoken()
+                        .map(InterviewerReply.Spoken::plan)
+                        .orElse(true));
     }
 }

@@ -28,7 +28,19 @@ import onsite.exercise.interview.RoundType;
 /// @param shared whether a friend conducts it through a link
 /// @param rubrics whether its words need a reader. Rounds from before format 226 keep the rules that gave them their
 ///     vote
-@JsonPropertyOrder({"loop", "number", "type", "name", "minutes", "foreseen", "shared", "rubrics", "items"})
+/// @param conversation see [RuleVersion#converses]
+@JsonPropertyOrder({
+    "loop",
+    "number",
+    "type",
+    "name",
+    "minutes",
+    "foreseen",
+    "shared",
+    "rubrics",
+    "conversation",
+    "items"
+})
 public record RoundPlan(
         Optional<SessionId> loop,
         @Default(1) int number,
@@ -38,7 +50,8 @@ public record RoundPlan(
         @SkipUnreadable List<Item> items,
         OptionalDouble foreseen,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean shared,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rubrics)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rubrics,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean conversation)
         implements MockEvent {
     static final int NUMBER_MAX = 20;
     static final int MINUTES_MAX = 24 * 60;
@@ -67,11 +80,11 @@ public record RoundPlan(
             int minutes,
             List<Item> items,
             OptionalDouble foreseen) {
-        this(loop, number, type, name, minutes, items, foreseen, false, false);
+        this(loop, number, type, name, minutes, items, foreseen, false, false, false);
     }
 
     public RoundPlan withFriend() {
-        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, true, rubrics);
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, true, rubrics, conversation);
     }
 
     public static RoundPlan single(Slug problem, int minutes) {
@@ -114,11 +127,15 @@ public record RoundPlan(
     }
 
     public RoundPlan foreseeing(OptionalDouble chance) {
-        return new RoundPlan(loop, number, type, name, minutes, items, chance, shared, rubrics);
+        return new RoundPlan(loop, number, type, name, minutes, items, chance, shared, rubrics, conversation);
     }
 
     public RoundPlan withRubrics() {
-        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, !shared);
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, !shared, conversation);
+    }
+
+    public RoundPlan withCurrentRules() {
+        return new RoundPlan(loop, number, type, name, minutes, items, foreseen, shared, !shared, !shared);
     }
 
     /// Whether it gets no vote until somebody has read its words. A coding round without a story gets one anyway.
@@ -144,6 +161,6 @@ public record RoundPlan(
     }
 
     public RuleVersion rules() {
-        return RuleVersion.of(rubrics);
+        return RuleVersion.of(rubrics, conversation);
     }
 }

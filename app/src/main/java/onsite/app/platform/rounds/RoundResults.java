@@ -188,12 +188,13 @@ public final class RoundResults {
     }
 
     /// Once a reader has doubts about an approach, the code alone no longer gets the vote.
-    private static WordsVote withoutReading(RoundState round, Words words) {
+    private WordsVote withoutReading(RoundState round, Words words) {
         if (round.plan().needsReader() || words.readingBegun()) {
             return WordsVote.of(WordsVote.State.AWAITED);
         }
         boolean approach = round.plan().rules().hasReaders()
-                && round.items().stream().anyMatch(item -> item.approach().isPresent());
+                && round.items().stream()
+                        .anyMatch(item -> item.approach().isPresent() || scorer.wantsExplanation(item));
         return approach ? WordsVote.of(WordsVote.State.CODE_ALONE) : WordsVote.NONE;
     }
 

@@ -38,6 +38,7 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
+import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
 import onsite.rubrics.Reading;
 import onsite.runner.sandbox.HostFailure;
@@ -181,8 +182,7 @@ public final class RoundScorer {
                 .orElse(attempt.submissions().getLast())
                 .at();
         boolean readSolution = !opened(Help.EDITORIAL, round, item, until).isEmpty();
-        return attempt.score(early, hints(round, item, until).size(), readSolution)
-                .scorecard();
+        return attempt.score(early, countHelp(round, item, until), readSolution).scorecard();
     }
 
     private List<StoredSubmission> judged(RoundState round, RoundExerciseState item) {
@@ -203,16 +203,41 @@ public final class RoundScorer {
                 .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
                 .findFirst()
                 .map(StoredSubmission::at)
-                .map(at -> new EditorExerciseScore.Solved(
-                        usedUntil(round, at),
-                        !opened(Help.EDITORIAL, round, item, at).isEmpty(),
-                        hints(round, item, at)));
+                .map(at -> solved(round, item, at));
         List<Verdict> verdicts = all.stream()
                 .map(each -> each.judgement().orElseThrow().verdict())
                 .toList();
         String last = all.getLast().judgement().orElseThrow().label();
         boolean hintsTell = ruleOf.apply(item.plan()) == RoundRule.VERDICTS_WITH_REVEALING_HINTS;
         return Optional.of(new EditorExerciseScore(hintsTell, round.plan().minutes(), early, verdicts, last, solved));
+    }
+
+    private EditorExerciseScore.Solved solved(RoundState round, RoundExerciseState item, Instant at) {
+        Duration took = usedUntil(round, at);
+        boolean readSolution = !opened(Help.EDITORIAL, round, item, at).isEmpty();
+        List<Integer> hints = hints(round, item, at);
+        if (!item.rules().converses()) {
+            return new EditorExerciseScore.Solved(took, readSolution, hints);
+        }
+        double helpPerStage = (double) countHelp(round, item, at)
+                / parts.apply(item.exercise()).size();
+        boolean unexplained =
+                item.plan().type() == RoundType.DEBUGGING && item.approach().isEmpty();
+        return new EditorExerciseScore.Solved(took, readSolution, hints, helpPerStage, unexplained);
+    }
+
+    /// The hints, and the replies that count like hints, by then.
+    private int countHelp(RoundState round, RoundExerciseState item, Instant until) {
+        return hints(round, item, until).size()
+                + asOf(round, until).items().get(item.index()).countedHelp().size();
+    }
+
+    /// Whether the round asks for words about this exercise, although its points don't depend on them.
+    boolean wantsExplanation(RoundExerciseState item) {
+        return switch (ruleOf.apply(item.plan())) {
+            case STAGES, VERDICTS, VERDICTS_WITH_REVEALING_HINTS -> item.rules().converses();
+            case CODING, REPORTED, WORDS -> false;
+        };
     }
 
     /// The indexes of the hints that the candidate had by then, from the exercise's page or from the interviewer.
@@ -270,6 +295,8 @@ public final class RoundScorer {
                 .filter(not(item::hasHint))
                 .forEach(_ -> hints.add(Duration.ZERO));
         item.hints().forEach(hint -> hints.add(item.at(hint.seq())));
+        item.countedHelp().forEach(seq -> hints.add(item.at(seq)));
+        hints.sort(Comparator.naturalOrder());
         return new CodingEvidence(
                 problem.difficulty(),
                 TargetComplexity.of(problem),
@@ -284,13 +311,27 @@ public final class RoundScorer {
                                 item.isClear(each) || item.rules().creditsUnclear(each),
                                 item.isClear(each),
                                 ComplexityClass.of(each.costs().time()),
-                                item.rules().checksSpace()
-                                        ? ComplexityClass.of(each.costs().space())
-                                        : Optional.empty()))
+                                claimedSpace(item, each.costs().space(), problem)))
                         .toList(),
                 attempts(item),
                 hints,
                 !opened(Help.EDITORIAL, round, item, solved).isEmpty());
+    }
+
+    /// A claim in the candidate's own variables, such as O(amount), gets the benefit of the doubt.
+    private static Optional<ComplexityClass> claimedSpace(RoundExerciseState item, String claim, Problem problem) {
+        if (!item.rules().checksSpace() || claim.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<ComplexityClass> read = ComplexityClass.of(claim);
+        return read.isEmpty() && item.rules().converses()
+                ? Optional.of(problem.complexity().space())
+                : read;
+    }
+
+    /// A judgement as evidence for the points.
+    public Attempt attempt(RoundExerciseState item, Judgement judgement) {
+        return attempt(item.used(), judgement, space(item, judgement));
     }
 
     /// The submissions that have a verdict. Judge errors don't count against the candidate.

@@ -1,7 +1,12 @@
 @param onsite.app.platform.setup.LanguageModelForm choice
 <div class="inside stack">
-  <p>A language model of your own understands your questions, notices what you've already said, and digs into your answers. Facts still come from Onsite, word for word, and questions in the model's own words are marked. Once it has passed Onsite's exam, it can also read your answers, so that your words get a vote. It never changes a verdict or your measured points. Any server that speaks the OpenAI protocol works, such as Ollama, llama.cpp or LM Studio.</p>
-  <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}"><strong>What Onsite sends:</strong> with each message that you send in a mock round or design interview, the exercise, the conversation, your code or drawing, and its results. When it reads your answers, those answers, their transcripts, your code, and the notes that it judges them by. Never audio, the solution to a coding problem, hidden tests, or hints that you haven't taken. ${choice.destination()}</p>
+  <p>With a language model of your own, the interviewer speaks freely: it agrees, doubts, nudges, and digs into your answers. Requirements still come from Onsite, word for word.
+    The model never changes a verdict, but its help counts like hints. Once it has passed Onsite's exam, it can also read your answers, so that your words get a vote.</p>
+  <p>Any server that speaks the OpenAI protocol works, such as Ollama, llama.cpp or LM Studio.
+    Each message takes about 2,500 tokens, so a round of 20 messages takes about 50,000, plus the model's reasoning.</p>
+  <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}"><strong>What Onsite sends:</strong> with each message in a mock round or design interview,
+    the exercise with its hints and expected approach, the conversation, your code or drawing, and what the judge found in it.
+    When it reads your answers, those answers, their transcripts, your code, and the notes that it judges them by. Never audio, reference code, or a later stage. ${choice.destination()}</p>
   <details class="more" id="sample-request">
     <summary>A sample request</summary>
     <pre class="value" tabindex="0" role="group" aria-label="A sample request">${onsite.app.platform.modelclient.TurnDecision.sample().text()}</pre>

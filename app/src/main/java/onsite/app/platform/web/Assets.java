@@ -99,6 +99,7 @@ public final class Assets {
             "judging.js",
             "highlight.js",
             "session.js",
+            "talk.js",
             "interviewer.js",
             "live.js",
             "leaving.js",

@@ -33,7 +33,15 @@ public record EditorExerciseScore(
     /// @param took the round's timer at that moment
     /// @param readSolution whether the candidate had just opened the solution
     /// @param hints the zero-based indexes of the hints that they had just opened
-    public record Solved(Duration took, boolean readSolution, List<Integer> hints) {}
+    /// @param helpPerStage the hints and the interviewer's counted help, on average
+    /// @param unexplained whether it's a bug fix about which they said nothing
+    public record Solved(
+            Duration took, boolean readSolution, List<Integer> hints, double helpPerStage, boolean unexplained) {
+        /// In a round without a conversation.
+        public Solved(Duration took, boolean readSolution, List<Integer> hints) {
+            this(took, readSolution, hints, 0, false);
+        }
+    }
 
     public Scorecard scorecard() {
         Optional<String> flaw = solved.flatMap(this::flaw);
@@ -60,6 +68,12 @@ public record EditorExerciseScore(
         }
         if (hintsTell && code.hints().stream().anyMatch(hint -> hint >= HINTS_MAX)) {
             return Optional.of("The third hint gave it away.");
+        }
+        if (code.helpPerStage() > HINTS_MAX) {
+            return Optional.of("You needed too much help.");
+        }
+        if (code.unexplained()) {
+            return Optional.of("You didn't say what caused the bug, or how you'd test for it.");
         }
         if (code.took().toMinutes() > minutes * 3L / 2) {
             return Optional.of("It took too long.");

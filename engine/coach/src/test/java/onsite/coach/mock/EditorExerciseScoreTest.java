@@ -59,4 +59,17 @@ class EditorExerciseScoreTest {
         assertThat(unsolved(false, Verdict.WRONG_ANSWER).marks().getFirst().measured())
                 .isEqualTo("Your last submission: Deadlock.");
     }
+
+    @Test
+    void tooMuchHelpOrASilentBugFixIsANo() {
+        assertThat(afterTalking(2, false).vote()).contains(Grade.YES);
+        assertThat(afterTalking(2.5, false).vote()).contains(Grade.NO);
+        assertThat(afterTalking(0, true).vote()).contains(Grade.NO);
+    }
+
+    private static Scorecard afterTalking(double helpPerStage, boolean unexplained) {
+        var solved = new Solved(Duration.ZERO, false, List.of(), helpPerStage, unexplained);
+        return new EditorExerciseScore(false, 40, false, List.of(Verdict.ACCEPTED), "Accepted", Optional.of(solved))
+                .scorecard();
+    }
 }

@@ -1,7 +1,6 @@
 package onsite.app.interview.mock;
 
 import java.util.Optional;
-import onsite.app.platform.roundformats.ClarifyingQuestions;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundExerciseState.Approach;
 import onsite.app.platform.rounds.RoundScorer;
@@ -15,20 +14,15 @@ import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.text.HumanFormat;
+import onsite.interviewer.Brief;
 
-/// The scripted interviewer's replies to an approach, a failed submission or a stated complexity, in Markdown. It never
-/// calls an approach correct, because only the judge can tell.
-record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
+/// The words with which earlier versions replied to an approach, a failed submission or a stated complexity. Frozen:
+/// they only rebuild old conversations.
+record LegacyReplies(Problem problem, Brief brief, RoundExerciseState item) {
     private static final int INPUT_MAX = 80;
 
-    /// Whether the interviewer is waiting for a better approach.
-    boolean doubts() {
-        return !item.approaches().isEmpty()
-                && doubt(item.approaches().getLast()).isPresent();
-    }
-
-    ScriptTranscript transcript() {
-        return new ScriptTranscript(ClarifyingQuestions.brief(problem), item);
+    LegacyMessageTranscript transcript() {
+        return new LegacyMessageTranscript(brief, item);
     }
 
     /// The reaction to a message that gets no probe; empty for a question.
@@ -139,13 +133,5 @@ record ScriptedInterviewerReplies(Problem problem, RoundExerciseState item) {
         String means = problem.complexity().sizeMeans();
         return (problem.signature() instanceof Signature.ClassOf ? " I mean the total for all calls." : "")
                 + HumanFormat.aboutN(means);
-    }
-
-    /// Such as `O(n) time and O(1) space.`
-    static String costs(RoundExerciseState.Costs costs) {
-        String time = costs.time().isEmpty() ? "" : "O(" + HumanFormat.growth(costs.time()) + ") time";
-        String space = costs.space().isEmpty() ? "" : "O(" + HumanFormat.growth(costs.space()) + ") space";
-        String both = time + (time.isEmpty() || space.isEmpty() ? "" : " and ") + space;
-        return both.isEmpty() ? "" : both + ".";
     }
 }

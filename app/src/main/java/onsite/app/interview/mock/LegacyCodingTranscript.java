@@ -3,20 +3,19 @@ package onsite.app.interview.mock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.interview.mock.ConversationLine.Role;
-import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Brief;
 import onsite.rubrics.Answer;
 
-/// The lines of an [InterviewConversation] about a coding problem.
+/// Rebuilds the conversation about a coding problem in a round of an earlier version, which didn't store its words.
 ///
 /// @param onward the sentence that leads on from this problem
-record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionService sessions, String onward) {
+record LegacyCodingTranscript(
+        Problem problem, Brief brief, RoundExerciseState item, MockSessionService sessions, String onward) {
     /// The interviewer's opening question for each stage of a coding interview.
     private static final List<String> STAGES = List.of(
             "Take a minute to read the problem. What would you like to know first?",
@@ -25,31 +24,28 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
             "How would you test it?",
             "What's the time and space complexity?");
 
-    private static final String BUG =
-            "This code has a bug. Find it, explain it, and fix it. What would you like to know first?";
-
     private static final String PER_CALL = "What's the time per call, and how much space do you use?";
     private static final String PASSES = "Nice, that passes all the tests.";
     private static final String WORKS = "That solves the problem as stated.";
 
     /// The stage in which the candidate writes code.
-    static final int CODE = 2;
+    private static final int CODE = 2;
 
     /// The last stage.
-    static final int COMPLEXITY = STAGES.size() - 1;
+    private static final int COMPLEXITY = STAGES.size() - 1;
 
     /// Unsorted, except for the lines of one event.
     List<ConversationLine> lines() {
 
         boolean coding = item.plan().type() == RoundType.CODING;
         List<ConversationLine> lines = new ArrayList<>();
-        lines.add(ConversationLine.scripted(0, "opening", coding ? STAGES.getFirst() : BUG)
-                .aside());
 
         int solved = solved();
-        item.approaches().forEach(each -> lines.addAll(approach(each, solved)));
+        item.approaches().stream()
+                .filter(each -> item.reply(each.seq()).spoken().isEmpty())
+                .forEach(each -> lines.addAll(approach(each, solved)));
         lines.addAll(reactions().transcript().lines(message -> reactions().reaction(message, onward)));
-        lines.addAll(tests(new CandidateTestChecker(problem, item, sessions.scores()::judgement)));
+
         item.submissions()
                 .forEach(sent -> sessions.scores()
                         .judgement(sent.id())
@@ -58,22 +54,21 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
         if (coding) {
             stage().ifPresent(lines::add);
         }
-        item.complexity().ifPresent(costs -> lines.addAll(complexity(costs)));
+        if (item.reply(item.complexitySeq() - 1).spoken().isEmpty()) {
+            item.complexity().ifPresent(costs -> lines.addAll(complexity(costs)));
+        }
         return lines;
     }
 
-    private ScriptedInterviewerReplies reactions() {
-        return new ScriptedInterviewerReplies(problem, item);
+    private LegacyReplies reactions() {
+        return new LegacyReplies(problem, brief, item);
     }
 
     private Optional<ConversationLine> verdict(RoundExerciseState.Sent sent, Judgement judgement) {
         String id = "on-" + sent.seq();
         return judgement.verdict() == Verdict.ACCEPTED
                 ? Optional.of(ConversationLine.scripted(sent.seq(), id, passes(sent, judgement)))
-                : reactions()
-                        .failure(judgement)
-                        .map(text ->
-                                ConversationLine.scripted(sent.seq(), id, text).as(Role.FAILURE));
+                : reactions().failure(judgement).map(text -> ConversationLine.scripted(sent.seq(), id, text));
     }
 
     /// The sequence number of the first accepted submission; `Integer.MAX_VALUE` if there's none.
@@ -123,35 +118,13 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
                         ? "Thanks for walking me through it."
                         : "I don't follow. What does your code do, step by step?";
         boolean last = approach.equals(item.approaches().getLast());
-        String said = (approach.text() + "\n" + ScriptedInterviewerReplies.costs(approach.costs())).strip();
+        String said = (approach.text() + "\n" + approach.costs().sentence()).strip();
         return List.of(
                 ConversationLine.candidate(seq, said.isEmpty() ? "…" : said),
                 ConversationLine.scripted(
                         seq,
                         last ? "approach-reply" : "reply-" + seq,
                         reactions().transcript().reply(seq, approach.text(), reaction)));
-    }
-
-    private static List<ConversationLine> tests(CandidateTestChecker tests) {
-        List<ConversationLine> lines = new ArrayList<>();
-        for (RoundExerciseState.OwnTest test : tests.item().tests()) {
-            int run = tests.item().runs().stream()
-                    .map(RoundExerciseState.Sent::seq)
-                    .filter(seq -> seq > test.seq())
-                    .filter(seq -> tests.of(test, seq) != Tested.NOT_RUN)
-                    .findFirst()
-                    .orElse(test.seq());
-            Tested tested = tests.of(test, run);
-            String id = "test-" + test.seq();
-            if (tested == Tested.EXAMPLE) {
-                String asks = "That's my example. Can you find an input that breaks your code?";
-                lines.add(ConversationLine.scripted(test.seq(), id, asks).aside());
-            } else if (tested == Tested.WRONG) {
-                String asks = "You expected " + test.expected() + " for your test. Are you sure?";
-                lines.add(ConversationLine.interviewer(run, id, asks).aside());
-            }
-        }
-        return lines;
     }
 
     /// Once the code works and the candidate has stated its complexity, the interviewer asks a follow-up.
@@ -161,7 +134,7 @@ record CodingTranscript(Problem problem, RoundExerciseState item, MockSessionSer
                 .findFirst()
                 .map(next -> Answer.FOLLOW_UP + next.question())
                 .orElse(onward);
-        String stated = "My code takes " + ScriptedInterviewerReplies.costs(costs);
+        String stated = "My code takes " + costs.sentence();
         String reply = sessions.accepted(item)
                 .filter(code -> code.at().compareTo(item.at(seq)) <= 0)
                 .map(code -> reactions().doubt(costs, code).orElse("Thanks. " + followUp))

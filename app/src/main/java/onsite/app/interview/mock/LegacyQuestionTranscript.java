@@ -9,11 +9,11 @@ import onsite.exercise.InterviewerNotes.Question;
 import onsite.localmodels.questions.KeywordMatcher;
 import onsite.localmodels.questions.StatementSentenceAnswers;
 
-/// Converts a clarifying question and the interviewer's reply to lines of an [InterviewConversation].
-final class ClarificationTranscript {
+/// Rebuilds the reply to a clarifying question of an earlier version.
+final class LegacyQuestionTranscript {
     private static final String UNPREPARED = "I'm not sure what you're asking. Tell me what you'd assume, and go on.";
 
-    private ClarificationTranscript() {}
+    private LegacyQuestionTranscript() {}
 
     static List<ConversationLine> of(
             RoundExerciseState.Asked each, Map<Integer, Question> questions, List<RoundExerciseState.Asked> all) {
@@ -54,7 +54,7 @@ final class ClarificationTranscript {
                 .aside();
     }
 
-    static List<Choice> choices(Map<Integer, Question> questions, List<Integer> numbers) {
+    private static List<Choice> choices(Map<Integer, Question> questions, List<Integer> numbers) {
         List<Choice> choices = new ArrayList<>();
         for (int number : numbers) {
             Question question = questions.get(number);

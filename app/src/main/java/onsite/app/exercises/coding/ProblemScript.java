@@ -1,0 +1,46 @@
+package onsite.app.exercises.coding;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.roundformats.FailingInputQuestion;
+import onsite.app.platform.roundformats.InterviewScript;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Judgement;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.interviewer.Agenda;
+import onsite.interviewer.Brief;
+import onsite.interviewer.ComplexityGoal;
+import onsite.interviewer.WorkCheck;
+
+/// Briefs the interviewer on a coding problem.
+record ProblemScript(Agenda agenda) implements InterviewScript {
+    @Override
+    public Optional<Brief> brief(ExerciseId exercise, int stage, LoadedContent content) {
+        return content.catalog().problem(exercise.slug()).map(this::brief);
+    }
+
+    /// The last hint gives the whole approach away.
+    private Brief brief(Problem problem) {
+        InterviewerNotes notes = problem.interview();
+        boolean fromScratch = agenda.equals(Agenda.CODING);
+        return new Brief(
+                ClarifyingQuestions.statement(problem),
+                ClarifyingQuestions.of(problem),
+                notes.hints().isEmpty() ? "" : notes.hints().getLast(),
+                Brief.numbered(notes.hints()),
+                0,
+                fromScratch ? notes.followUps() : List.of(),
+                fromScratch ? Optional.of(ComplexityGoal.of(problem)) : Optional.empty(),
+                agenda);
+    }
+
+    @Override
+    public WorkCheck.Fails describe(Submission work, Judgement failed, LoadedContent content) {
+        return FailingInputQuestion.of(
+                content.catalog().problem(work.exercise().slug()).orElseThrow().signature(), failed);
+    }
+}

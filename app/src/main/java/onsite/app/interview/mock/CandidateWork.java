@@ -1,0 +1,154 @@
+package onsite.app.interview.mock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundScorer;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Draft;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.exercise.Judgement;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+import onsite.interviewer.WorkCheck;
+
+/// The candidate's drafts and submissions for one exercise of a round, and what the judge makes of them.
+record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState item) {
+    /// A submission that has its verdict.
+    ///
+    /// @param seq of the round's event that it follows
+    record Judged(int seq, Submission submission, Judgement judgement) {
+        boolean isAccepted() {
+            return judgement.verdict() == Verdict.ACCEPTED;
+        }
+    }
+
+    /// The current one, 1-based.
+    int stage() {
+        return 1;
+    }
+
+    boolean isLastStage() {
+        return true;
+    }
+
+    /// Oldest first.
+    List<Judged> judged() {
+        List<Judged> judged = new ArrayList<>();
+        for (RoundExerciseState.Sent sent : item.submissions()) {
+            mock.user()
+                    .journal()
+                    .history()
+                    .find(sent.id())
+                    .ifPresent(stored -> stored.judgement()
+                            .ifPresent(
+                                    judgement -> judged.add(new Judged(sent.seq(), stored.submission(), judgement))));
+        }
+        return judged;
+    }
+
+    /// Whether a submission has passed the last stage.
+    boolean isSolved() {
+        return judged().stream()
+                .anyMatch(each ->
+                        each.isAccepted() && each.submission().exercise().equals(item.exercise()));
+    }
+
+    Optional<Instant> editedAt() {
+        return mock.sessions().codes(round, item).stream().findFirst().map(Draft::at);
+    }
+
+    /// The code as it stands: the latest draft, or what an app has sent since. Empty while it's the starter code.
+    Optional<Submission> current() {
+        Optional<CodingView> coding = CodingView.of(mock, round, item);
+        if (coding.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Draft> draft = coding.get().drafts().stream()
+                .filter(each -> !coding.get().isStarter(each))
+                .findFirst();
+        Instant edited = draft.map(Draft::at).orElse(Instant.MIN);
+        return coding.get().sent().stream()
+                .filter(sent -> sent.at().isAfter(edited))
+                .findFirst()
+                .map(StoredSubmission::submission)
+                .or(() -> draft.flatMap(this::submission));
+    }
+
+    private Optional<Submission> submission(Draft draft) {
+        try {
+            return Optional.of(Submission.of(
+                    item.exercise().slug(),
+                    draft.editor().language(),
+                    draft.text().source()));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // blank, for example
+        }
+    }
+
+    /// The current code as one text, for a model or a reader; may be empty.
+    String text() {
+        return current().map(code -> String.join("\n", code.files().values())).orElse("");
+    }
+
+    /// Has the current code judged.
+    ///
+    /// @param patience how long to wait; zero to use only what's already known
+    WorkCheck check(Duration patience) {
+        Optional<Submission> current = current();
+        if (current.isEmpty()) {
+            return new WorkCheck.Untouched();
+        }
+        Submission code = current.get();
+        for (Judged each : judged().reversed()) {
+            if (each.submission().exercise().equals(code.exercise())
+                    && each.submission().files().equals(code.files())) {
+                return shown(describe(code, each.judgement()));
+            }
+        }
+        DraftJudge drafts = mock.mocks().drafts();
+        Optional<DraftJudge.Trial> trial =
+                patience.isZero() ? drafts.find(round.id(), code) : Optional.of(drafts.start(round.id(), code));
+        if (trial.isPresent() && !(trial.get().isAbout(code) && trial.get().await(patience))) {
+            return new WorkCheck.Running();
+        }
+        return trial.flatMap(DraftJudge.Trial::judgement)
+                .map(judgement -> describe(code, judgement))
+                .orElseGet(WorkCheck.Unknown::new);
+    }
+
+    /// A submission's result is on the page, so asking about it gives nothing away.
+    private static WorkCheck shown(WorkCheck check) {
+        return check instanceof WorkCheck.Fails fails
+                ? new WorkCheck.Fails(fails.question(), fails.finding(), false)
+                : check;
+    }
+
+    WorkCheck describe(Submission code, Judgement judgement) {
+        return switch (judgement.verdict()) {
+            case ACCEPTED ->
+                new WorkCheck.Passes(
+                        item.isProblem()
+                                ? Optional.of(mock.sessions().scores().attempt(item, judgement))
+                                : Optional.empty());
+            case JUDGE_ERROR -> new WorkCheck.Unknown();
+            case COMPILE_ERROR -> {
+                String where = judgement
+                        .failure()
+                        .flatMap(Judgement.Failure::line)
+                        .map(line -> " Look at line " + line + ".")
+                        .orElse("");
+                yield new WorkCheck.Fails("That won't run as it is." + where, RoundScorer.reason(judgement), false);
+            }
+            default ->
+                mock.mocks()
+                        .formats()
+                        .script(item.plan())
+                        .orElseThrow()
+                        .describe(code, judgement, mock.app().content());
+        };
+    }
+}

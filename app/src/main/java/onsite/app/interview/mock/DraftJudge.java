@@ -1,0 +1,101 @@
+package onsite.app.interview.mock;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import onsite.app.platform.store.SessionId;
+import onsite.app.platform.submissions.SubmissionEvent;
+import onsite.app.platform.submissions.SubmissionService;
+import onsite.app.platform.web.HttpErrorException;
+import onsite.exercise.Judgement;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+
+/// Judges drafts for the interviewer. It stores nothing, and judges one draft of a round at a time. Thread-safe.
+public final class DraftJudge {
+    private static final int ROUNDS_MAX = 200;
+
+    private final SubmissionService submissions;
+
+    /// The latest draft of each round, oldest first.
+    private final SequencedMap<SessionId, Trial> trials = new LinkedHashMap<>();
+
+    /// One draft's way through the judge.
+    static final class Trial {
+        private final Submission draft;
+        private final CountDownLatch usable = new CountDownLatch(1);
+        private volatile Optional<Judgement> judgement = Optional.empty();
+        private SubmissionService.Subscription subscription = () -> {};
+
+        private Trial(Submission draft) {
+            this.draft = draft;
+        }
+
+        /// A pass is usable at once, and a failure once it's shrunk.
+        private void hear(SubmissionEvent event) {
+            if (event instanceof SubmissionEvent.Judged(Judgement whole)) {
+                judgement = Optional.of(whole);
+            } else if (event instanceof SubmissionEvent.Explaining(Judgement early)
+                    && early.verdict() == Verdict.ACCEPTED) {
+                judgement = Optional.of(early);
+            }
+            if (event.last() || judgement.isPresent()) {
+                usable.countDown();
+            }
+        }
+
+        /// @return false if the judge needs longer
+        boolean await(Duration patience) {
+            try {
+                return usable.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+
+        boolean isAbout(Submission other) {
+            return draft.equals(other);
+        }
+
+        /// Empty if there's none yet, or the draft couldn't be judged.
+        Optional<Judgement> judgement() {
+            return judgement;
+        }
+    }
+
+    public DraftJudge(SubmissionService submissions) {
+        this.submissions = submissions;
+    }
+
+    synchronized Optional<Trial> find(SessionId round, Submission draft) {
+        return Optional.ofNullable(trials.get(round)).filter(trial -> trial.isAbout(draft));
+    }
+
+    /// Starts judging a draft, unless that has happened. Returns an earlier draft's trial while that's still running.
+    synchronized Trial start(SessionId round, Submission draft) {
+        Trial earlier = trials.get(round);
+        if (earlier != null) {
+            if (earlier.isAbout(draft) || !earlier.await(Duration.ZERO)) {
+                return earlier;
+            }
+            earlier.subscription.close();
+        }
+        var trial = new Trial(draft);
+        try {
+            trial.subscription = submissions.judge(submissions.nextId(), draft, trial::hear);
+        } catch (HttpErrorException _) {
+            // No code can run right now, and the interview goes on without the judge.
+            trial.usable.countDown();
+            return trial;
+        }
+        trials.putLast(round, trial);
+        if (trials.size() > ROUNDS_MAX) {
+            trials.pollFirstEntry();
+        }
+        return trial;
+    }
+}

@@ -1,0 +1,36 @@
+package onsite.app.interview.mock;
+
+import java.util.List;
+import java.util.TreeMap;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.web.Html;
+import onsite.exercise.text.HumanFormat;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+
+/// One piece of help, for the debrief.
+///
+/// @param at the time on its exercise's clock
+/// @param label what it was, and whether it counted
+public record HelpView(String at, String label, Html words) {
+    /// The hints and nudges of one exercise, in order.
+    static List<HelpView> of(InterviewConversation conversation) {
+        RoundExerciseState item = conversation.item();
+        var all = new TreeMap<Integer, HelpView>();
+        for (ConversationLine line : conversation.lines()) {
+            if (line.move() == Move.HINT) {
+                all.put(line.seq(), new HelpView(HumanFormat.clock(item.at(line.seq())), "Hint", line.text()));
+            }
+        }
+        item.replies().forEach((seq, reply) -> {
+            if (reply.help() > 0) {
+                String kind = reply.help() == Reply.NUDGE ? "Nudge" : "Part of the answer";
+                String label = item.countedHelp().contains(seq) ? kind + ", counted as a hint" : "First nudge, free";
+                ConversationLine.stored(seq, reply)
+                        .ifPresent(line ->
+                                all.put(seq, new HelpView(HumanFormat.clock(item.at(seq)), label, line.text())));
+            }
+        });
+        return List.copyOf(all.values());
+    }
+}

@@ -1,0 +1,133 @@
+// The box in which the candidate talks to the interviewer: a form with data-talk="ids of the parts to refresh" and a
+// field named "text". With data-observe="URL", the interviewer can also speak up unprompted.
+import { fetchPage, takeParts } from "./page.js";
+
+const TICK_MILLIS = 1000;
+const TICKS_BETWEEN_LOOKS = 20;
+
+/** @type {(() => unknown)[]} */
+const preparations = [];
+
+/** @type {Promise<unknown>} */
+let queue = Promise.resolve();
+
+const findForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form[data-talk]"));
+const findLog = () => document.getElementById("talk-log");
+
+/**
+ * Lets an editor save its draft, so that the interviewer sees what the candidate sees.
+ * @param {() => unknown} prepare
+ */
+export function beforeEachMessage(prepare) {
+  preparations.push(prepare);
+}
+
+export function showLatest() {
+  const log = findLog();
+  if (log) log.scrollTop = log.scrollHeight;
+}
+
+/**
+ * Runs one request at a time, so that replies arrive in order.
+ * @param {() => Promise<void>} request
+ */
+function inTurn(request) {
+  const done = queue.then(request);
+  queue = done.catch(() => {});
+  return done;
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} address
+ * @param {Record<string, string>} fields
+ */
+async function post(form, address, fields) {
+  const body = new URLSearchParams(fields);
+  for (const input of form.querySelectorAll("input")) if (input.type === "hidden") body.set(input.name, input.value);
+  const html = await fetchPage(address, { method: "POST", body });
+  if (html) takeParts(html, (form.dataset.talk ?? "").split(" "));
+}
+
+/** @param {string} text */
+function showPending(text) {
+  const line = Object.assign(document.createElement("div"), { className: "me" });
+  line.append(
+    Object.assign(document.createElement("b"), { textContent: "You" }),
+    Object.assign(document.createElement("div"), { className: "prose", textContent: text }),
+  );
+  findLog()?.append(line);
+  showLatest();
+  return line;
+}
+
+/**
+ * Puts a message that didn't arrive back in the box.
+ * @param {HTMLFormElement} form
+ * @param {string} text
+ * @param {string} reason
+ */
+function giveBack(form, text, reason) {
+  form.text.value = `${text} ${form.text.value}`.trim();
+  form.after(Object.assign(document.createElement("p"), { id: "talk-trouble", className: "notice bad", role: "alert", textContent: reason }));
+}
+
+/**
+ * Sends one turn, typed or spoken, and shows the reply.
+ * @param {string} text
+ * @param {Record<string, string>} fields
+ */
+export function send(text, fields = {}) {
+  const pending = showPending(text);
+  return inTurn(async () => {
+    const form = findForm();
+    if (!form) return;
+    document.getElementById("talk-trouble")?.remove();
+    form.dataset.busy = "true";
+    try {
+      await Promise.allSettled(preparations.map((prepare) => prepare()));
+      await post(form, form.action, { ...fields, text });
+    } catch (error) {
+      giveBack(form, text, /** @type {Error} */ (error).message);
+    } finally {
+      pending.remove();
+      delete form.dataset.busy;
+    }
+  });
+}
+
+/** @param {number} ticks */
+async function observe(ticks) {
+  const form = findForm();
+  const address = form?.dataset.observe;
+  // Nobody is interrupted in the middle of a sentence.
+  if (form && address && (findLog()?.dataset.reading || (ticks % TICKS_BETWEEN_LOOKS === 0 && !form.text.value))) {
+    await inTurn(() => post(form, address, {})).catch(() => {}); // the next look tries again
+  }
+  setTimeout(() => observe(ticks + 1), TICK_MILLIS);
+}
+
+document.addEventListener("submit", (event) => {
+  const form = findForm();
+  if (!form || event.target !== form) return;
+  event.preventDefault();
+  const text = form.text.value.trim();
+  form.text.value = "";
+  if (text) send(text);
+});
+
+document.addEventListener("keydown", (event) => {
+  const form = findForm();
+  if (!form || event.target !== form.text || event.key !== "Enter" || event.shiftKey || event.isComposing) return;
+  event.preventDefault();
+  form.requestSubmit();
+});
+
+document.addEventListener("onsite:parts", (event) => {
+  if (/** @type {CustomEvent<string[]>} */ (event).detail.includes("talk-log")) showLatest();
+});
+// The latest words stay in view if a fold opens below them.
+document.getElementById("talk")?.addEventListener("toggle", showLatest, true);
+
+showLatest();
+observe(1);

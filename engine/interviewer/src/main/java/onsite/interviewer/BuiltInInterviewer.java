@@ -1,0 +1,242 @@
+package onsite.interviewer;
+
+import java.util.List;
+import onsite.rubrics.Turn;
+
+/// Replies to a message by rule, without a language model.
+public final class BuiltInInterviewer {
+    private final Situation now;
+    private final Dialogue dialogue;
+    private final FactAnswers facts;
+    private final CandidateMessage message;
+    private final PlanDiscussion plan;
+    private final WorkDiscussion work;
+
+    public BuiltInInterviewer(Situation now, FactAnswers facts, CandidateMessage message) {
+        this.now = now;
+        this.dialogue = now.dialogue();
+        this.facts = facts;
+        this.message = message;
+        this.plan = new PlanDiscussion(now, message);
+        this.work = new WorkDiscussion(now);
+    }
+
+    /// Whether a message describes a plan, by its wording or because the interviewer has just asked for one.
+    public static boolean isPlan(CandidateMessage message, Dialogue dialogue) {
+        Move pending = dialogue.pending().move();
+        boolean asked = pending == Move.ASK_APPROACH || pending == Move.REVIEW;
+        boolean concludes = message.act() == DialogueAct.READY
+                || message.act() == DialogueAct.CHECK_IN
+                || !message.claim().time().isEmpty();
+        return message.describesPlan() || (message.explains() && (asked || concludes));
+    }
+
+    /// Follows the decision of an app that picks facts, but has no words of its own.
+    public Reply reply(Turn turn) {
+        if (!turn.isQuestion() || message.act() == DialogueAct.DONE) {
+            return reply();
+        }
+        List<Integer> picked = turn.facts().stream().map(Integer::valueOf).toList();
+        if (turn.hint()) {
+            return offerHint().withFacts(picked);
+        }
+        if (turn.unknown()) {
+            return Reply.of(Move.ASK_ASSUMPTION, picked.isEmpty() ? Turn.UNSPECIFIED : Turn.REST_UNSPECIFIED)
+                    .withFacts(picked);
+        }
+        return Reply.of(Move.ANSWER, "").withFacts(picked);
+    }
+
+    public Reply reply() {
+        return switch (message.act()) {
+            case GREETING,
+                    ASK_TIME_LEFT,
+                    ASK_MOMENT,
+                    ASK_REPEAT,
+                    ASK_SCORE,
+                    MAY_PROCEED,
+                    MAY_LOOK_UP,
+                    MAY_PICK_LANGUAGE ->
+                Reply.of(
+                        Move.ANSWER,
+                        SmallTalk.reply(message.act(), dialogue, now.left()).orElseThrow());
+            case ASK_HINT -> hint();
+            case DECLINE_HINT -> declined();
+            case ASK_SOLUTION -> offerHint().after("I'd like you to get there yourself.");
+            case STUCK -> isReviewing() ? work.next().after("That's okay.") : offerHint();
+            case GIVE_UP -> giveUp();
+            case ASK_MEANING -> rephrase();
+            case DONE, CHECK_WORK -> done();
+            case READY -> ready();
+            case CHECK_IN -> checkIn();
+            case RESTATE -> now.progress().planned() ? checkIn() : facts.restate();
+            case MAY_CHANGE_INPUT -> facts.permit("about-changing", "Yes, you can change the input.");
+            case MAY_USE_LIBRARY -> facts.permit("about-library", "The standard library is fine.");
+            case ASK_ADVICE -> advise();
+            case YES, NO -> shortAnswer();
+            case ACKNOWLEDGE -> Reply.SILENCE;
+            case QUESTION -> question();
+            case STATEMENT -> statement().withFacts(facts.askedFor(message));
+        };
+    }
+
+    private boolean isReviewing() {
+        return now.pending() == Move.REVIEW
+                || now.pending() == Move.FOLLOW_UP
+                || now.pending() == Move.ASK_FINAL_COMPLEXITY;
+    }
+
+    private Reply hint() {
+        return now.progress().hasHintsLeft() && !now.progress().solved() ? Reply.of(Move.HINT, "") : offerHint();
+    }
+
+    private Reply offerHint() {
+        if (!now.progress().hasHintsLeft() || now.progress().solved()) {
+            return Reply.of(
+                    Move.ANSWER, "I'm out of hints. Take the smallest example, and talk me through it by hand.");
+        }
+        return Reply.of(Move.OFFER_HINT, dialogue.vary("Would you like a hint?", "Do you want a hint?"));
+    }
+
+    private static Reply declined() {
+        return Reply.of(Move.ACKNOWLEDGE, "Okay, keep at it.");
+    }
+
+    private Reply giveUp() {
+        if (now.progress().solved() || !now.progress().hasHintsLeft() || now.pending() == Move.OFFER_HINT) {
+            return Reply.of(Move.CLOSE, now.onward()).after("Okay.");
+        }
+        return Reply.of(Move.OFFER_HINT, "We can stop here if you want. Would you like a hint first?");
+    }
+
+    private Reply rephrase() {
+        String words = switch (dialogue.latest().move()) {
+            case ASK_APPROACH -> "Just the outline: what would you do first, and what comes after that?";
+            case ASK_COMPLEXITY, ASK_FINAL_COMPLEXITY ->
+                "I mean in big O: how does the work grow with the input, in the worst case?";
+            case ASK_FOR_BETTER ->
+                "I mean the running time. Is there an approach that does less work on a large input?";
+            case PROBE ->
+                "Convince me that your plan works. Which case is most likely to break it, and why doesn't it?";
+            case CHALLENGE ->
+                "Take that case, and follow what you wrote step by step. Then compare what happens with what should happen.";
+            case FOLLOW_UP, REVIEW ->
+                "No need to write anything, just talk me through it. "
+                        + Wordings.sentences(dialogue.latest().words()).getLast();
+            default -> "";
+        };
+        return words.isEmpty() ? question() : Reply.of(Move.ANSWER, words);
+    }
+
+    /// "That's it" can also end a plan, or an answer.
+    private Reply done() {
+        if (isReviewing() && message.explains()) {
+            return statement();
+        }
+        return now.isPlanning() && !now.progress().started() ? plan.next() : work.review();
+    }
+
+    private Reply ready() {
+        if (now.pending() == Move.FOLLOW_UP) {
+            return message.explains()
+                    ? work.next().after("No need to code it.")
+                    : Reply.of(Move.ANSWER, "No need to code it. Just talk me through it.");
+        }
+        return now.isPlanning() ? plan.next() : Reply.of(Move.GO_AHEAD, dialogue.vary("Go ahead.", "Go for it."));
+    }
+
+    private Reply checkIn() {
+        if (isReviewing()) {
+            return statement();
+        }
+        if (now.isPlanning()) {
+            return plan.next();
+        }
+        // Unfinished code always fails, so only good news is worth telling.
+        if (now.work().get() instanceof WorkCheck.Passes) {
+            return work.review();
+        }
+        return Reply.of(
+                Move.GO_AHEAD,
+                dialogue.vary(
+                        "Let's see it written out. Tell me when you're done, and I'll go through it.",
+                        "Try it on an example, and tell me when you want me to check it."));
+    }
+
+    private Reply advise() {
+        List<Integer> asked = facts.askedFor(message);
+        if (!asked.isEmpty()) {
+            return Reply.of(Move.ANSWER, "").withFacts(asked);
+        }
+        String call =
+                facts.bans().isEmpty() ? "That's your call." : "That's your call, within the rules: " + facts.bans();
+        return now.isPlanning()
+                ? Reply.of(Move.ASK_APPROACH, "How would it work here?").after(call)
+                : Reply.of(Move.ANSWER, call);
+    }
+
+    private Reply shortAnswer() {
+        boolean yes = message.act() == DialogueAct.YES;
+        return switch (dialogue.latest().move()) {
+            case OFFER_HINT -> yes ? hint() : declined();
+            case ANSWER ->
+                yes
+                        ? Reply.SILENCE
+                        : Reply.of(Move.ASK_ASSUMPTION, "Then ask it another way, or tell me what you'd assume.");
+            case ASK_FOR_BETTER -> yes ? Reply.of(Move.ANSWER, "Tell me how.") : plan.next();
+            case ASK_APPROACH, CHALLENGE -> yes ? Reply.SILENCE : offerHint();
+            default -> yes ? Reply.SILENCE : statement();
+        };
+    }
+
+    private Reply question() {
+        // People often give an answer or a plan as a question.
+        boolean answers = message.describesPlan() || !message.claim().time().isEmpty() || isReviewing();
+        if (answers && facts.askedFor(message).isEmpty()) {
+            return checkIn();
+        }
+        return facts.answer(message)
+                .orElseGet(() -> Reply.of(
+                        Move.ASK_ASSUMPTION,
+                        dialogue.vary(
+                                "Go by the statement on that. If it doesn't say, what would you assume?",
+                                "If the statement doesn't settle that, tell me what you'd assume.")));
+    }
+
+    private Reply statement() {
+        if (message.isTentative() && (message.isShort() || !isReviewing())) {
+            return Reply.SILENCE;
+        }
+        return switch (now.pending()) {
+            case ASK_FINAL_COMPLEXITY -> work.checkComplexity(message);
+            case REVIEW, FOLLOW_UP -> work.next().after(dialogue.vary("Okay.", "Thanks.", "All right."));
+            case ASK_APPROACH, ASK_COMPLEXITY, ASK_FOR_BETTER, PROBE -> plan.next();
+            case CHALLENGE -> diagnosis();
+            default -> remark();
+        };
+    }
+
+    private Reply diagnosis() {
+        if (message.has("diagnosis") || message.describesPlan()) {
+            return Reply.of(
+                    Move.GO_AHEAD,
+                    dialogue.vary(
+                            "Okay. Make your change, and tell me when you want me to look again.",
+                            "Try it, and let's see."));
+        }
+        return Reply.of(Move.ACKNOWLEDGE, "And is that what should happen? Run it if you're not sure.");
+    }
+
+    private Reply remark() {
+        if (now.progress().solved()) {
+            return dialogue.has(Move.CLOSE) ? Reply.SILENCE : work.next();
+        }
+        if (now.isPlanning() && (isPlan(message, dialogue) || message.text().isBlank())) {
+            return plan.next();
+        }
+        if (now.pending() == Move.ASK_ASSUMPTION && facts.askedFor(message).isEmpty()) {
+            return Reply.of(Move.ACKNOWLEDGE, "Okay. Check that against the statement as you go.");
+        }
+        return message.claim().time().isEmpty() ? Reply.SILENCE : plan.doubt().orElse(Reply.SILENCE);
+    }
+}

@@ -1,0 +1,116 @@
+package onsite.interviewer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// One turn of the candidate, typed or spoken, with what its wording tells.
+///
+/// @param describesPlan whether it says how they'd solve the exercise
+/// @param claim the complexity that it states
+public record CandidateMessage(String text, DialogueAct act, boolean describesPlan, ComplexityClaim claim) {
+    /// A monologue ends with what the candidate wants from the interviewer.
+    private static final int CLOSING_SENTENCES = 2;
+
+    /// Whoever talks on for longer after a question doesn't wait for its answer.
+    private static final int WORDS_AFTER_QUESTION_MAX = 25;
+
+    private static final int SHORT_WORDS_MAX = 20;
+
+    /// Acts that only count if the message has nothing else.
+    private static final Set<DialogueAct> WHOLE = Set.of(DialogueAct.YES, DialogueAct.NO, DialogueAct.ACKNOWLEDGE);
+
+    public static CandidateMessage of(String text) {
+        List<String> statements = Wordings.sentences(text).stream()
+                .filter(each -> !isQuestion(each))
+                .toList();
+        return new CandidateMessage(
+                text, classify(text), Wordings.anyMatches("plan", statements), ComplexityClaim.in(text));
+    }
+
+    /// The same words, whose purpose is known from elsewhere.
+    public CandidateMessage as(DialogueAct known) {
+        return new CandidateMessage(text, known, describesPlan && known != DialogueAct.QUESTION, claim);
+    }
+
+    private static DialogueAct classify(String text) {
+        List<String> sentences = Wordings.sentences(text);
+        List<String> closing = sentences.subList(Math.max(0, sentences.size() - CLOSING_SENTENCES), sentences.size());
+        boolean asks = !questionsIn(text).isEmpty();
+        for (DialogueAct act : DialogueAct.values()) {
+            boolean fits;
+            if (WHOLE.contains(act)) {
+                fits = !text.isBlank() && Wordings.matches(act.id(), text.replaceAll("[.!]", " "));
+            } else if (act == DialogueAct.GREETING) {
+                fits = Wordings.countWords(text) <= SHORT_WORDS_MAX
+                        && Wordings.anyMatches(act.id(), sentences)
+                        && questionsIn(text).stream().allMatch(each -> each.contains(" you"));
+            } else if (act == DialogueAct.DONE || act == DialogueAct.STUCK || act == DialogueAct.RESTATE) {
+                // People say these first, and then explain.
+                fits = Wordings.anyMatches(act.id(), asks && act != DialogueAct.RESTATE ? closing : sentences);
+            } else {
+                fits = Wordings.anyMatches(act.id(), closing);
+            }
+            if (fits) {
+                return act;
+            }
+        }
+        return asks ? DialogueAct.QUESTION : DialogueAct.STATEMENT;
+    }
+
+    private static boolean isQuestion(String sentence) {
+        return (sentence.endsWith("?") || Wordings.matches("interrogative", sentence))
+                && !Wordings.matches("rhetorical", sentence);
+    }
+
+    private static List<String> questionsIn(String text) {
+        List<String> sentences = Wordings.sentences(text);
+        List<String> questions = new ArrayList<>();
+        int wordsAfter = 0;
+        for (String sentence : sentences.reversed()) {
+            // "It's sorted, right?" is a question by itself, and a filler in a monologue.
+            boolean isTag = Wordings.countWords(text) <= SHORT_WORDS_MAX && sentence.endsWith("right?");
+            if (!isQuestion(sentence) && !isTag) {
+                wordsAfter += Wordings.countWords(sentence);
+            } else if (wordsAfter <= WORDS_AFTER_QUESTION_MAX) {
+                questions.addFirst(sentence);
+            }
+        }
+        return questions;
+    }
+
+    /// The sentences that a fact may answer: questions, and stated assumptions.
+    public List<String> inquiries() {
+        List<String> found = new ArrayList<>(questionsIn(text));
+        Wordings.sentences(text).stream()
+                .filter(each -> Wordings.matches("assumption", each) && !found.contains(each))
+                .forEach(found::add);
+        return found.isEmpty() && act == DialogueAct.QUESTION ? List.of(text) : found;
+    }
+
+    /// Whether it trails off, so that the candidate is still thinking.
+    public boolean isTentative() {
+        List<String> sentences = Wordings.sentences(text);
+        return !sentences.isEmpty() && claim.isEmpty() && Wordings.matches("tentative", sentences.getLast());
+    }
+
+    /// Whether it has words about the work, which a reader should see.
+    public boolean explains() {
+        return describesPlan
+                || act == DialogueAct.STATEMENT
+                || (act != DialogueAct.QUESTION && act != DialogueAct.RESTATE && !isShort());
+    }
+
+    /// Whether it speaks of the cost of the whole solution.
+    public boolean sumsUp() {
+        return has("summary");
+    }
+
+    boolean isShort() {
+        return Wordings.countWords(text) <= SHORT_WORDS_MAX;
+    }
+
+    boolean has(String cue) {
+        return Wordings.anyMatches(cue, Wordings.sentences(text));
+    }
+}

@@ -1,0 +1,111 @@
+package onsite.interviewer;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The complexities that a message states, as expressions without the O, such as `n log k`.
+///
+/// @param time empty if it states none
+/// @param space likewise
+/// @param perOperation a time that's only about one step, as in "lookups are O(1)"; may be empty
+public record ComplexityClaim(String time, String space, String perOperation) {
+    public static final ComplexityClaim NONE = new ComplexityClaim("", "", "");
+
+    private static final String OPERAND =
+            "(?:log (?:of )?)?(?:the )?(?:(?:number|length|size) of (?:the )?)?\\w+(?: squared| cubed| factorial|\\^\\w)?";
+    private static final String SPOKEN =
+            OPERAND + "(?:(?: times | plus | by | to the | ?[*+] ?| (?=log ))" + OPERAND + "){0,4}";
+    private static final Pattern MENTION = Pattern.compile(
+            "\\b(?:o ?\\((?<written>(?:[^()]|\\([^()]{0,40}\\)){1,60})\\)"
+                    + "|(?:oh? of|big.o(?: of)?|order(?: of)?(?= (?:[nm1]|one|log)\\b)) (?<spoken>" + SPOKEN + ")"
+                    + "|(?<bare>n ?log ?[nk]\\b|n squared|n\\^2|n cubed|log n\\b)"
+                    + "|(?<word>constant|linear|quadratic|logarithmic|cubic|exponential)\\b(?! (?:scan|search|pass|backoff|factor)))");
+    private static final Map<String, String> WORDS = Map.of(
+            "constant",
+            "1",
+            "linear",
+            "n",
+            "quadratic",
+            "n^2",
+            "logarithmic",
+            "log n",
+            "cubic",
+            "n^3",
+            "exponential",
+            "2^n");
+
+    private static final Pattern REJECTED =
+            Pattern.compile("\\b(?:instead of|than|not|from|versus|vs\\.?|avoids?|beats?)(?: the)? $");
+    private static final Pattern LABEL_AFTER = Pattern.compile(
+            "^ (?:(?:of|in|for|on|extra|additional|auxiliary|stack|total|both) ){0,2}(time and space|space and time|time|space|memory|both)\\b(?! is|:)");
+    private static final Pattern LABEL_BEFORE =
+            Pattern.compile("\\b(time and space|space and time|runtime|time|space|memory|overall|total)\\b");
+    private static final String STEP =
+            "(?:look.?ups?|inserts?|insertions?|pops?|push(?:es)?|access|checks?|each|per|operations?)\\b";
+    private static final Pattern STEP_AFTER = Pattern.compile("^(?:[ -]time)? (?:for (?:the )?)?" + STEP);
+    private static final Pattern STEP_BEFORE =
+            Pattern.compile("\\b" + STEP + "(?: \\w+)? (?:is|are|in|takes?|costs?) $");
+
+    /// Of several, the last one counts, because people go from the brute force to their plan.
+    public static ComplexityClaim in(String message) {
+        String text = message.toLowerCase(Locale.ROOT)
+                .replace("²", "^2")
+                .replace("³", "^3")
+                .replace("`", "");
+        String time = "";
+        String space = "";
+        String perOperation = "";
+        boolean timeIsLabeled = false;
+        int previousEnd = 0;
+        Matcher mention = MENTION.matcher(text);
+        while (mention.find()) {
+            String gap = text.substring(Math.min(previousEnd, mention.start()), mention.start());
+            String before = gap.substring(gap.lastIndexOf(". ") + 1);
+            String after = text.substring(mention.end());
+            Matcher labelAfter = LABEL_AFTER.matcher(after);
+            boolean hasLabelAfter = labelAfter.find();
+            String label = hasLabelAfter ? labelAfter.group(1) : lastLabel(before);
+            previousEnd = mention.end() + (hasLabelAfter ? labelAfter.end() : 0);
+            if (REJECTED.matcher(before).find()) {
+                continue;
+            }
+            // In "O(n log n) time, since the scan is linear", the second one only explains the first.
+            boolean isReason = timeIsLabeled
+                    && label.isEmpty()
+                    && !gap.matches("(?s).*\\b(?:but|better|actually|instead|wait|so)\\b.*");
+            if (label.equals("space") || label.equals("memory")) {
+                space = expression(mention);
+            } else if (STEP_AFTER.matcher(after).find()
+                    || STEP_BEFORE.matcher(before).find()) {
+                perOperation = expression(mention);
+            } else if (!isReason) {
+                time = expression(mention);
+                timeIsLabeled = !label.isEmpty();
+                if (label.equals("both") || label.contains(" and ")) {
+                    space = time;
+                }
+            }
+        }
+        return new ComplexityClaim(time, space, perOperation);
+    }
+
+    private static String lastLabel(String text) {
+        return LABEL_BEFORE.matcher(text).results().map(MatchResult::group).reduce("", (_, later) -> later);
+    }
+
+    private static String expression(Matcher mention) {
+        String found = Stream.of("written", "spoken", "bare", "word")
+                .flatMap(group -> Stream.ofNullable(mention.group(group)))
+                .findFirst()
+                .orElseThrow();
+        return WORDS.getOrDefault(found, found).strip();
+    }
+
+    public boolean isEmpty() {
+        return time.isEmpty() && space.isEmpty() && perOperation.isEmpty();
+    }
+}

@@ -1,0 +1,86 @@
+package onsite.interviewer;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import onsite.exercise.InterviewerNotes;
+
+/// Answers questions about the requirements from the brief, and from nothing else.
+///
+/// @param finder matches one sentence to a fact
+public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder) {
+    private static final int FACTS_MAX = 3;
+
+    /// @param sure false for a guess
+    public record Found(int number, boolean sure) {}
+
+    private List<Found> find(CandidateMessage message) {
+        return message.inquiries().stream()
+                .limit(2 * FACTS_MAX)
+                .flatMap(each -> finder.apply(each).stream())
+                .toList();
+    }
+
+    /// The facts that a message certainly asks for.
+    public List<Integer> askedFor(CandidateMessage message) {
+        return find(message).stream()
+                .filter(Found::sure)
+                .map(Found::number)
+                .distinct()
+                .limit(FACTS_MAX)
+                .toList();
+    }
+
+    /// A guess names the question that it answers, so that it can't mislead.
+    Optional<Reply> answer(CandidateMessage message) {
+        List<Found> found = find(message);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Integer> sure = askedFor(message);
+        String rest = found.size() < message.inquiries().size() ? "Tell me if that leaves anything open." : "";
+        String words = found.stream()
+                .filter(each -> !sure.contains(each.number()))
+                .findFirst()
+                .map(this::guess)
+                .orElse(rest);
+        return Optional.of(Reply.of(Move.ANSWER, words).withFacts(sure));
+    }
+
+    private String guess(Found found) {
+        InterviewerNotes.Question fact = Objects.requireNonNull(brief.facts().get(found.number()));
+        return fact.question().endsWith("?")
+                ? "If you mean, “" + fact.question() + "” " + fact.answer()
+                : fact.answer();
+    }
+
+    /// Gives permission, unless the exercise has its own word on the matter.
+    ///
+    /// @param cue the entry of `acts.txt` that finds it
+    Reply permit(String cue, String permission) {
+        for (var fact : brief.facts().entrySet()) {
+            if (Wordings.matches(cue, fact.getValue().question())) {
+                return Reply.of(Move.ANSWER, "").withFacts(List.of(fact.getKey()));
+            }
+        }
+        return Reply.of(Move.ANSWER, bans().isEmpty() ? permission : "Only within the rules: " + bans());
+    }
+
+    /// The statement's sentences that forbid something; may be empty.
+    String bans() {
+        return brief.paragraphs().stream()
+                .flatMap(each -> Wordings.sentences(each).stream())
+                .filter(each -> Wordings.matches("ban", each))
+                .collect(Collectors.joining(" "));
+    }
+
+    /// The interviewer can't tell whether a paraphrase is right, so it gives its own.
+    Reply restate() {
+        return Reply.of(
+                Move.ANSWER,
+                "Here's how I'd put it: "
+                        + brief.paragraphs().stream().findFirst().orElse(""));
+    }
+}

@@ -1,0 +1,88 @@
+package onsite.interviewer;
+
+import java.util.Optional;
+import onsite.coach.mock.BigO;
+import onsite.exercise.ComplexityClass;
+
+/// Asks for what a plan lacks, and then sends the candidate to work.
+record PlanDiscussion(Situation now, CandidateMessage message) {
+    private static final int COMPLEXITY_QUESTIONS_MAX = 2;
+
+    Reply next() {
+        Dialogue dialogue = now.dialogue();
+        Agenda agenda = now.brief().agenda();
+        if (!now.progress().planned()) {
+            return Reply.of(Move.ASK_APPROACH, agenda.askApproach())
+                    .after(dialogue.vary("Tell me your plan first.", "I haven't heard a plan yet."));
+        }
+        Optional<Reply> question = complexity().or(() -> agenda.nextProbe(Move.PROBE, agenda.before(), dialogue));
+        if (question.isPresent()) {
+            return question.get().after(opening());
+        }
+        String remark =
+                isSlow() ? "Let's start with that, and come back to the speed." : "Okay, let's see how it holds up.";
+        return Reply.of(Move.GO_AHEAD, agenda.goAhead()).after(remark);
+    }
+
+    private String opening() {
+        return switch (message.act()) {
+            case READY -> now.dialogue().vary("One question before you do.", "Almost.");
+            case CHECK_IN -> now.dialogue().vary("Let's check.", "Let's find out.");
+            default -> now.dialogue().vary("Okay.", "I see.", "All right.");
+        };
+    }
+
+    private boolean isSlow() {
+        return now.brief()
+                        .complexity()
+                        .flatMap(goal -> now.progress().time().map(goal::compare))
+                        .orElse(0)
+                > 0;
+    }
+
+    private Optional<Reply> complexity() {
+        if (now.brief().complexity().isEmpty()) {
+            return Optional.empty();
+        }
+        ComplexityGoal goal = now.brief().complexity().get();
+        boolean isNewPlan = now.pending() == Move.ASK_FOR_BETTER
+                && message.act() == DialogueAct.STATEMENT
+                && goal.readTime(message.claim()).isEmpty();
+        if (isNewPlan) {
+            return Optional.of(Reply.of(Move.ASK_COMPLEXITY, "What would the time complexity be then?"));
+        }
+        if (now.progress().time().isPresent()) {
+            return doubt();
+        }
+        if (now.dialogue().count(Move.ASK_COMPLEXITY) >= COMPLEXITY_QUESTIONS_MAX
+                || now.dialogue().timesSaid(goal.askToRestate()) > 0) {
+            return Optional.empty();
+        }
+        boolean tried = !message.claim().time().isEmpty() || now.pending() == Move.ASK_COMPLEXITY;
+        return Optional.of(Reply.of(
+                Move.ASK_COMPLEXITY,
+                tried ? goal.askToRestate() : "What's the time complexity of that?" + goal.aboutN()));
+    }
+
+    /// Questions a time that isn't the expected one, once.
+    Optional<Reply> doubt() {
+        if (now.brief().complexity().isEmpty() || now.progress().time().isEmpty()) {
+            return Optional.empty();
+        }
+        ComplexityGoal goal = now.brief().complexity().get();
+        ComplexityClass stated = now.progress().time().get();
+        Reply doubt = goal.compare(stated) < 0
+                ? Reply.about(
+                        Move.ASK_COMPLEXITY,
+                        stated.notation(),
+                        "Are you sure that's " + BigO.of(stated) + "? Count the steps again." + goal.aboutN())
+                : Reply.about(
+                        Move.ASK_FOR_BETTER,
+                        stated.notation(),
+                        "Can you do better than "
+                                + goal.time().words(goal.time().read(stated)) + "?");
+        return goal.compare(stated) == 0 || now.dialogue().has(doubt.move(), doubt.topic())
+                ? Optional.empty()
+                : Optional.of(doubt);
+    }
+}

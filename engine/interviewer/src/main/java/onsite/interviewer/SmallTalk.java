@@ -1,0 +1,35 @@
+package onsite.interviewer;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// The replies that are the same in every type of round.
+public final class SmallTalk {
+    private SmallTalk() {}
+
+    /// @param left on the round's clock
+    /// @return empty if the reply depends on the exercise
+    public static Optional<String> reply(DialogueAct act, Dialogue dialogue, Duration left) {
+        return Optional.ofNullable(
+                switch (act) {
+                    case GREETING -> "Hi, good to meet you. Start whenever you're ready.";
+                    case ASK_TIME_LEFT -> timeLeft(left);
+                    case ASK_MOMENT -> dialogue.vary("Sure, take your time.", "Of course.", "No rush.");
+                    case ASK_REPEAT -> dialogue.latest().words();
+                    case ASK_SCORE -> "I'll save my feedback for the end.";
+                    case MAY_PROCEED -> dialogue.vary("Sure, go ahead.", "Yes, that's fine.");
+                    case MAY_LOOK_UP ->
+                        "Looking up syntax or documentation is fine. Just don't search for the solution.";
+                    case MAY_PICK_LANGUAGE -> "Any language that the editor offers is fine.";
+                    default -> null;
+                });
+    }
+
+    public static String timeLeft(Duration left) {
+        if (!left.isPositive()) {
+            return "We're out of time, so finish your thought, and let's wrap up.";
+        }
+        long minutes = left.plusSeconds(30).toMinutes();
+        return minutes <= 1 ? "We have about a minute left." : "We have about " + minutes + " minutes left.";
+    }
+}

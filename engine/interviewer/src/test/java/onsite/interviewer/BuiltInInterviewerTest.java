@@ -1,0 +1,176 @@
+package onsite.interviewer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.rubrics.Turn;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BuiltInInterviewerTest {
+    private static final WorkCheck FAILS = new WorkCheck.Fails("Walk me through `[0]`.", "It returns 1.", true);
+
+    private final List<Reply> replies = new ArrayList<>(List.of(Reply.of(Move.OPEN, "Take a look.")));
+    private String statement = "Return the largest value.";
+    private WorkCheck work = new WorkCheck.Untouched();
+    private Duration left = Duration.ofMinutes(30);
+    private boolean planned;
+
+    private Situation now() {
+        var facts = Brief.numbered(List.of(new Question("Is it sorted?", "The values come in any order.", List.of())));
+        var brief = new Brief(
+                statement,
+                facts,
+                "Scan once.",
+                Brief.numbered(List.of("Try two values.")),
+                0,
+                List.of(),
+                Optional.empty(),
+                Agenda.CODING);
+        var progress = new Situation.Progress(
+                planned, Optional.empty(), Optional.empty(), !(work instanceof WorkCheck.Untouched), true, false, true);
+        return new Situation(brief, new Dialogue(replies), progress, left, "That's all.", () -> work);
+    }
+
+    private Reply say(String text) {
+        CandidateMessage message = CandidateMessage.of(text);
+        planned |= BuiltInInterviewer.isPlan(message, new Dialogue(replies));
+        var facts = new FactAnswers(
+                now().brief(),
+                sentence ->
+                        sentence.contains("sorted") ? Optional.of(new FactAnswers.Found(0, true)) : Optional.empty());
+        replies.add(new BuiltInInterviewer(now(), facts, message).reply());
+        return replies.getLast();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Should I start coding?                     | How would you solve it?
+            Am I on the right track, shall I code it?  | How would you solve it?
+            I'm stuck                                  | Would you like a hint?
+            Um, I'm not sure where to start.           | Would you like a hint?
+            Just tell me the answer.                   | get there yourself
+            Can I modify the input?                    | you can change the input
+            Can I use the standard library?            | The standard library is fine.
+            Is it okay if I write a helper function?   | go ahead
+            How are we doing on time?                  | about 30 minutes
+            Give me a second.                          | take your time
+            Sorry, could you say that again?           | Take a look.
+            """)
+    void everyExerciseHasTheseReplies(String message, String reply) {
+        assertThat(say(message).words()).contains(reply);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Okay, got it.",
+                "Hmm, what if I start at the end? No, wait.",
+                "And when I'm done, I return it.",
+                "Now the loop."
+            })
+    void thinkingAloudGetsNoReply(String message) {
+        assertThat(say(message)).isEqualTo(Reply.SILENCE);
+    }
+
+    @Test
+    void aQuestionAtTheEndOfAMonologueIsAnswered() {
+        assertThat(say("So we have some values. The example has three. Um, are they sorted?")
+                        .facts())
+                .containsExactly(0);
+    }
+
+    @Test
+    void aBanIsAFact() {
+        statement += " Don't use the library's sort.";
+        assertThat(say("Can I use a built-in?").words())
+                .contains("Don't use the library's sort.")
+                .doesNotContain("fine");
+    }
+
+    @Test
+    void aHintIsOnlyGivenOnRequest() {
+        assertThat(say("I'm stuck, but I don't want a hint yet.").move()).isEqualTo(Move.ACKNOWLEDGE);
+        assertThat(say("Yes.").move()).isEqualTo(Move.LISTEN);
+        assertThat(say("Could I get a small hint?").move()).isEqualTo(Move.HINT);
+    }
+
+    @Test
+    void unfinishedCodeIsOnlyChallengedOnceItsCalledDone() {
+        say("I'd keep the best so far.");
+        work = FAILS;
+        assertThat(say("Am I on the right track?").help()).isZero();
+        assertThat(say("I'm done.").help()).isEqualTo(Reply.NUDGE);
+        assertThat(say("I'm done.").help()).as("the same nudge again").isZero();
+    }
+
+    @Test
+    void aSlowCheckIsReportedWhenItsIn() {
+        work = new WorkCheck.Running();
+        assertThat(say("Done.").move()).isEqualTo(Move.READ_WORK);
+        assertThat(Interjections.next(now(), Duration.ZERO)).isEmpty();
+        work = FAILS;
+        assertThat(Interjections.next(now(), Duration.ZERO).map(Reply::words)).contains("Walk me through `[0]`.");
+    }
+
+    @Test
+    void itOffersHelpAfterASilenceAndWatchesTheClockOnceEach() {
+        List<Move> moves = new ArrayList<>();
+        for (int minute = 0; minute < 40; minute++) {
+            left = Duration.ofMinutes(30 - minute);
+            Interjections.next(now(), Duration.ofMinutes(minute)).ifPresent(reply -> {
+                replies.add(reply);
+                moves.add(reply.move());
+            });
+        }
+        assertThat(moves).containsExactly(Move.OFFER_HINT, Move.TELL_TIME, Move.TELL_TIME);
+    }
+
+    @Test
+    void aModelCannotWaveFailingWorkThrough() {
+        work = FAILS;
+        var model = new ModelInterviewer(now());
+        Turn praise = model.request(_ -> true, "", List.of())
+                .check("{\"say\": \"Looks right.\", \"help\": 0}")
+                .orElseThrow();
+        assertThat(model.reply(praise, CandidateMessage.of("I'm done."))).isEmpty();
+    }
+
+    @Test
+    void noMessageGetsHelpOrApprovalWhileNothingIsChecked() {
+        var random = new Random(1);
+        List<String> pieces = List.of(
+                "I'd use a heap",
+                "right?",
+                "is that correct?",
+                "done",
+                ".",
+                "yes",
+                "no",
+                "um",
+                "what do you mean?",
+                "should I start",
+                "(",
+                "\n",
+                "…",
+                "ok ".repeat(500));
+        for (int i = 0; i < 500; i++) {
+            String message = random.ints(random.nextInt(6), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining(" "));
+            Reply reply = say(message);
+            assertThat(reply.help()).as(message).isZero();
+            assertThat(reply.words())
+                    .as(message)
+                    .doesNotContainPattern("(?i)that's right|correct|sounds good|don't see a bug");
+        }
+    }
+}
