@@ -55,6 +55,7 @@ public record ComplexityClaim(String time, String space, String perOperation) {
         String text = message.toLowerCase(Locale.ROOT)
                 .replace("²", "^2")
                 .replace("³", "^3")
+                .replace("ⁿ", "^n")
                 .replace("`", "");
         String time = "";
         String space = "";
