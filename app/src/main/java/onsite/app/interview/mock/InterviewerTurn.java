@@ -45,6 +45,8 @@ final class InterviewerTurn {
             DialogueAct.ASK_HINT,
             DialogueAct.QUESTION);
 
+    private static final int PLAN_CHARACTERS_MIN = 150;
+
     private final RoundExerciseRequest request;
     private final RoundExerciseState item;
     private final Brief brief;
@@ -63,7 +65,22 @@ final class InterviewerTurn {
         // A follow-up is another problem, with another complexity.
         boolean isFollowUp = dialogue.has(Move.FOLLOW_UP);
         Costs claimed = isFollowUp ? Costs.NONE : claimed(message, dialogue);
-        replyTo(message, claimed, !isFollowUp && BuiltInInterviewer.isPlan(message, dialogue));
+        replyTo(
+                message,
+                claimed,
+                !isFollowUp && (BuiltInInterviewer.isPlan(message, dialogue) || concludesThinking(message)));
+    }
+
+    /// Whoever thinks aloud at length and then checks in has given their plan, however they worded it.
+    private boolean concludesThinking(CandidateMessage message) {
+        boolean checksIn = message.act() == DialogueAct.READY
+                || message.act() == DialogueAct.CHECK_IN
+                || message.act() == DialogueAct.DONE;
+        int explained = situations.conversation().lines().stream()
+                .filter(line -> line.mine() && line.role() == ConversationLine.Role.ANSWER)
+                .mapToInt(line -> line.words().length())
+                .sum();
+        return checksIn && explained >= PLAN_CHARACTERS_MIN && !item.hasPlanBefore(Integer.MAX_VALUE);
     }
 
     /// A remark such as "this loop is linear" isn't a claim about the whole solution, and neither is a question.
