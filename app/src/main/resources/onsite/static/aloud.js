@@ -1,8 +1,8 @@
 // Reads text aloud. Only with voices on this computer: the others send the text to a company.
+import { pronounce } from "./pronounce.js";
+
 const speech = window.speechSynthesis;
 const VOICES_WAIT = 1500;
-
-export const NO_VOICE = "Your browser has no English voice that runs on this computer.";
 
 const find = () => {
   const voices = speech?.getVoices().filter((voice) => voice.localService && voice.lang.startsWith("en")) ?? [];
@@ -20,19 +20,47 @@ export async function localVoice() {
   return find();
 }
 
-export const isReading = () => speech?.speaking ?? false;
-export const stopReading = () => isReading() && speech.cancel();
+let sentences = []; // the first one is being read
+let current = null;
 
-/** Returns false if there's no voice for it. */
-export async function read(text) {
-  const voice = await localVoice();
-  if (!voice) return false;
-  stopReading();
-  const utterance = new SpeechSynthesisUtterance(text);
-  utterance.voice = voice;
-  utterance.lang = voice.lang;
+export const isReading = () => speech?.speaking ?? false;
+
+/** Some systems ignore pause(), so this cancels the sentence, and resuming repeats it. */
+export function pauseReading() {
+  current = null;
+  if (isReading()) speech.cancel();
+}
+
+export function resumeReading() {
+  const voice = find();
+  if (current || !voice || sentences.length === 0) return;
+  const utterance = Object.assign(new SpeechSynthesisUtterance(sentences[0]), { voice, lang: voice.lang });
+  utterance.onend = utterance.onerror = () => {
+    if (current !== utterance) return;
+    current = null;
+    sentences.shift();
+    resumeReading();
+  };
+  current = utterance;
   speech.speak(utterance);
+}
+
+export function stopReading() {
+  sentences = [];
+  pauseReading();
+}
+
+/** Reads this after whatever it's reading. Returns false if there's no voice for it. */
+export async function readNext(text) {
+  if (!(await localVoice())) return false;
+  sentences.push(...pronounce(text).split(/(?<=[.?!])\s+|\n+/).filter(Boolean));
+  resumeReading();
   return true;
+}
+
+export function read(text) {
+  stopReading();
+  return readNext(text);
 }
 
 addEventListener("pagehide", stopReading);

@@ -3,6 +3,7 @@ export const NEEDS_HTTPS = "Browsers only allow the microphone over HTTPS, and t
 
 const BLOCK_MILLIS = 100;
 const BLOCKS = 5; // browsers send at most 64 KB from a page that closes, and drafts need most of that
+const LIVE_BLOCKS = 3; // somebody is waiting for a reply
 const DRIFT_MAX = 700;
 const JOINED_BLOCKS = 100;
 const WAITING_MILLIS = 60_000;
@@ -14,11 +15,13 @@ export function clockOffset(now) {
 }
 
 /**
- * @param isMuted while it's true, nothing is recorded
+ * @param gate gets each block, and returns those that are ready, which may be muted
+ * @param isLive while it's true, Onsite transcribes at every pause
+ * @param onHeard gets what Onsite has heard then
  * @param onLevel gets the loudness, from 0 to 1
  * @param onTrouble gets a sentence, or "" when all is well again, and whether the recording is over
  */
-export async function record(stream, { subject, offset, isMuted = () => false, onLevel = () => {}, onTrouble }) {
+export async function record(stream, { subject, offset, gate = (block) => [block], isLive = () => false, onHeard, onLevel = () => {}, onTrouble }) {
   const audio = new AudioContext();
   await audio.audioWorklet.addModule(new URL("./microphone.js", import.meta.url));
   const microphone = new AudioWorkletNode(audio, "microphone", { numberOfOutputs: 0, channelCount: 1, channelCountMode: "explicit" });
@@ -54,12 +57,15 @@ export async function record(stream, { subject, offset, isMuted = () => false, o
         waiting.length = 0;
         close();
         onTrouble((await response.json().catch(() => ({}))).detail ?? `Onsite returned status ${response.status}.`, true);
+      } else if (response.status === 200) {
+        await response.json().then(onHeard, () => {}); // the next response repeats it
       }
     }
   }
 
   function cut() {
-    const whole = { at: Date.now() + offset, blocks: [], ...piece, marked: [...marks] };
+    if (isLive()) marks.add("live");
+    const whole = { at: next || Date.now() + offset, blocks: [], ...piece, marked: [...marks] };
     piece = null;
     marks.clear();
     return whole;
@@ -75,9 +81,7 @@ export async function record(stream, { subject, offset, isMuted = () => false, o
     return (sending = sending.then(send));
   }
 
-  microphone.port.onmessage = ({ data: { samples, ended } }) => {
-    const began = ended - BLOCK_MILLIS + offset;
-    const muted = isMuted();
+  function add({ began, samples, muted = false }) {
     const jumped = Math.abs(began - next) > DRIFT_MAX; // as after the computer slept
     if (piece && (jumped || muted !== piece.muted)) queue();
     if (jumped) next = began;
@@ -85,8 +89,10 @@ export async function record(stream, { subject, offset, isMuted = () => false, o
     if (!muted) piece.blocks.push(samples);
     next += BLOCK_MILLIS;
     onLevel(muted ? 0 : Math.sqrt(Math.max(...samples) / 32767));
-    if (next - piece.at >= BLOCKS * BLOCK_MILLIS) queue();
-  };
+    if (next - piece.at >= (isLive() ? LIVE_BLOCKS : BLOCKS) * BLOCK_MILLIS) queue();
+  }
+
+  microphone.port.onmessage = ({ data: { samples, ended } }) => gate({ began: ended - BLOCK_MILLIS + offset, samples }).forEach(add);
 
   function close() {
     if (over) return;
@@ -108,6 +114,12 @@ export async function record(stream, { subject, offset, isMuted = () => false, o
 
   return {
     mark: (mark) => marks.add(mark),
+    /** Sends what it has now, and ends the turn. */
+    async flush() {
+      if (over) return;
+      marks.add("flush");
+      await queue();
+    },
     async stop() {
       if (over) return;
       close();

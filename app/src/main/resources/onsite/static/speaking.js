@@ -1,77 +1,144 @@
-// The bar in an interview room: it records the round, and reads the interviewer's words aloud.
-// A tab that records goes on by itself on every page of the round, and after a reload.
-import { fetchPage, keep, kept } from "./page.js";
-import { NO_VOICE, isReading, read, stopReading } from "./aloud.js";
+// The switch in an interview room. Hands-free, the candidate and the interviewer talk aloud. In a room without a
+// message box, or with a friend as the interviewer, it only records. It stays on for every page of the round.
+import { fetchPage } from "./page.js";
+import * as voice from "./aloud.js";
+import { EchoGate } from "./echo-gate.js";
+import { HandsFree } from "./hands-free.js";
+import { findOffer, offerInFirstRound, showOffer } from "./model-offer.js";
 import { NEEDS_HTTPS, clockOffset, record } from "./recorder.js";
+import { findForm, stayQuietWhile } from "./talk.js";
 
 const byId = (id) => document.getElementById(id);
 const bar = byId("voice");
 const { subject } = bar.dataset;
-const RECORDING = `onsite.recording.${subject}`;
+const SWITCHED_ON = `onsite.recording.${subject}`;
 const READ = `onsite.read.${subject}`;
-const ALOUD = "onsite.aloud";
-const ON = "Recording locally. Your interviewer only answers what you type.";
+const LINES_READ_MAX = 3;
 
 const controls = () => fetchPage("/speaking/controls").catch(() => "");
 bar.innerHTML = await controls();
-const button = byId("voice-record");
-const tell = (text) => (byId("voice-state").textContent = text);
-const offset = clockOffset(button?.dataset.now);
+const toggle = byId("voice-switch");
+const offset = clockOffset(toggle?.dataset.now);
+const hasFriend = () => byId("presence")?.hidden === false;
+const isLive = () => findForm() !== null && !hasFriend();
+const handsFree = toggle && new HandsFree((id) => recorder?.mark(id));
 let stream = null;
 let recorder = null;
-let busy = false;
+let gate = null;
+let hasVoice = true;
+let switching = Promise.resolve();
+let leaving = false;
 
-function show(on, text) {
-  if (!on) {
-    for (const track of stream?.getTracks() ?? []) track.stop(); // turns the microphone off
-    stream = recorder = null;
-  }
-  bar.toggleAttribute("data-on", on);
-  button.querySelector("span").textContent = on ? "Stop recording" : "Record";
-  byId("voice-level").hidden = !on;
-  tell(text);
+function tell(text) {
+  if (byId("voice-state").textContent !== text) byId("voice-state").textContent = text;
+}
+
+function usualState() {
+  if (!isLive()) return "Recording for your debrief.";
+  return hasVoice ? "Just talk. No audio leaves Onsite." : "Just talk. Replies are text only: your browser has no local English voice.";
+}
+
+function show() {
+  bar.toggleAttribute("data-on", recorder !== null);
+  byId("voice-level").hidden = !recorder;
+  byId("voice-name").textContent = isLive() ? "Hands-free" : "Record";
+}
+
+function onHeard(heard) {
+  if (!recorder) return;
+  handsFree.hear(heard);
+  tell(heard.failed ? "Onsite couldn’t transcribe that, so say it again or type it." : usualState());
+  readNews();
 }
 
 async function start() {
-  if (!isSecureContext) return tell(NEEDS_HTTPS);
+  if (recorder) return;
+  if (!isSecureContext) return fail(NEEDS_HTTPS);
   // The model may have arrived since this page was loaded.
-  if (!button.dataset.ready && !(await controls()).includes("data-ready")) {
-    byId("voice-state").replaceChildren(byId("voice-missing").content.cloneNode(true));
-    return;
+  if (!toggle.dataset.ready && !(await controls()).includes("data-ready")) {
+    fail(findOffer() ? "Onsite needs the speech model to hear you." : "Onsite can’t hear you until an administrator installs the speech model.");
+    return showOffer();
   }
   try {
     stream = await navigator.mediaDevices.getUserMedia({ audio: true });
-    stream.getTracks()[0].onended = () => stop("Your microphone was disconnected, so the recording has stopped.");
+    stream.getTracks()[0].onended = () => fail("Your microphone was disconnected, so the recording has stopped.");
+    gate = new EchoGate(voice);
     recorder = await record(stream, {
       subject,
       offset,
-      isMuted: isReading,
+      gate: (block) => gate.pass(block),
+      isLive,
+      onHeard,
       onLevel: (level) => (byId("voice-level").value = level || 0),
-      onTrouble: (text, over) => (over ? stop(text) : recorder && tell(text || ON)),
+      onTrouble: (text, over) => (over ? fail(text) : recorder && tell(text || usualState())),
     });
-    sessionStorage.setItem(RECORDING, "true");
-    show(true, ON);
+    findOffer()?.setAttribute("hidden", "");
+    show();
+    tell(usualState());
   } catch (error) {
-    stop(error.name === "NotFoundError" ? "Your browser can’t find a microphone." : "Onsite can’t use your microphone. Allow it in your browser, and try again.");
+    fail(error.name === "NotFoundError" ? "Your browser can’t find a microphone." : "Onsite can’t use your microphone. Allow it in your browser, and try again.");
   }
 }
 
-function stop(text) {
-  sessionStorage.removeItem(RECORDING);
-  recorder?.stop();
-  show(false, text);
+function releaseMicrophone() {
+  for (const track of stream?.getTracks() ?? []) track.stop();
 }
 
-async function toggle() {
-  if (busy) return;
-  busy = true;
-  await (recorder ? stop("Stopped. The debrief will have what you’ve recorded.") : start());
-  busy = false;
+function stopRecording(text) {
+  releaseMicrophone();
+  recorder?.stop();
+  stream = recorder = null;
+  handsFree.rest();
+  show();
+  tell(text);
+}
+
+/** Hands-free stays on without a microphone, because the interviewer can still speak. */
+function fail(text) {
+  stopRecording(text);
+  if (isLive()) return;
+  toggle.checked = false;
+  sessionStorage.removeItem(SWITCHED_ON);
+}
+
+async function finishSpeaking() {
+  releaseMicrophone();
+  if (recorder && isLive()) await handsFree.settle(recorder.flush);
+  stopRecording(recorder ? "Your microphone is off." : "");
+}
+
+function followSwitch() {
+  if (toggle.checked) {
+    sessionStorage.setItem(SWITCHED_ON, "true");
+  } else {
+    sessionStorage.removeItem(SWITCHED_ON);
+    sessionStorage.removeItem(READ);
+    voice.stopReading();
+  }
+  switching = switching.then(toggle.checked ? start : finishSpeaking).then(readNews);
 }
 
 function resume() {
-  show(false, "");
-  if (sessionStorage.getItem(RECORDING)) toggle();
+  stopRecording("");
+  toggle.checked = sessionStorage.getItem(SWITCHED_ON) !== null;
+  followSwitch();
+}
+
+/** Holds back a form that loads another page, so that the last words still belong to this question. */
+async function finishBeforeLeaving(event) {
+  const { target: form, submitter } = event;
+  const stays = form.matches("[data-parts], [data-talk], [data-ask], #voice form") || (submitter?.formMethod || form.method) === "dialog";
+  if (stays || !recorder || !(handsFree.isBusy || leaving)) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  if (leaving) return;
+  leaving = true;
+  await finishSpeaking();
+  leaving = false;
+  // The reply may have replaced the form, and a detached one can't be sent.
+  if (!form.isConnected) document.body.append(Object.assign(form, { hidden: true }));
+  form.requestSubmit(submitter);
+  followSwitch(); // in case the page stays after all
 }
 
 /** Lines of code, without comments: notes and examples aren't code yet. */
@@ -86,24 +153,26 @@ function hasOwnCode(text, starter) {
   return lines(text).some((line) => /\w.*[=(:;[]|^return./.test(line) && !given.some((each) => each.includes(line)));
 }
 
-/** Reads what the interviewer has said since the last time. */
+/** Reads what the interviewer has said since the last time, once the candidate has finished. */
 async function readNews() {
-  if (!byId("voice-aloud").checked) return;
-  const said = [...document.querySelectorAll("#talk-log > div:not(.me) .prose")].map((line) => line.innerText.trim());
+  if (!toggle.checked || hasFriend() || handsFree.speaking || leaving) return;
+  const said = [...document.querySelectorAll("#talk-log > div:not(.me) .prose")].map((line) => line.textContent.trim());
   const before = parseInt(sessionStorage.getItem(READ));
   const latest = `${said.length} ${said.at(-1)}`;
   if (said.length === 0 || sessionStorage.getItem(READ) === latest) return;
   sessionStorage.setItem(READ, latest);
-  if (await read(said.slice(before < said.length ? Math.max(before, said.length - 3) : -1).join("\n"))) return;
-  byId("voice-aloud").checked = false;
-  keep(ALOUD, null);
-  tell(NO_VOICE);
+  const news = said.slice(before < said.length ? Math.max(before, said.length - LINES_READ_MAX) : -1);
+  hasVoice = await voice.readNext(news.join("\n"));
+  if (!toggle.checked) voice.stopReading();
 }
 
-if (button) {
-  button.addEventListener("click", toggle);
+if (toggle) {
+  toggle.addEventListener("change", followSwitch);
   addEventListener("pageshow", ({ persisted }) => persisted && resume());
+  addEventListener("submit", finishBeforeLeaving, true);
+  stayQuietWhile(() => recorder !== null && isLive() && (handsFree.isBusy || gate.isClosed));
   resume();
+  offerInFirstRound(subject);
 
   const typed = () => recorder?.mark("typed");
   document.addEventListener("input", ({ target }) => bar.contains(target) || typed());
@@ -113,13 +182,10 @@ if (button) {
     if (recorder && hasOwnCode(text, starter) && !hasOwnCode(before, starter)) recorder.mark("code");
   });
 
-  byId("voice-aloud").checked = kept(ALOUD) !== null;
-  byId("voice-aloud").addEventListener("change", ({ target }) => {
-    keep(ALOUD, target.checked ? "true" : null);
-    sessionStorage.removeItem(READ);
-    stopReading();
-    readNews();
+  document.addEventListener("onsite:parts", ({ detail }) => {
+    if (!isLive()) handsFree.rest();
+    show();
+    if (detail.includes("talk-log")) readNews();
+    if (detail.includes("model-offer") && findOffer().dataset.complete) followSwitch();
   });
-  document.addEventListener("onsite:parts", ({ detail }) => detail.includes("talk-log") && readNews());
-  readNews();
 }

@@ -11,7 +11,9 @@ const preparations = [];
 /** @type {Promise<unknown>} */
 let queue = Promise.resolve();
 
-const findForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form[data-talk]"));
+let isTalking = () => false;
+
+export const findForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form[data-talk]"));
 const findLog = () => document.getElementById("talk-log");
 
 /**
@@ -22,6 +24,14 @@ export function beforeEachMessage(prepare) {
   preparations.push(prepare);
 }
 
+/**
+ * Keeps the interviewer from speaking up while somebody talks.
+ * @param {() => boolean} condition
+ */
+export function stayQuietWhile(condition) {
+  isTalking = condition;
+}
+
 export function showLatest() {
   const log = findLog();
   if (log) log.scrollTop = log.scrollHeight;
@@ -29,7 +39,8 @@ export function showLatest() {
 
 /**
  * Runs one request at a time, so that replies arrive in order.
- * @param {() => Promise<void>} request
+ * @template T
+ * @param {() => Promise<T>} request
  */
 function inTurn(request) {
   const done = queue.then(request);
@@ -73,7 +84,7 @@ function giveBack(form, text, reason) {
 }
 
 /**
- * Sends one turn, typed or spoken, and shows the reply.
+ * Sends one turn, typed or spoken, and shows the reply. Resolves to whether it arrived.
  * @param {string} text
  * @param {Record<string, string>} fields
  */
@@ -81,18 +92,28 @@ export function send(text, fields = {}) {
   const pending = showPending(text);
   return inTurn(async () => {
     const form = findForm();
-    if (!form) return;
+    if (!form) return false;
     document.getElementById("talk-trouble")?.remove();
     form.dataset.busy = "true";
     try {
       await Promise.allSettled(preparations.map((prepare) => prepare()));
       await post(form, form.action, { ...fields, text });
+      return true;
     } catch (error) {
       giveBack(form, text, /** @type {Error} */ (error).message);
+      return false;
     } finally {
       pending.remove();
       delete form.dataset.busy;
     }
+  });
+}
+
+/** Tells the interviewer that the candidate has finished speaking. */
+export function reportQuiet() {
+  return inTurn(async () => {
+    const form = findForm();
+    if (form?.dataset.observe) await post(form, form.dataset.observe, { quiet: "yes" });
   });
 }
 
@@ -101,7 +122,7 @@ async function observe(ticks) {
   const form = findForm();
   const address = form?.dataset.observe;
   // Nobody is interrupted in the middle of a sentence.
-  if (form && address && (findLog()?.dataset.reading || (ticks % TICKS_BETWEEN_LOOKS === 0 && !form.text.value))) {
+  if (form && address && !isTalking() && (findLog()?.dataset.reading || (ticks % TICKS_BETWEEN_LOOKS === 0 && !form.text.value))) {
     await inTurn(() => post(form, address, {})).catch(() => {}); // the next look tries again
   }
   setTimeout(() => observe(ticks + 1), TICK_MILLIS);

@@ -16,14 +16,16 @@ import onsite.app.platform.store.Journal;
 import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.Transcript;
 import onsite.localmodels.speech.AudioBuffer;
+import onsite.localmodels.speech.LiveTranscriber;
 import onsite.localmodels.speech.SpeechToText;
 import onsite.localmodels.speech.SpeechTranscript;
+import onsite.localmodels.speech.SpokenTurns;
 import onsite.localmodels.speech.TimeRange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Buffers audio until a recording is stopped or goes idle. Then transcribes it, one recording at a time, and deletes
-/// the audio. Thread-safe.
+/// the audio. A hands-free recording is transcribed as it arrives. Thread-safe.
 public final class AudioBuffers implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AudioBuffers.class);
 
@@ -32,6 +34,9 @@ public final class AudioBuffers implements AutoCloseable {
 
     private static final long KEYSTROKES_APART = 3_000;
 
+    private static final Duration WHISPER_IDLE_MAX = Duration.ofSeconds(90);
+
+    private final LiveTranscriber liveTranscriber = new LiveTranscriber(WHISPER_IDLE_MAX);
     private final Path folder;
     private final Clock clock;
     private final List<Take> takes = new ArrayList<>();
@@ -46,12 +51,16 @@ public final class AudioBuffers implements AutoCloseable {
         private final byte[] samples;
         private final boolean typed;
         private final boolean firstCode;
+        private final boolean live;
+        private final boolean flush;
 
-        AudioChunk(Instant at, byte[] samples, boolean typed, boolean firstCode) {
+        AudioChunk(Instant at, byte[] samples, List<String> marks) {
             this.at = at;
             this.samples = samples;
-            this.typed = typed;
-            this.firstCode = firstCode;
+            this.typed = marks.contains("typed");
+            this.firstCode = marks.contains("code");
+            this.live = marks.contains("live");
+            this.flush = marks.contains("flush");
         }
 
         private TimeRange since(Instant began) {
@@ -68,15 +77,19 @@ public final class AudioBuffers implements AutoCloseable {
         private final AudioBuffer sound = new AudioBuffer(folder);
         private final List<TimeRange> typed = new ArrayList<>();
         private final List<Long> firstCode = new ArrayList<>();
+        private final Optional<TurnOutbox> outbox;
         private Instant fed = clock.instant();
         private boolean complete;
         private volatile int percent;
 
-        Take(Journal journal, String subject, Instant began, SpeechToText hearing) throws IOException {
+        Take(Journal journal, String subject, Instant began, SpeechToText hearing, boolean live) throws IOException {
             this.journal = journal;
             this.subject = subject;
             this.began = began;
             this.hearing = hearing;
+            this.outbox = live
+                    ? Optional.of(new TurnOutbox(new SpokenTurns(liveTranscriber, hearing, sound), began))
+                    : Optional.empty();
         }
 
         boolean isOf(PersonId person, String other) {
@@ -97,7 +110,7 @@ public final class AudioBuffers implements AutoCloseable {
 
     /// Appends audio to the running recording.
     ///
-    /// @return false if there is none, or if it's full
+    /// @return false if there is none, if it's full, or if hands-free began or ended
     synchronized boolean add(PersonId person, String subject, AudioChunk chunk) throws IOException {
         Optional<Take> running = running(person, subject);
         if (running.isEmpty()) {
@@ -105,7 +118,7 @@ public final class AudioBuffers implements AutoCloseable {
         }
         Take take = running.get();
         TimeRange time = chunk.since(take.began);
-        if (time.to() > AudioBuffer.LENGTH_MAX.toMillis()) {
+        if (time.to() > AudioBuffer.LENGTH_MAX.toMillis() || chunk.live != take.outbox.isPresent()) {
             complete(take);
             return false;
         }
@@ -119,13 +132,28 @@ public final class AudioBuffers implements AutoCloseable {
         if (chunk.firstCode) {
             take.firstCode.add(time.to());
         }
+        if (take.outbox.isPresent()) {
+            SpokenTurns turns = take.outbox.get().turns();
+            turns.advance(time);
+            if (chunk.flush) {
+                turns.flush();
+            }
+        }
         return true;
+    }
+
+    /// @param confirmed the ids of turns that the interviewer has received
+    synchronized TurnOutbox.Heard heard(PersonId person, String subject, List<String> confirmed) {
+        return running(person, subject)
+                .flatMap(take -> take.outbox)
+                .map(outbox -> outbox.exchange(confirmed))
+                .orElse(TurnOutbox.Heard.NOTHING);
     }
 
     synchronized void begin(Journal journal, String subject, SpeechToText hearing, AudioChunk chunk)
             throws IOException {
         if (running(journal.person(), subject).isEmpty()) {
-            var take = new Take(journal, subject, chunk.at, hearing);
+            var take = new Take(journal, subject, chunk.at, hearing, chunk.live);
             takes.add(take);
             take.store(Transcript.without(take.began, Transcript.State.OPEN));
         }
@@ -179,14 +207,17 @@ public final class AudioBuffers implements AutoCloseable {
 
     private static Transcript transcript(Take take) throws InterruptedException {
         try (AudioBuffer sound = take.sound) {
-            SpeechTranscript speech = take.hearing.transcribe(sound, percent -> take.percent = percent);
+            SpeechTranscript speech = take.outbox.isPresent()
+                    ? take.outbox.get().turns().finish()
+                    : take.hearing.transcribe(sound, percent -> take.percent = percent);
             return new Transcript(
                     take.began,
                     Transcript.State.DONE,
                     sound.recorded(),
                     speech,
                     TimeRange.joined(take.typed, KEYSTROKES_APART),
-                    take.firstCode);
+                    take.firstCode,
+                    take.outbox.map(TurnOutbox::sent));
         } catch (IOException e) {
             log.warn("a recording can't be transcribed: {}", e.getMessage());
             return Transcript.without(take.began, Transcript.State.FAILED);
@@ -198,6 +229,7 @@ public final class AudioBuffers implements AutoCloseable {
     public synchronized void close() {
         watching.shutdownNow();
         transcribing.shutdownNow();
+        liveTranscriber.close();
         for (Take take : takes) {
             try {
                 take.sound.close();

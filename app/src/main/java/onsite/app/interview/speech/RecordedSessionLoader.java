@@ -152,7 +152,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     private Optional<Event> event(MockEventLog.Event event, List<Leg> legs, List<Part> parts) {
         long at = onClock(event.at(), legs);
         return MockEventCodec.read(event).flatMap(read -> switch (read) {
-            case MockEvent.Approach _ -> Optional.of(new Event(at, "You typed your approach.", ""));
+            case MockEvent.Approach _ -> Optional.of(new Event(at, "You explained your approach.", ""));
             case MockEvent.Hint _ -> Optional.of(new Event(at, "You got a hint.", ""));
             case MockEvent.Paused _ -> Optional.of(new Event(at, "You paused the round.", ""));
             case MockEvent.Moved(int item)

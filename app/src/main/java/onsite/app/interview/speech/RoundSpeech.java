@@ -10,12 +10,17 @@ import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.Transcript;
 
-/// Gives a round's reader what the candidate said aloud.
+/// Gives a round's reader what the candidate said aloud, except for what became a message.
 public record RoundSpeech(AppContext app, AudioBuffers recordings) {
     /// The transcript of the time that went to one item, without pauses; may be empty.
     public String during(UserContext user, RoundState round, RoundExerciseState item) {
-        List<Transcript> transcripts =
-                user.journal().transcripts().of(round.id().text());
+        List<Transcript> transcripts = user
+                .journal()
+                .transcripts()
+                .of(round.id().text())
+                .stream()
+                .map(Transcript::withoutSent)
+                .toList();
         if (transcripts.isEmpty()) {
             return "";
         }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.RoundState;
@@ -18,6 +19,7 @@ import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.RequestBody;
+import onsite.app.platform.web.RequestIdentity;
 import onsite.app.platform.web.Routes;
 import onsite.localmodels.models.PretrainedModel;
 import onsite.localmodels.speech.AudioBuffer;
@@ -43,15 +45,27 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
     }
 
     private void controls(Context context) {
+        boolean missing = Stream.of(PretrainedModel.values())
+                .anyMatch(model -> app.models().find(model).isEmpty());
+        boolean offer = missing && !RequestIdentity.of(context).inGroup();
         app.templates()
                 .render(
                         context,
                         "interview/speech/controls",
-                        Map.of("ready", model(app).isPresent(), "now", app.now().toEpochMilli()));
+                        Map.of(
+                                "ready",
+                                model(app).isPresent(),
+                                "offer",
+                                offer,
+                                "now",
+                                app.now().toEpochMilli()));
     }
 
     /// The body has the samples, and the query has `at`, the time of the first one. Each `mark` is
     /// `typed`, `code` for the first line of code, `fresh` if a rehearsal begins, or `last`.
+    ///
+    /// With the mark `live`, the response is a [TurnOutbox.Heard]. Then `flush` ends the turn, and a turn's
+    /// id as a mark confirms it.
     private void sound(Context context) {
         PersonId person = app.people().apply(context);
         String subject = context.pathParam("subject");
@@ -61,7 +75,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
             throw HttpErrors.unprocessable(
                     "Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
-        var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks.contains("typed"), marks.contains("code"));
+        var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks);
         if (marks.contains("fresh")) {
             recordings.complete(person, subject);
         }
@@ -74,10 +88,14 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
             throw new HttpErrorException(
                     507, "Can't record", "Onsite can't store the recording: " + e.getMessage() + ".");
         }
+        if (marks.contains("live")) {
+            context.json(recordings.heard(person, subject, marks));
+        } else {
+            context.status(HttpStatus.NO_CONTENT);
+        }
         if (marks.contains("last")) {
             recordings.complete(person, subject);
         }
-        context.status(HttpStatus.NO_CONTENT);
     }
 
     private Instant at(Context context) {

@@ -1,8 +1,21 @@
 @import onsite.app.platform.web.Icons
 @param boolean ready
+@param boolean offer
 @param long now
-<button type="button" class="small" id="voice-record" data-ready="${ready ? "true" : null}" data-now="${now}">${Icons.of("mic")}<span>Record</span></button>
+<label>
+  <input type="checkbox" role="switch" id="voice-switch" data-ready="${ready ? "true" : null}" data-now="${now}">
+  ${Icons.of("mic")}
+  <span id="voice-name">Hands-free</span>
+</label>
 <meter id="voice-level" aria-label="Microphone level" hidden></meter>
 <p class="hint-line" id="voice-state" role="status"></p>
-<template id="voice-missing">Recording needs the speech model. <a href="/setup#models" target="_blank">Get it in Setup</a></template>
-<label><input type="checkbox" id="voice-aloud"> Read aloud</label>
+<p class="hint-line" id="voice-heard"></p>
+<button type="button" class="small" id="voice-correct" hidden>Correct that</button>
+<form id="voice-correction" hidden>
+  <input type="text" name="text" maxlength="20000" required autocomplete="off" aria-label="What you said">
+  <button class="small">Replace</button>
+  <button type="reset" class="small">Cancel</button>
+</form>
+@if(offer)
+<div id="model-offer" hidden></div>
+@endif

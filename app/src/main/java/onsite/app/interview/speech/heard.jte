@@ -55,6 +55,9 @@
     <details class="more"><summary>Delete this transcript</summary>
       <form method="post" action="${view.delete()}" class="stack">
         <p class="hint-line">You can't undo this. A vote that's been counted stays, without its quotes from this transcript. Exports that you've already made keep their copy.</p>
+        @if(!view.isRehearsal())
+        <p class="hint-line">What you said hands-free stays in the round's conversation, its debrief and your backups, just like typed messages.</p>
+        @endif
         <div><button>Delete it for good</button></div>
       </form>
     </details>

@@ -4,6 +4,9 @@
 /// until it's complete, has `onsite.localmodels.speech` transcribe it, and deletes it. Out: a transcript in the
 /// journal, and pages.
 ///
+/// Hands-free, each response has the turns that were heard ([TurnOutbox]). The browser sends them to the
+/// interviewer like typed messages, so they outlive the transcript.
+///
 /// A [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns
 /// transcripts with that timeline. It, [StorySpeechAnalyzer] and [SilenceDetector] derive [SpeechFeedback]s on demand,
 /// from times alone. They never change points or a grade.

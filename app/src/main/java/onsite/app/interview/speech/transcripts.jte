@@ -11,7 +11,7 @@
   @if(view.isEmpty())
   @template.platform.web.empty(
       title = "You have no transcripts",
-      text = "Press Record in a mock round, or record yourself telling a story.",
+      text = "Turn on Hands-free in a mock round, or record yourself telling a story.",
       action = "Go to mock interviews",
       address = "/mocks")
   @else

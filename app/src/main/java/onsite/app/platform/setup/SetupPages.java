@@ -46,6 +46,8 @@ public final class SetupPages implements Routes {
         routes.get("/setup", context -> show(context, EMPTY, choice("")));
         routes.post("/setup/models", this::download, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/models/progress", context -> back(context, "models"), RouteAccess.OWN_COMPUTER);
+        routes.get("/setup/models/offer", this::offer, RouteAccess.OWN_COMPUTER);
+        routes.post("/setup/models/offer", this::answerOffer, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/models/folder", this::copy, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/language-model", this::choose, RouteAccess.OWN_COMPUTER);
         routes.post("/setup/language-model/test", this::test, RouteAccess.OWN_COMPUTER);
@@ -75,6 +77,18 @@ public final class SetupPages implements Routes {
     private void download(Context context) {
         installer.start(hub);
         back(context, "models");
+    }
+
+    /// The download as one line, for an interview room.
+    private void offer(Context context) {
+        app.templates().render(context, "platform/setup/offer", Map.of("view", installer.view(hub)));
+    }
+
+    private void answerOffer(Context context) {
+        if (context.formParam("download") != null) {
+            installer.start(hub);
+        }
+        offer(context);
     }
 
     /// Copying takes a second, so it needs no progress bar.

@@ -123,6 +123,10 @@ public final class Assets {
             "recorder.js",
             "microphone.js",
             "aloud.js",
+            "pronounce.js",
+            "echo-gate.js",
+            "hands-free.js",
+            "model-offer.js",
             "heard.js",
             "rehearse.js");
     private static final List<String> FILES = Stream.of(STYLES, SCRIPTS, List.of("debugger.css", "mark.svg"))

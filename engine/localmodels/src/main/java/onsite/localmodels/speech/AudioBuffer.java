@@ -3,6 +3,8 @@ package onsite.localmodels.speech;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.ShortBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -58,6 +60,20 @@ public final class AudioBuffer implements AutoCloseable {
     /// The intervals in which the microphone was on.
     public synchronized List<TimeRange> recorded() {
         return recorded;
+    }
+
+    byte[] read(TimeRange time) throws IOException {
+        byte[] bytes = new byte[Math.toIntExact(time.length() * BYTES_PER_MILLI)];
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        int count;
+        do {
+            count = file.read(buffer, time.from() * BYTES_PER_MILLI + buffer.position());
+        } while (count > 0);
+        return bytes;
+    }
+
+    static ShortBuffer samples(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asShortBuffer();
     }
 
     int bytes() throws IOException {

@@ -30,9 +30,7 @@ public record SpeechToText(Path model) {
     /// @throws IOException if the process fails; the message includes its output
     public SpeechTranscript transcribe(AudioBuffer recording, IntConsumer progress)
             throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command()).redirectErrorStream(true);
-        builder.environment().put("ORT_DISABLE_TELEMETRY", "1");
-        Process process = builder.start();
+        Process process = start(lowPriority(), TranscriptionProcess.class, "-Xmx400m");
         var talking = new FutureTask<>(() -> talk(process, recording, progress));
         Thread.ofPlatform().daemon().name("hearing").start(talking);
         try {
@@ -50,31 +48,40 @@ public record SpeechToText(Path model) {
         sound.writeInt(recording.bytes());
         recording.writeTo(sound);
         sound.flush();
-        var complaint = new StringBuilder();
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.startsWith(TranscriptionProcess.SPEECH)) {
-                    return TranscriptionProcess.JSON.readValue(
-                            line.substring(TranscriptionProcess.SPEECH.length()), SpeechTranscript.class);
-                } else if (line.startsWith(TranscriptionProcess.PROGRESS)) {
-                    progress.accept(Integer.parseInt(line.substring(TranscriptionProcess.PROGRESS.length())));
-                } else if (complaint.length() < COMPLAINT_MAX) {
-                    complaint.append('\n').append(line);
-                }
+            return readTranscript(lines, progress);
+        }
+    }
+
+    static SpeechTranscript readTranscript(BufferedReader lines, IntConsumer progress) throws IOException {
+        var complaint = new StringBuilder();
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.startsWith(TranscriptionProcess.SPEECH)) {
+                return TranscriptionProcess.JSON.readValue(
+                        line.substring(TranscriptionProcess.SPEECH.length()), SpeechTranscript.class);
+            } else if (line.startsWith(TranscriptionProcess.PROGRESS)) {
+                progress.accept(Integer.parseInt(line.substring(TranscriptionProcess.PROGRESS.length())));
+            } else if (complaint.length() < COMPLAINT_MAX) {
+                complaint.append('\n').append(line);
             }
         }
         throw new IOException("the process ended without a transcript" + complaint);
     }
 
-    private List<String> command() {
-        List<String> words = new ArrayList<>();
-        Stream.of("/usr/bin/nice", "/bin/nice", "/run/current-system/sw/bin/nice")
+    private static List<String> lowPriority() {
+        return Stream.of("/usr/bin/nice", "/bin/nice", "/run/current-system/sw/bin/nice")
                 .filter(nice -> Files.isExecutable(Path.of(nice)))
                 .findFirst()
-                .ifPresent(nice -> words.addAll(List.of(nice, "-n", "10")));
+                .map(nice -> List.of(nice, "-n", "10"))
+                .orElse(List.of());
+    }
+
+    /// @param launcher the command that runs Java; may be empty
+    Process start(List<String> launcher, Class<?> main, String heapOption) throws IOException {
+        List<String> words = new ArrayList<>(launcher);
         words.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx400m",
+                heapOption,
                 "-Xmn16m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -84,8 +91,10 @@ public record SpeechToText(Path model) {
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
-                TranscriptionProcess.class.getName(),
+                main.getName(),
                 model.toString()));
-        return words;
+        var builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().put("ORT_DISABLE_TELEMETRY", "1");
+        return builder.start();
     }
 }

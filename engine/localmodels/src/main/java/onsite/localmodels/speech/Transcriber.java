@@ -15,14 +15,19 @@ final class Transcriber {
     private static final long PAUSE_MAX = 3_000; // inside a passage
     private static final long REST = 1_500; // too little voice to listen to again
 
-    private final Whisper whisper;
+    /// One of [Whisper]'s ways to transcribe a window.
+    interface Decoder {
+        List<Utterance> transcribe(float[] samples) throws OrtException;
+    }
+
+    private final Decoder whisper;
     private final ShortBuffer recording;
     private final List<TimeRange> voice;
 
-    Transcriber(Whisper whisper, ShortBuffer recording) {
+    Transcriber(Decoder whisper, ShortBuffer recording, List<TimeRange> voice) {
         this.whisper = whisper;
         this.recording = recording;
-        this.voice = VoiceActivityDetector.stretches(recording);
+        this.voice = voice;
     }
 
     /// @param progress receives the percentage completed

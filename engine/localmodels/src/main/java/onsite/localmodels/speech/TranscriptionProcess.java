@@ -6,8 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.nio.ShortBuffer;
 import java.nio.file.Path;
 
 /// The subprocess that [SpeechToText] starts. It reads a byte count and the audio, and prints its progress and then the
@@ -26,12 +25,10 @@ final class TranscriptionProcess {
         byte[] sound = new byte[in.readInt()];
         in.readFully(sound);
         Thread.ofPlatform().daemon().start(TranscriptionProcess::endWithParent);
-        try (var whisper = new Whisper(Path.of(arguments[0]))) {
+        try (var whisper = new Whisper(Path.of(arguments[0]), 1)) {
+            ShortBuffer samples = AudioBuffer.samples(sound);
             SpeechTranscript speech = new Transcriber(
-                            whisper,
-                            ByteBuffer.wrap(sound)
-                                    .order(ByteOrder.LITTLE_ENDIAN)
-                                    .asShortBuffer())
+                            whisper::transcribe, samples, VoiceActivityDetector.stretches(samples))
                     .transcribe(percent -> System.out.println(PROGRESS + percent));
             System.out.println(SPEECH + JSON.writeValueAsString(speech));
         }

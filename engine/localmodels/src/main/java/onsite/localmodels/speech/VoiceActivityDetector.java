@@ -25,7 +25,7 @@ final class VoiceActivityDetector {
     private static final int SYLLABLE_STEPS = 3;
     private static final int NEAR_MILLIS = 900;
     private static final int PAUSE_MILLIS = 400;
-    private static final int MARGIN_MILLIS = 300; // for consonants, which have no pitch
+    static final int MARGIN_MILLIS = 300; // for consonants, which have no pitch
 
     private VoiceActivityDetector() {}
 

@@ -20,16 +20,17 @@ import onsite.localmodels.models.Onnx;
 
 /// Runs the Whisper model on up to 30 seconds of English speech (Radford et al., 2022).
 ///
-/// Uses no prompt with expected terms. That would fix a few spellings, but Whisper might also write a term that nobody
-/// said, and the debrief would give credit for it.
+/// A prompt fixes spellings, but may also add a term that nobody said. So [InterviewTerms] checks its result.
 final class Whisper implements AutoCloseable {
     private static final int END = 50_256;
     private static final int START = 50_257;
+    private static final int PREVIOUS_TEXT = 50_360;
     private static final int NO_SPEECH = 50_361;
     private static final int NO_TIMES = 50_362;
     private static final int TIME_ZERO = 50_363;
     private static final int MILLIS_PER_TIME = 20;
     private static final int TOKENS_MAX = 220;
+    private static final int EXTRA_TOKENS_MAX = 12; // a prompt can make Whisper loop
 
     // A window counts as silence if the no-speech probability is high and the log probability is low (§4.5).
     private static final double NO_SPEECH_MAX = 0.6;
@@ -44,10 +45,11 @@ final class Whisper implements AutoCloseable {
     private final long layers;
 
     /// @param folder of an English Whisper model: `vocab.json`, `generation_config.json` and `onnx`
-    Whisper(Path folder) throws IOException, OrtException {
+    Whisper(Path folder, int threads) throws IOException, OrtException {
         onnx = Onnx.environment();
         try (var options = new OrtSession.SessionOptions()) {
-            options.setIntraOpNumThreads(1);
+            options.setIntraOpNumThreads(threads);
+            options.addConfigEntry("session.intra_op.allow_spinning", "0");
             options.setMemoryPatternOptimization(false);
             Path models = folder.resolve("onnx");
             encoder = onnx.createSession(
@@ -70,22 +72,54 @@ final class Whisper implements AutoCloseable {
     /// @param samples from -1 to 1
     /// @return phrases, which may be parts of a sentence or several sentences
     List<Utterance> transcribe(float[] samples) throws OrtException {
-        var mel = FloatBuffer.wrap(spectrogram.of(samples));
-        var shape = new long[] {1, Spectrogram.BANDS, Spectrogram.FRAMES};
-        try (var features = OnnxTensor.createTensor(onnx, mel, shape);
-                // The model also returns its attention weights, which take 200 MB.
-                var sound = encoder.run(Map.of("input_features", features), Set.of("last_hidden_state"))) {
-            return phrases(decode((OnnxTensor) sound.get(0)), samples.length / AudioBuffer.PER_MILLI);
+        try (var sound = encode(samples)) {
+            return phrases(
+                    decode((OnnxTensor) sound.get(0), List.of(START), TOKENS_MAX),
+                    samples.length / AudioBuffer.PER_MILLI);
         }
     }
 
-    private List<Integer> decode(OnnxTensor sound) throws OrtException {
+    /// Decodes twice, with and without a prompt, to spell technical terms better.
+    ///
+    /// @return at most one phrase
+    List<Utterance> transcribeWithTerms(float[] samples) throws OrtException {
+        try (var encoded = encode(samples)) {
+            var sound = (OnnxTensor) encoded.get(0);
+            List<Integer> plain = decode(sound, List.of(START), TOKENS_MAX);
+            List<Utterance> phrases = phrases(plain, samples.length / AudioBuffer.PER_MILLI);
+            if (phrases.isEmpty()) {
+                return phrases;
+            }
+            List<Integer> prompt = new ArrayList<>(List.of(PREVIOUS_TEXT));
+            prompt.addAll(vocabulary.tokens(" " + InterviewTerms.PROMPT));
+            prompt.add(START);
+            List<Integer> prompted = decode(sound, prompt, plain.size() + EXTRA_TOKENS_MAX);
+            var time = new TimeRange(
+                    phrases.getFirst().time().from(), phrases.getLast().time().to());
+            return List.of(new Utterance(time, InterviewTerms.respell(text(plain), text(prompted))));
+        }
+    }
+
+    private String text(List<Integer> tokens) {
+        return vocabulary.text(tokens.stream().filter(token -> token < END).toList());
+    }
+
+    private OrtSession.Result encode(float[] samples) throws OrtException {
+        var mel = FloatBuffer.wrap(spectrogram.of(samples));
+        var shape = new long[] {1, Spectrogram.BANDS, Spectrogram.FRAMES};
+        try (var features = OnnxTensor.createTensor(onnx, mel, shape)) {
+            // The model also returns its attention weights, which take 200 MB.
+            return encoder.run(Map.of("input_features", features), Set.of("last_hidden_state"));
+        }
+    }
+
+    private List<Integer> decode(OnnxTensor sound, List<Integer> prefix, int tokensMax) throws OrtException {
         List<Integer> said = new ArrayList<>();
         double noSpeech = 0;
         double logProbability = 0;
         try (var cache = new KeyValueCache(sound)) {
-            while (said.size() < TOKENS_MAX) {
-                float[] logits = cache.run(said.isEmpty() ? START : said.getLast());
+            while (said.size() < tokensMax) {
+                float[] logits = cache.run(said.isEmpty() ? prefix : List.of(said.getLast()));
                 if (said.isEmpty()) {
                     noSpeech = Math.exp(logits[NO_SPEECH] - sum(logits, 0, logits.length));
                 }
@@ -195,13 +229,14 @@ final class Whisper implements AutoCloseable {
             }
         }
 
-        /// The logits for the token after this one.
-        float[] run(int token) throws OrtException {
+        /// The logits for the token after these.
+        float[] run(List<Integer> tokens) throws OrtException {
+            long[][] batch = {tokens.stream().mapToLong(Integer::longValue).toArray()};
             boolean first = results.isEmpty();
             long[] empty = {1, sound.getInfo().getShape()[2] / 64, 0, 64};
             Map<String, OnnxTensor> inputs = new HashMap<>();
             try (var nothing = OnnxTensor.createTensor(onnx, FloatBuffer.allocate(0), empty);
-                    var ids = OnnxTensor.createTensor(onnx, new long[][] {{token}});
+                    var ids = OnnxTensor.createTensor(onnx, batch);
                     var useCache = OnnxTensor.createTensor(onnx, new boolean[] {!first})) {
                 for (String output : outputs) {
                     if (output.startsWith("present")) {
@@ -223,7 +258,7 @@ final class Whisper implements AutoCloseable {
                 }
                 results.add(result);
                 var logits = (float[][][]) result.get("logits").orElseThrow().getValue();
-                return logits[0][0];
+                return logits[0][tokens.size() - 1];
             }
         }
 

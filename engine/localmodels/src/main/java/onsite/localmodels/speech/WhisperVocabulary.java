@@ -5,19 +5,35 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Decodes Whisper's tokens to text. A token may end in the middle of a UTF-8 character.
+/// Converts between Whisper's tokens and text. A token may end in the middle of a UTF-8 character.
 final class WhisperVocabulary {
     private final Map<Integer, String> pieces = new HashMap<>();
+    private final Map<String, Integer> ids;
 
     /// @param file a JSON object that maps each token to its id
     WhisperVocabulary(Path file) throws IOException {
-        Map<String, Integer> tokens =
-                new ObjectMapper().readerForMapOf(Integer.class).readValue(file.toFile());
-        tokens.forEach((piece, token) -> pieces.put(token, piece));
+        ids = new ObjectMapper().readerForMapOf(Integer.class).readValue(file.toFile());
+        ids.forEach((piece, token) -> pieces.put(token, piece));
+    }
+
+    /// Encodes printable ASCII by longest match, which is close enough to byte-pair encoding for a prompt.
+    List<Integer> tokens(String text) {
+        String rest = text.replace(' ', 'Ġ');
+        List<Integer> tokens = new ArrayList<>();
+        while (!rest.isEmpty()) {
+            int length = rest.length();
+            while (!ids.containsKey(rest.substring(0, length))) {
+                length--;
+            }
+            tokens.add(ids.get(rest.substring(0, length)));
+            rest = rest.substring(length);
+        }
+        return tokens;
     }
 
     String text(List<Integer> tokens) {

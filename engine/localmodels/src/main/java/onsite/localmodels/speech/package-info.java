@@ -5,6 +5,9 @@
 /// ([TranscriptionProcess]). There, [VoiceActivityDetector] detects speech by its pitch, [Transcriber] passes only
 /// those parts to [Whisper], and [SentenceSegmenter] timestamps each sentence.
 ///
+/// In a conversation, [SpokenTurns] cuts the recording at pauses, and [LiveTranscriber] keeps Whisper loaded
+/// between them. [InterviewTerms] and [SpokenComplexity] fix the spelling.
+///
 /// All times are milliseconds since the start of the recording. Supports only English, and doesn't tell speakers apart.
 @NullMarked
 package onsite.localmodels.speech;

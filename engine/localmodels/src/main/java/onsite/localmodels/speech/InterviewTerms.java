@@ -1,0 +1,158 @@
+package onsite.localmodels.speech;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Fixes the spelling of technical terms, without adding one that nobody said. The prompt is the same for
+/// every exercise, and a term from it only replaces words that sound like it in the unprompted transcript.
+final class InterviewTerms {
+    private static final List<String> TERMS = List.of(
+            "arrays",
+            "indices",
+            "integers",
+            "duplicates",
+            "brute force",
+            "hash map",
+            "heap",
+            "queue",
+            "deque",
+            "trie",
+            "nodes",
+            "null",
+            "two pointers",
+            "binary search",
+            "breadth-first search",
+            "BFS",
+            "DFS",
+            "Dijkstra",
+            "recursion",
+            "memoization",
+            "amortized",
+            "edge cases",
+            "mutex",
+            "cache",
+            "Redis",
+            "Kafka",
+            "Postgres",
+            "SQL",
+            "API",
+            "sharding",
+            "replicas",
+            "quorum",
+            "latency",
+            "throughput",
+            "idempotency",
+            "O of n",
+            "O of 1",
+            "O of n log n");
+
+    static final String PROMPT = "In this interview we talk about " + String.join(", ", TERMS) + ". Okay, go ahead.";
+
+    private static final Set<String> TERM_STEMS = TERMS.stream()
+            .flatMap(term -> words(term).stream())
+            .map(InterviewTerms::stem)
+            .collect(Collectors.toUnmodifiableSet());
+
+    /// Words that sound like a term, but have their own meaning in an interview.
+    private static final Pattern KEPT = Pattern.compile(
+            "(?i)(?<!')\\b(?:[mkve]|\\d+|not?|keep|cheap|help|hope|trees?|try|sharing|catch|[bd]fs|depth|best)\\b");
+
+    private static final double DIFFERENCE_MAX = 0.4;
+    private static final int RUN_WORDS_MAX = 4;
+    private static final int STEM_LETTERS = 6;
+
+    private InterviewTerms() {}
+
+    /// Aligns both transcripts by their longest common subsequence of words, and decides each difference.
+    static String respell(String plainText, String promptedText) {
+        List<String> plain = words(SpokenComplexity.normalize(plainText));
+        List<String> prompted = words(SpokenComplexity.normalize(promptedText));
+        int[][] common = commonLengths(plain, prompted);
+        List<String> result = new ArrayList<>();
+        int i = 0;
+        int j = 0;
+        int plainFrom = 0;
+        int promptedFrom = 0;
+        while (i < plain.size() && j < prompted.size()) {
+            if (letters(plain.get(i)).equals(letters(prompted.get(j)))) {
+                result.addAll(choose(plain.subList(plainFrom, i), prompted.subList(promptedFrom, j)));
+                result.add(plain.get(i));
+                plainFrom = ++i;
+                promptedFrom = ++j;
+            } else if (common[i + 1][j] >= common[i][j + 1]) {
+                i++;
+            } else {
+                j++;
+            }
+        }
+        result.addAll(choose(plain.subList(plainFrom, plain.size()), prompted.subList(promptedFrom, prompted.size())));
+        return String.join(" ", result);
+    }
+
+    private static int[][] commonLengths(List<String> first, List<String> second) {
+        int[][] common = new int[first.size() + 1][second.size() + 1];
+        for (int i = first.size() - 1; i >= 0; i--) {
+            for (int j = second.size() - 1; j >= 0; j--) {
+                common[i][j] = letters(first.get(i)).equals(letters(second.get(j)))
+                        ? common[i + 1][j + 1] + 1
+                        : Math.max(common[i + 1][j], common[i][j + 1]);
+            }
+        }
+        return common;
+    }
+
+    private static List<String> choose(List<String> plain, List<String> prompted) {
+        String heard = String.join(" ", plain);
+        boolean hasTerm = prompted.stream().map(InterviewTerms::stem).anyMatch(TERM_STEMS::contains);
+        if (!hasTerm || plain.size() > RUN_WORDS_MAX || KEPT.matcher(heard).find()) {
+            return plain;
+        }
+        String suggested = String.join(" ", prompted);
+        return isSimilar(letters(heard), letters(suggested)) || isSimilar(sound(heard), sound(suggested))
+                ? prompted
+                : plain;
+    }
+
+    /// Compares by Levenshtein distance.
+    private static boolean isSimilar(String first, String second) {
+        int[] previous = IntStream.rangeClosed(0, second.length()).toArray();
+        for (int i = 1; i <= first.length(); i++) {
+            int[] row = new int[previous.length];
+            row[0] = i;
+            for (int j = 1; j < row.length; j++) {
+                int substitution = previous[j - 1] + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
+                row[j] = Math.min(substitution, Math.min(previous[j], row[j - 1]) + 1);
+            }
+            previous = row;
+        }
+        return previous[second.length()] <= DIFFERENCE_MAX * Math.max(first.length(), second.length());
+    }
+
+    /// A rough phonetic spelling, in which "deck" and "deque" are the same.
+    private static String sound(String text) {
+        return letters(text)
+                .replaceAll("[cq](?:ue)+|ck|[cq]", "k")
+                .replace('z', 's')
+                .replace('v', 'f')
+                .replace('y', 'i')
+                .replaceAll("(.)\\1", "$1");
+    }
+
+    private static String stem(String word) {
+        String singular = letters(word).replaceFirst("s$", "");
+        return singular.substring(0, Math.min(singular.length(), STEM_LETTERS));
+    }
+
+    private static String letters(String text) {
+        return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+
+    private static List<String> words(String text) {
+        return List.of(text.split(" +", -1));
+    }
+}
