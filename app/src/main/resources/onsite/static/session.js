@@ -43,15 +43,12 @@ const showTab = phoneTabs && tabs(phoneTabs, (tab) => {
 const isExplained = () => Boolean(byId("session-head").dataset.explained);
 showTab?.(isExplained() ? "show-code" : "show-problem");
 
-// A reply replaces the form for an answer, so nobody should type there while a model thinks.
-document.addEventListener("beforeinput", (event) => {
-  if (event.target.form?.matches("[data-parts][data-busy]")) event.preventDefault();
-});
-
 // Notes, and answers that aren't sent yet. The default value is what the server has.
 if (byId("notes")) {
+  // Saved text counts as part of the answer, which an introduction isn't.
+  const isGraded = () => !byId("notes-help").dataset.ungraded;
   // Sending an answer saves it first.
-  const isSaved = () => byId("notes").value === byId("notes").defaultValue || Boolean(byId("notes-form").dataset.busy);
+  const isSaved = () => !isGraded() || byId("notes").value === byId("notes").defaultValue || Boolean(byId("notes-form").dataset.busy);
   const save = async () => {
     if (isSaved()) return;
     const [notes, state] = [byId("notes"), byId("notes-state")];
@@ -67,13 +64,17 @@ if (byId("notes")) {
   texts.push({ isSaved, save });
   const soon = later(1500, save);
   session.addEventListener("input", (event) => {
-    if (event.target.id !== "notes") return;
+    if (event.target.id !== "notes" || !isGraded()) return;
     byId("notes-state").textContent = "Saving…";
     soon();
   });
-  session.addEventListener("keydown", (event) => {
-    if (event.target.id === "notes" && event.key === "Enter" && (event.ctrlKey || event.metaKey)) byId("send-answer")?.click();
+  document.addEventListener("submit", (event) => {
+    if (!event.target.matches("#notes-form[data-talk]")) return;
+    byId("notes").defaultValue = "";
+    byId("notes-state").textContent = "";
+    byId("notes").focus();
   });
+  document.addEventListener("onsite:parts", soon); // for what was typed while the interviewer thought
   addEventListener("pagehide", save);
 }
 

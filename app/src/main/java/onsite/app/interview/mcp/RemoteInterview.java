@@ -81,7 +81,12 @@ final class RemoteInterview {
             case DESIGN -> "/say";
             case ELSEWHERE, OVER -> throw new BadInputException(now.setup());
         };
-        post(now, form, Map.of("text", words, "turn", turn));
+        Map<String, String> fields = new HashMap<>(Map.of("text", words, "turn", turn));
+        // An app that sends these predates the introduction of a behavioral round, and begins with the story.
+        if (!turn.contains("\"probe\"") && !turn.contains("\"covered\"")) {
+            fields.put("talk", "yes");
+        }
+        post(now, form, fields);
         // Each of these waits a few seconds for the judge.
         for (int i = 0; i < LOOKS_MAX && briefing(round).reading(); i++) {
             post(now, "/observe", Map.of());

@@ -16,11 +16,14 @@ import onsite.exercise.InterviewerNotes.Question;
 import onsite.interviewer.CandidateMessage;
 import onsite.interviewer.ComplexityClaim;
 import onsite.interviewer.DialogueAct;
+import onsite.interviewer.Move;
 
 /// Routes for the candidate's messages to the interviewer: questions, explanations, approaches and answers.
 final class CandidateMessageRoutes implements Routes {
     /// Enough for somebody who talks through a whole round.
     private static final int MESSAGES_MAX = 500;
+
+    private static final String TOO_LATE = "You can only correct your latest message. Send it again instead.";
 
     private final MockContext mocks;
 
@@ -88,7 +91,7 @@ final class CandidateMessageRoutes implements Routes {
     private static void correct(RoundExerciseRequest request, int seq) {
         RoundExerciseState item = request.item();
         if (seq != item.latestSeq() || !item.reply(seq).correctable()) {
-            throw HttpErrors.conflict("Too late", "You can only correct your latest message. Send it again instead.");
+            throw HttpErrors.conflict("Too late", TOO_LATE);
         }
         Optional<RoundExerciseState.Asked> asked = item.latestAsked();
         String text = asked.map(RoundExerciseState.Asked::text)
@@ -104,36 +107,57 @@ final class CandidateMessageRoutes implements Routes {
     /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
     private static void observe(MockUserContext mock, Context context) {
         RoundState round = mock.round(context);
-        Optional<RoundExerciseState> item =
-                round.current().filter(each -> mock.brief(round, each).isPresent());
+        Optional<RoundExerciseState> item = round.current();
         if (!round.ended()
                 && item.isPresent()
-                && new InterviewerTurn(new RoundExerciseRequest(context, mock, round, item.get())).interject()) {
+                && interject(new RoundExerciseRequest(context, mock, round, item.get()))) {
             context.redirect(round.address(), HttpStatus.SEE_OTHER);
         } else {
             context.status(HttpStatus.NO_CONTENT);
         }
     }
 
+    /// The field `quiet` says that the candidate has stopped speaking.
+    private static boolean interject(RoundExerciseRequest request) {
+        if (request.mock().brief(request.round(), request.item()).isPresent()) {
+            return new InterviewerTurn(request).interject();
+        }
+        return request.mock().question(request.item()).isPresent()
+                && new QuestionTurn(request).interject(request.context().formParam("quiet") != null);
+    }
+
+    /// A sender with the field `talk` also takes part in a behavioral round's introduction and closing.
+    ///
     /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays there
     /// until the answer is stored, because the round may end while a model thinks.
     private static void answer(RoundExerciseRequest request) {
-        var interviewer = new QuestionInterviewer(
-                request,
-                request.mock()
-                        .question(request.item())
-                        .orElseThrow(() -> HttpErrors.conflict(
-                                "No question", "This exercise isn't a question, or no longer exists.")));
+        var turn = new QuestionTurn(request);
         Context context = request.context();
         checkLimit(request);
         String text = context.formParam("aloud") == null
                 ? MockFormFields.required(context, "text", "your answer")
                 : MockFormFields.text(context, "text");
-        boolean fromNotes = context.formParam("notes") != null;
+        boolean spoken = context.formParam("spoken") != null;
+        boolean follows = context.formParam("talk") != null;
+        if (context.formParam("correct") != null) {
+            int seq = MockFormFields.number(context, "correct");
+            if (request.item().latestAsked().filter(each -> each.seq() == seq).isEmpty()) {
+                throw HttpErrors.conflict("Too late", TOO_LATE);
+            }
+            boolean listening = request.item()
+                    .reply(seq)
+                    .spoken()
+                    .filter(it -> it.move() == Move.LISTEN)
+                    .isPresent();
+            request.add(new MockEvent.Withdrawn(request.index(), seq));
+            new QuestionTurn(request.reloaded()).hear(text, listening, follows);
+            return;
+        }
+        boolean fromNotes = context.formParam("notes") != null && !spoken;
         if (fromNotes) {
             request.add(new MockEvent.Notes(request.index(), text));
         }
-        interviewer.answer(text);
+        turn.hear(text, spoken, follows);
         if (fromNotes && request.reloaded().item().notes().equals(text)) {
             request.add(new MockEvent.Notes(request.index(), ""));
         }

@@ -8,15 +8,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.interview.mock.ConversationLine.Choice;
 import onsite.app.platform.modelclient.StoredRemark;
-import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.coach.evidence.ExpectedTime;
-import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Brief;
 import onsite.interviewer.Dialogue;
 import onsite.interviewer.Move;
 import onsite.rubrics.Exchange;
-import onsite.rubrics.Turn;
 
 /// The dialogue between the candidate and the interviewer about one exercise.
 ///
@@ -27,15 +25,17 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
     }
 
     static InterviewConversation of(MockUserContext mock, RoundState round, RoundExerciseState item) {
-        List<ConversationLine> lines = new ArrayList<>(announcement(mock, round, item));
+        List<ConversationLine> announcement = announcement(mock, round, item);
+        Optional<Brief> script = mock.brief(round, item);
+        List<ConversationLine> lines = new ArrayList<>(script.isPresent() ? announcement : List.of());
         item.said().stream()
                 .filter(said -> item.reply(said.seq()).spoken().isEmpty())
                 .forEach(
                         said -> lines.add(ConversationLine.interviewer(said.seq(), "said-" + said.seq(), said.text())));
         String onward = onward(round, item);
-        lines.addAll(mock.brief(round, item)
-                .map(brief -> new ScriptTranscript(brief, item, new CandidateWork(mock, round, item), onward).lines())
-                .orElseGet(() -> questionLines(QuestionView.of(mock, item), item, onward)));
+        lines.addAll(script.map(brief ->
+                        new ScriptTranscript(brief, item, new CandidateWork(mock, round, item), onward).lines())
+                .orElseGet(() -> new QuestionTranscript(mock, round, item).lines(announcement)));
         lines.addAll(remarks(mock, round, item));
         lines.sort(Comparator.comparingInt(ConversationLine::seq));
         return new InterviewConversation(item, lines);
@@ -65,42 +65,6 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
         return item.index() + 1 < round.items().size()
                 ? "When you're ready, let's move on to my next question."
                 : "That's all from me, so you can end the round.";
-    }
-
-    private static List<ConversationLine> questionLines(QuestionView question, RoundExerciseState item, String onward) {
-        List<ConversationLine> lines = new ArrayList<>();
-        // A bug report is the whole question. Other exercises open with a summary.
-        String opening = item.plan().type() == RoundType.DEBUGGING
-                ? question.asks()
-                : question.asks().strip().split("\n\\s*\n", 2)[0];
-        lines.add(
-                question.address().isEmpty()
-                        ? ConversationLine.interviewer(0, "opening", question.asks())
-                        : ConversationLine.scripted(0, "opening", opening));
-        for (RoundExerciseState.Asked answer : item.answers()) {
-            int seq = answer.seq();
-            lines.add(
-                    answer.text().isEmpty()
-                            ? ConversationLine.aloud(seq)
-                            : ConversationLine.candidate(seq, answer.text()));
-            Optional.ofNullable(item.replies().get(seq)).ifPresent(reply -> lines.add(reply(seq, reply, onward)));
-        }
-        return lines;
-    }
-
-    private static ConversationLine reply(int seq, InterviewerReply reply, String onward) {
-        String id = "reply-" + seq;
-        if (reply.question().isEmpty()) {
-            String text = reply.unknown()
-                    ? Turn.UNSPECIFIED
-                    : reply.hint()
-                            ? "I have no hints for this one. Take your time, and start with what you know."
-                            : "Thanks. I have no more questions about that. " + onward;
-            return ConversationLine.interviewer(seq, id, text);
-        }
-        return reply.model().isEmpty()
-                ? ConversationLine.interviewer(seq, id, reply.question())
-                : ConversationLine.model(seq, id, reply.model(), reply.question());
     }
 
     /// A model's stored remarks. One about a question moved with it if the candidate clarified what they meant. One
@@ -159,9 +123,17 @@ public record InterviewConversation(RoundExerciseState item, List<ConversationLi
 
     /// Whether the interviewer of a question round has no more questions.
     public boolean isExhausted() {
-        return Optional.ofNullable(item.replies().get(item.latestSeq()))
-                .filter(reply -> reply.question().isEmpty() && !reply.unknown() && !reply.hint())
-                .isPresent();
+        return dialogue().pending().move() == Move.CLOSE;
+    }
+
+    /// Whether the interviewer has asked the candidate about themselves, and not yet its first question.
+    public boolean isIntroducing() {
+        return dialogue().pending().topic().equals(QuestionTranscript.INTRODUCTION);
+    }
+
+    /// False during the introduction and the candidate's own questions.
+    public boolean isGraded() {
+        return !isIntroducing() && !dialogue().pending().topic().equals(QuestionTranscript.OWN_QUESTIONS);
     }
 
     /// Why the model didn't decide about the latest message; empty if it did, or if the page has said so before.

@@ -8,15 +8,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.modelclient.TurnDecision;
 import onsite.app.platform.rounds.InterviewerReply;
-import onsite.app.platform.rounds.MockEvent;
 import onsite.app.platform.rounds.RoundExerciseState;
-import onsite.app.platform.rounds.RoundExerciseState.Intent;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 import onsite.rubrics.Prober;
@@ -26,7 +25,7 @@ import onsite.rubrics.StoryCues;
 import onsite.rubrics.Turn;
 import onsite.rubrics.Turn.Probe;
 
-/// Picks the next question after an answer in a question round, and stores both.
+/// Picks the next question after an answer in a question round.
 record QuestionInterviewer(RoundExerciseRequest request, Question question) {
     /// Enough to follow two claims for three levels each.
     private static final int QUESTIONS_MAX = 6;
@@ -36,6 +35,9 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
 
     /// A story that lacks these is always asked for them. Otherwise, the question that the loop has asked least wins.
     private static final Set<String> ESSENTIAL = Set.of("own", "result");
+
+    /// The topic with which a model ends the question.
+    static final String CLOSE = "close";
 
     private static final Probe ANOTHER = new Probe("another", Retelling.OBJECTION);
 
@@ -48,13 +50,13 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
     }
 
     /// @param text empty if the candidate answered out loud
-    void answer(String text) {
-        // A friend asks their own questions.
-        Optional<InterviewerReply> reply = request.mock().hasInterviewer(request.round())
-                ? Optional.empty()
-                : Optional.of(
-                        isRetold(text) ? InterviewerReply.NONE.asking(ANOTHER, "") : reply(request.decide(text), text));
-        request.add(MockEvent.Asked.typed(request.index(), text, Intent.ANSWER, reply));
+    InterviewerReply replyTo(String text, Supplier<TurnDecision> model) {
+        return isRetold(text) ? InterviewerReply.NONE.asking(ANOTHER, "") : reply(model.get(), text);
+    }
+
+    /// A model's words, unless they help: a question has no points that help could cost.
+    static Optional<Turn.Speech> speech(Turn turn) {
+        return turn.speech().filter(it -> !it.words().isEmpty() && it.help() == 0);
     }
 
     private boolean isRetold(String text) {
@@ -73,7 +75,15 @@ record QuestionInterviewer(RoundExerciseRequest request, Question question) {
         }
         var answered = new Turn(List.of(), false, false, turn.covered(), turn.probe());
         InterviewerReply reply = InterviewerReply.of(answered, decision.failure(), false);
-        return next(turn, decision.turn().isPresent(), text)
+        Optional<Turn.Speech> speech = speech(turn);
+        if (speech.isPresent()) {
+            boolean closes = speech.get().topic().equals(CLOSE)
+                    || request.item().probes().size() >= QUESTIONS_MAX;
+            return closes
+                    ? reply
+                    : reply.asking(new Probe(speech.get().topic(), speech.get().words()), decision.model());
+        }
+        return next(turn, decision.turn().isPresent() && turn.speech().isEmpty(), text)
                 .map(probe -> reply.asking(probe, decision.author(probe)))
                 .orElse(reply);
     }

@@ -9,6 +9,7 @@ import onsite.app.platform.answers.QuestionAnswers;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundState;
 import onsite.exercise.interview.Question;
+import onsite.interviewer.SmallTalk;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.TurnRequest;
 
@@ -33,6 +34,13 @@ record TurnRequests(MockUserContext mock, RoundState round, RoundExerciseState i
         QuestionInterviewer.followUps(question).forEach(each -> topics.put(each.topic(), each.question()));
         String statement =
                 question.asks() + question.code().map(code -> "\n\n" + code).orElse("");
-        return new TurnRequest(statement, new LinkedHashMap<>(), topics, "", conversation);
+        topics.put(QuestionInterviewer.CLOSE, "Once you've heard enough: Thanks.");
+        var notes = new LinkedHashMap<String, String>();
+        notes.put("rules", "Give no hints in this round. You have no name, team or company, so invent none.");
+        notes.put(
+                "clock",
+                SmallTalk.timeLeft(Duration.ofMinutes(round.plan().minutes())
+                        .minus(round.used(mock.app().now()))));
+        return new TurnRequest(statement, new LinkedHashMap<>(), topics, notes, "", conversation);
     }
 }

@@ -42,9 +42,12 @@ public record LlmFeedbackRoutes(LanguageModelSettings own, Templates templates) 
                 List.of(new Exchange(question, FormParams.text(context, "answer", ANSWER_MAX))));
         TurnDecision decision = TurnDecision.ask(model, request);
         Turn turn = decision.turn().orElseThrow(() -> HttpErrors.unavailable("No comments", decision.failure()));
-        Comment comment = new Prober(rubric, Level.SENIOR, 1, true)
-                .next(List.of(), turn.covered(), turn.probe())
-                .map(probe -> new Comment(decision.author(probe), probe.question()))
+        Comment comment = turn.speech()
+                .filter(speech -> !speech.words().isEmpty())
+                .map(speech -> new Comment(decision.model(), speech.words()))
+                .or(() -> new Prober(rubric, Level.SENIOR, 1, true)
+                        .next(List.of(), turn.covered(), turn.probe())
+                        .map(probe -> new Comment(decision.author(probe), probe.question())))
                 .orElse(new Comment("", "I have no more questions."));
         templates.show(context, "platform/modelclient/comments", "Comments", Section.NONE, comment);
     }
