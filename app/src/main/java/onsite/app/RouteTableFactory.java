@@ -40,6 +40,7 @@ import onsite.app.interview.mock.MockSessionService;
 import onsite.app.interview.mock.RoomPresenceRegistry;
 import onsite.app.interview.mock.RoundActionRoutes;
 import onsite.app.interview.mock.RoundCodeRoutes;
+import onsite.app.interview.mock.RoundPanels;
 import onsite.app.interview.mock.SharedRoundPages;
 import onsite.app.interview.reading.ReadingPages;
 import onsite.app.interview.reading.ReadingService;
@@ -151,6 +152,9 @@ record RouteTableFactory(
                 random,
                 readiness.of(person)::foreseen,
                 live::changed));
+        var drafts = new DraftJudge(submissions);
+        Function<AppContext, MockContext> mocksOf =
+                app -> new MockContext(app, context.features(), formats, sessions, live, drafts, shared::canRun);
         var app = new AppContext(
                 content,
                 store,
@@ -160,6 +164,7 @@ record RouteTableFactory(
                         .steps(deployment.homework(
                                 store, person, practice.of(person).exercises())),
                 person -> sessions.of(person).ownRooms(),
+                new RoundPanels(mocksOf),
                 new ExerciseSearch(),
                 models,
                 new QuestionMatcher(models),
@@ -172,7 +177,7 @@ record RouteTableFactory(
                 clock,
                 ZoneId.systemDefault(),
                 random);
-        var mocks = new MockContext(app, formats, sessions, live, new DraftJudge(app.submissions()), shared::canRun);
+        MockContext mocks = mocksOf.apply(app);
         var drills = new DrillPages(app, shops);
         var table = new RouteTable(
                 routes(app, mocks, drills, readiness, plans, lists),

@@ -41,6 +41,7 @@ function openRoom(state) {
   });
   const showPart = tabs(document.querySelector(".phone-tabs"), (tab) => {
     byId("assisted").dataset.part = tab.id.replace("show-", "");
+    byId("talk-log")?.scrollTo(0, byId("talk-log").scrollHeight);
     byId("lines")?.scrollTo(0, byId("lines").scrollHeight);
   });
 
@@ -97,9 +98,10 @@ function openRoom(state) {
     files.goTo({ file, line: 1 + files.all()[file].split("\n").findIndex((line, i) => line !== lines[i]), column: 1 });
   }
 
-  function save() {
-    if (files.text() !== saved) send("save");
+  async function save() {
+    if (files.text() !== saved) await send("save");
   }
+  if (byId("session")) import("./room.js").then(({ joinSession }) => joinSession(save));
 
   function showResults() {
     const places = [...document.querySelectorAll("#tests [data-file]")];

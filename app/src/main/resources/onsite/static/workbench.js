@@ -66,7 +66,8 @@ const showAbout = tabs(byId("about-tabs"), (tab) => {
 });
 const showBelow = tabs(byId("result-tabs"), () => redraw(0));
 const showPane = tabs(document.querySelector(".phone-tabs"), (tab) => {
-  byId("bench").dataset.shown = tab.getAttribute("aria-controls").slice("pane-".length);
+  byId("bench").dataset.shown = tab.getAttribute("aria-controls").replace("pane-", "");
+  byId("talk-log")?.scrollTo(0, byId("talk-log").scrollHeight);
   showAbout("tab-" + nameOf(tab));
 });
 
@@ -91,7 +92,8 @@ const tabIn = ({ hash }) => (hash === "#editorial" ? "solution" : hash.slice(1))
 addEventListener("hashchange", () => open(tabIn(location)));
 document.addEventListener("click", (event) => {
   const link = event.target.closest?.("#bench a[href*='#']");
-  if (link?.pathname === location.pathname && enter(tabIn(link))) event.preventDefault();
+  const isHere = [location.pathname, new URL(exercise.address, location).pathname].includes(link?.pathname);
+  if (isHere && enter(tabIn(link))) event.preventDefault();
 });
 
 // Code and drafts
@@ -230,7 +232,7 @@ byId("languages").addEventListener("change", (event) => {
 
 // Keys outside the code
 document.addEventListener("keydown", (event) => {
-  if (event.defaultPrevented) return;
+  if (event.defaultPrevented || (event.key === "Enter" && event.target.closest?.("#talk"))) return;
   const command = event.ctrlKey || event.metaKey;
   const pane = { 1: "statement", 2: "editor", 3: "result" }[event.key];
   if (command && event.key === "Enter") event.shiftKey ? start("all") : run();
@@ -254,6 +256,8 @@ async function loadSubmission(id) {
     open("result");
   }
 }
+
+if (byId("session")) import("./room.js").then(({ joinRound }) => joinRound({ isSaved: drafts.isSaved, save: drafts.flush }));
 
 // What was there before
 showLanguage();

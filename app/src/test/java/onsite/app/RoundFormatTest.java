@@ -103,7 +103,7 @@ class RoundFormatTest {
         assertThat(solve(begin("manners"))).contains("Your code is right.").doesNotContain("gave it away");
         String round = begin("manners");
         assertThat(api.get(round).body())
-                .contains("Open Say hello", "Get a hint")
+                .contains("id=\"editor\"", "Get a hint")
                 .doesNotContain("English.");
 
         api.form(round + "/ask", Map.of("item", "0", "text", "Which language do you speak?"));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.modelclient.LlmEndpoint;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.app.platform.web.Html;
@@ -27,7 +28,8 @@ import onsite.codebase.diff.MultiFileDiff;
 /// The view model of an assisted round's workspace. It never reveals whether a proposal is correct.
 ///
 /// @param model the candidate's own language model, if they have one
-public record AssistedRoomView(String address, AssistedRound round, Optional<LlmEndpoint> model, Instant now) {
+public record AssistedRoomView(
+        String address, AssistedRound round, Optional<LlmEndpoint> model, Instant now, Optional<RoundPanel> panel) {
     public static final int REPAIR_MINUTES = 5;
 
     /// @param mine whether the candidate said it

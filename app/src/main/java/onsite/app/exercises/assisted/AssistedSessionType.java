@@ -3,6 +3,8 @@ package onsite.app.exercises.assisted;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +13,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.app.exercises.assisted.ScriptedAssistant.Reply;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
+import onsite.app.platform.editor.ChangedLines;
 import onsite.app.platform.modelclient.LanguageModelClient;
 import onsite.app.platform.practice.Recommendation;
+import onsite.app.platform.rounds.DebriefView;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.session.SessionStartView;
@@ -22,6 +28,7 @@ import onsite.app.platform.session.SessionType;
 import onsite.app.platform.store.SubmissionId;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.Html;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.codebase.assisted.AssistedExercise;
@@ -29,6 +36,7 @@ import onsite.codebase.assisted.ProposedEdit;
 import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.assisted.round.AssistedRound;
 import onsite.codebase.assisted.round.AssistedRound.Phase;
+import onsite.codebase.assisted.round.AssistedStep;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Slug;
 
@@ -46,7 +54,12 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
 
     /// @param onward the URL at which the mock round continues
     public record Over(
-            AssistedDebrief debrief, String address, Optional<String> onward, Optional<Recommendation> next) {}
+            AssistedDebrief debrief,
+            DebriefView shared,
+            Html help,
+            String address,
+            Optional<String> onward,
+            Optional<Recommendation> next) {}
 
     AssistedSessionType(AppContext app, Function<Slug, AssistedExercise> exercises) {
         this.app = app;
@@ -107,8 +120,12 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
                     "Its code is in " + round.began().folder() + ". Continue with ./onsite assistant.");
         } else {
             app.understanding().prepare();
+            Optional<RoundPanel> panel = round.phase() == Phase.CODING
+                    ? app.roundPanel(
+                            request, round.mockRound(), round.exercise().id())
+                    : Optional.empty();
             var view = new AssistedRoomView(
-                    session.address(), round, app.ownModel().get().map(LanguageModelClient::server), app.now());
+                    session.address(), round, app.ownModel().get().map(LanguageModelClient::server), app.now(), panel);
             app.show(request, "exercises/assisted/room", name, Section.PRACTICE, view);
         }
     }
@@ -117,8 +134,12 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
     public void showDebrief(
             Context request, UserContext user, Session<AssistedEvent, AssistedRound> session, Optional<String> onward) {
         AssistedExercise exercise = session.state().exercise();
+        String mockRound = session.state().mockRound();
+        var debrief = AssistedDebrief.of(session.state(), session.score());
         var view = new Over(
-                AssistedDebrief.of(session.state(), session.score()),
+                debrief,
+                app.rooms().apply(user.person()).withOptionalWords(mockRound, debrief.shared()),
+                app.panels().help(app, user, mockRound),
                 session.address(),
                 onward,
                 user.next(exercise.id()));
@@ -128,6 +149,22 @@ public final class AssistedSessionType implements SessionType<AssistedEvent, Ass
                 "Debrief: " + exercise.about().name(),
                 Section.PRACTICE,
                 view);
+    }
+
+    @Override
+    public Optional<Workspace> workspace(Session<AssistedEvent, AssistedRound> session) {
+        AssistedRound round = session.state();
+        List<Instant> stageChanges = new ArrayList<>();
+        for (AssistedStep step : round.steps()) {
+            if (step.stage() > stageChanges.size() + 1) {
+                stageChanges.add(step.at());
+            }
+        }
+        return Optional.of(new Workspace.InSession(
+                stageChanges,
+                round.exercise().stages(),
+                ChangedLines.between(round.exercise().starter(), round.files()),
+                Optional.of(round.steps().getLast().at())));
     }
 
     /// Handles an action from the editor. Each one includes the current `code`, which is saved first.

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
 import onsite.app.platform.roundformats.ExerciseDraw;
@@ -92,6 +93,11 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
+    public Optional<InterviewAdapter<AssistedExercise>> interview() {
+        return Optional.of(new AssistedInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         var room = new Room.OwnPage(
                 "Assisted coding",
@@ -103,6 +109,7 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
                         .draw(new ExerciseDraw.InKnownLanguage())
                         .room(room)
                         .rule(RoundRule.REPORTED)
+                        .overMcp()
                         .build());
     }
 

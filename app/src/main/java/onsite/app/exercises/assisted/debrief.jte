@@ -6,7 +6,8 @@
 @param PageLayout chrome
 @param AssistedSessionType.Over view
 !{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.score().failures().isEmpty() && repaired.isEmpty();}
-@template.platform.rounds.debrief(chrome = chrome, view = debrief.shared(), moment = @`
+@template.platform.rounds.debrief(chrome = chrome, view = view.shared(), moment = @`
+  ${view.help()}
   @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}. <a href="${view.address()}/repair">See your code</a></p>@endif
   @if(!debrief.score().decisions().isEmpty())
   <table class="moves decided" id="decisions">

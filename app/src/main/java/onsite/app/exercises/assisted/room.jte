@@ -22,11 +22,13 @@
   @if(view.isRepair())<a class="button" href="${view.address()}">Back to the debrief</a>@endif
 </header>
 `, content = @`
+@if(view.panel().isPresent())@template.platform.answers.bar(chrome = chrome, round = view.panel().get().round())@endif
 <script type="application/json" id="state">${view.json()}</script>
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
   @template.platform.editor.tab(row = "show", id = "task", label = asking ? "Questions" : "Task", controls = "task", first = true)
   @template.platform.editor.tab(row = "show", id = "code", label = "Code", controls = "code")
-  @if(view.isCoding())@template.platform.editor.tab(row = "show", id = "talk", label = "Assistant", controls = "talk")@endif
+  @if(view.isCoding())@template.platform.editor.tab(row = "show", id = "talk", label = "Assistant", controls = "assistant")@endif
+  @if(view.panel().isPresent())@template.platform.editor.tab(row = "show", id = "interviewer", label = "Interviewer", controls = "talk")@endif
 </div>
 <p class="notice bad" id="trouble" role="alert" hidden></p>
 <div class="panes assisted ${asking ? "final" : ""}" id="assisted" data-part="task">
@@ -81,6 +83,7 @@
     </form>
   </section>
   @if(view.isCoding())@template.exercises.assisted.talk(view = view)@endif
+  @if(view.panel().isPresent())${view.panel().get().talk()}@endif
 </div>
 @if(view.isCoding())
 <dialog id="going-on" aria-labelledby="going-on-title">

@@ -1,7 +1,7 @@
 @import onsite.app.exercises.assisted.AssistedRoomView
 @import onsite.app.platform.web.Icons
 @param AssistedRoomView view
-<section class="talk" id="talk" aria-label="Assistant">
+<section class="talk" id="assistant" aria-label="Assistant">
   <div class="lines" id="lines" role="log" aria-label="Conversation" tabindex="0">
     <div><b>Assistant</b><p>I can explain a method, propose a change, or write a test. Nothing changes until you apply it.</p></div>
     @for(var line : view.lines())<div class="${line.mine() ? "me" : null}"><b>${line.speaker()}</b><div class="prose">${line.text()}</div></div>@endfor

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
@@ -16,7 +17,9 @@ import onsite.app.platform.roundformats.ExerciseDraw;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundLength;
+import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundRule;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.web.Routes;
@@ -86,7 +89,14 @@ public final class CodeReviewFeature implements Feature {
                 .draw(new ExerciseDraw.OfKind(exercise -> exercise.id().equals(ExerciseRegistry.SOLUTION_REVIEWS)))
                 .room(room)
                 .rule(RoundRule.REPORTED)
+                .script(new CodeReviewScript())
+                .overMcp()
                 .build());
+    }
+
+    @Override
+    public Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {
+        return item.exercise().is(KIND) ? runner(app).workspace(user, item) : Optional.empty();
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import onsite.app.exercises.concurrency.KataStatement;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeSnapshot;
 import onsite.app.platform.session.EventCodec;
@@ -123,8 +124,12 @@ record CodeReviewSessionType(
             Context request, UserContext user, Session<ReviewEvent, ReviewRound> session, Optional<String> onward) {
         ExerciseRegistry all = user.exercises();
         ExerciseInfo exercise = all.find(session.store().format().exercise()).orElseThrow();
-        var debrief =
+        var measured =
                 ReviewDebrief.of(session.state(), session.score(), exercise, all, onward, user.next(exercise.id()));
+        String mockRound = session.state().mockRound();
+        var debrief = measured.inRound(
+                app.rooms().apply(user.person()).withOptionalWords(mockRound, measured.shared()),
+                app.panels().help(app, user, mockRound));
         app.show(request, "exercises/codereview/debrief", "Debrief: " + exercise.name(), Section.PRACTICE, debrief);
     }
 
@@ -153,7 +158,29 @@ record CodeReviewSessionType(
                 Duration.between(session.began(), app.now()).toSeconds(),
                 opened,
                 typed,
-                complaint);
+                complaint,
+                app.roundPanel(
+                        request,
+                        session.state().mockRound(),
+                        session.store().format().exercise()));
         app.show(request, "exercises/codereview/room", "Code review", Section.PRACTICE, view);
+    }
+
+    /// The interviewer sees the open program, and a reader all that were answered. Neither learns which are flawed.
+    @Override
+    public Optional<Workspace> workspace(Session<ReviewEvent, ReviewRound> session) {
+        ReviewRound round = session.state();
+        Stream<ProgramReview> seen = round.isOver() ? round.answered().stream() : round.current().stream();
+        String text = seen.map(review -> describe(review.program())).collect(Collectors.joining("\n\n"));
+        return Optional.of(new Workspace.InSession(
+                List.of(), 1, text, Optional.of(session.events().getLast().at())));
+    }
+
+    private String describe(ProgramUnderReview program) {
+        String task = app.catalog()
+                .problem(program.exercise())
+                .map(problem -> problem.statement() + "\n")
+                .orElse("");
+        return task + "The colleague's code:\n" + program.source();
     }
 }

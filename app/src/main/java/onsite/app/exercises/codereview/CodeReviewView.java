@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.exercises.concurrency.InterleavingTable;
 import onsite.app.platform.compat.KataEncoding;
+import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.submissions.ProblemStatement;
 import onsite.app.platform.web.StatementSection;
 import onsite.catalog.InputNotation;
@@ -33,7 +34,8 @@ public record CodeReviewView(
         long seconds,
         String opened,
         String typed,
-        String complaint) {
+        String complaint,
+        Optional<RoundPanel> panel) {
     public static final List<ComplexityClass> GROWTHS = List.of(
             ComplexityClass.LINEAR, ComplexityClass.QUADRATIC, ComplexityClass.CUBIC, ComplexityClass.EXPONENTIAL);
 

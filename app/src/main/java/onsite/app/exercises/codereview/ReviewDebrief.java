@@ -5,6 +5,7 @@ import java.util.Optional;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.Recommendation;
 import onsite.app.platform.rounds.DebriefView;
+import onsite.app.platform.web.Html;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
@@ -19,7 +20,7 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// @param onward the URL at which the mock round continues; empty if there is none
 public record ReviewDebrief(
-        DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<Recommendation> next) {
+        DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<Recommendation> next, Html help) {
 
     public record Named(String name, ProgramReview review) {}
 
@@ -44,7 +45,12 @@ public record ReviewDebrief(
                 score.withRows(rows),
                 Optional.empty(),
                 List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));
-        return new ReviewDebrief(shared, reviews, onward, next);
+        return new ReviewDebrief(shared, reviews, onward, next, Html.NONE);
+    }
+
+    /// Adds what a mock round knows: the reading of the candidate's words, and the interviewer's help.
+    ReviewDebrief inRound(DebriefView withWords, Html given) {
+        return new ReviewDebrief(withWords, reviews, onward, next, given);
     }
 
     /// Each row has its exercise's id in place of a name.

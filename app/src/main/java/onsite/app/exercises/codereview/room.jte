@@ -19,6 +19,7 @@
   <form method="post" action="${view.address()}/end"><button name="number" value="${round.number()}">End</button></form>
 </header>
 `, content = @`
+@if(view.panel().isPresent())@template.platform.answers.bar(chrome = chrome, round = view.panel().get().round())@endif
 <div class="panes reviewing">
   <section class="sheet" id="problem" aria-label="Problem" tabindex="0">
     <h2>${view.name()}</h2>
@@ -45,5 +46,6 @@
       @if(!view.complaint().isEmpty())<p class="notice warn" role="alert">${view.complaint()}</p>@endif
     </div>
   </section>
+  @if(view.panel().isPresent())${view.panel().get().talk()}@endif
 </div>
 `)

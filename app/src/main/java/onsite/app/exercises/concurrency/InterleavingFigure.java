@@ -34,7 +34,7 @@ public record InterleavingFigure(Interleaving order, InterleavingTable table) im
 
     @Override
     public void print(TerminalWriter out) {
-        Account account = Objects.requireNonNullElse(order.account(), new Account("", "", "", "", List.of()));
+        Account account = account();
         String happened = (account.happened() + " " + account.should()).strip();
         // The report's summary usually says this already.
         out.paragraph(happened.equals(table.why()) ? "" : happened);
@@ -44,6 +44,15 @@ public record InterleavingFigure(Interleaving order, InterleavingTable table) im
         out.section("Setup", account.setup(), 2 * CODE_LINES_MAX);
         out.section("Calls", calls(account), 4 * CODE_LINES_MAX);
         out.section("Steps", steps(), STEPS_MAX);
+    }
+
+    private Account account() {
+        return Objects.requireNonNullElse(order.account(), new Account("", "", "", "", List.of()));
+    }
+
+    /// The setup, the calls and the steps, without the name of the bug.
+    List<String> schedule() {
+        return List.of(account().setup(), calls(account()), "", steps());
     }
 
     /// Collapses repeated steps, and the reads of a spin loop.

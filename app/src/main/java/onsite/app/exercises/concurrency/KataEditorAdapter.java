@@ -38,6 +38,7 @@ final class KataEditorAdapter implements EditorAdapter<Kata> {
         Optional<KataQuestion> question = request.app()
                 .models()
                 .find(PretrainedModel.MEANING)
+                .filter(_ -> request.attempt().round().isEmpty()) // a round has its interviewer
                 .map(_ -> KataQuestion.of(request.app().understanding(), kata, typed));
         return request.part(
                 "exercises/concurrency/statement", new KataView(kata, KataStatement.passages(kata), question));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
@@ -117,9 +118,15 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
+    public Optional<InterviewAdapter<Kata>> interview() {
+        return Optional.of(new KataInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         return List.of(RoundFormat.builder("threads", names().kind(), RoundType.DOMAIN, RoundLength.fixed(30))
                 .menu(100, "Threads")
+                .overMcp()
                 .build());
     }
 

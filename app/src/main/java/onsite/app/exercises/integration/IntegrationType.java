@@ -8,6 +8,7 @@ import java.util.Optional;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
 import onsite.app.platform.roundformats.ExerciseDraw;
@@ -104,12 +105,18 @@ public final class IntegrationType implements ExerciseType<IntegrationExercise> 
     }
 
     @Override
+    public Optional<InterviewAdapter<IntegrationExercise>> interview() {
+        return Optional.of(new IntegrationInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         return List.of(RoundFormat.builder(
                         "integration", names().kind(), RoundType.INTEGRATION, RoundLength.ofExercise("60 min"))
                 .menu(30, "API integration")
                 .draw(new ExerciseDraw.ForRoundType())
                 .rule(RoundRule.STAGES)
+                .overMcp()
                 .build());
     }
 

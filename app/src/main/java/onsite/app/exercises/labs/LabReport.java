@@ -46,7 +46,7 @@ record LabReport(LabStage stage, Judgement judgement, TestScope scope) {
     }
 
     /// An imported judgement, or one for another exercise, may have cases instead of a lab's evidence.
-    private static LabResult read(Judgement judgement) {
+    static LabResult read(Judgement judgement) {
         if (!judgement.cases().isEmpty()) {
             return new LabResult.Undecided("Onsite can't read the details of this result. Submit the code again.");
         }

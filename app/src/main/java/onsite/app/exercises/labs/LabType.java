@@ -12,6 +12,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
@@ -116,12 +117,18 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
+    public Optional<InterviewAdapter<Lab>> interview() {
+        return Optional.of(new LabInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         int minutesMax = 75;
         return List.of(RoundFormat.builder(
                         "lab", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to " + minutesMax + " min"))
                 .menu(110, "Distributed systems")
                 .draw(new ExerciseDraw.OfKind(lab -> lab.minutes() <= minutesMax))
+                .overMcp()
                 .build());
     }
 

@@ -27,7 +27,7 @@ import onsite.runner.language.StarterCode;
 /// Adapts tasks with levels to the shared editor.
 final class LevelsEditorAdapter implements EditorAdapter<LevelTask> {
     /// Leaves room between the numbers of two levels' hints, so that adding a hint doesn't renumber stored ones.
-    private static final int NUMBERS_PER_LEVEL = 10;
+    static final int NUMBERS_PER_LEVEL = 10;
 
     @Override
     public List<String> stages(LevelTask task) {

@@ -10,6 +10,7 @@ import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.editorial.Editorial;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
@@ -111,10 +112,16 @@ public final class LevelsType implements ExerciseType<LevelTask> {
     }
 
     @Override
+    public Optional<InterviewAdapter<LevelTask>> interview() {
+        return Optional.of(new LevelsInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         return List.of(RoundFormat.builder("levels", names().kind(), RoundType.LEVELS, RoundLength.ofExercise("90 min"))
                 .menu(20, "Coding in levels")
                 .rule(RoundRule.STAGES)
+                .overMcp()
                 .build());
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseStage;
@@ -153,11 +154,17 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     @Override
+    public Optional<InterviewAdapter<ObjectDesign>> interview() {
+        return Optional.of(new ObjectDesignInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         return List.of(
                 RoundFormat.builder("object-design", names().kind(), RoundType.OBJECT_DESIGN, RoundLength.fixed(60))
                         .menu(80, "Object design")
                         .draw(new ExerciseDraw.AsInLoop())
+                        .overMcp()
                         .build());
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.PracticeMenuPlacement;
@@ -122,11 +123,17 @@ public final class SqlType implements ExerciseType<SqlExercise> {
     }
 
     @Override
+    public Optional<InterviewAdapter<SqlExercise>> interview() {
+        return Optional.of(new SqlInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         return List.of(
                 RoundFormat.builder("sql", names().kind(), RoundType.DOMAIN, RoundLength.ofExercise("up to 30 min"))
                         .menu(40, "SQL")
                         .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                        .overMcp()
                         .build());
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.editor.EditorAdapter;
 import onsite.app.platform.lifecycle.ExerciseType;
+import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.practice.ContentCheckTask.Found;
 import onsite.app.platform.practice.PracticeMenuPlacement;
 import onsite.app.platform.roundformats.ExerciseDraw;
@@ -88,11 +89,17 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
+    public Optional<InterviewAdapter<BugSquash>> interview() {
+        return Optional.of(new SquashInterviewAdapter());
+    }
+
+    @Override
     public List<RoundFormat> formats() {
         return List.of(RoundFormat.builder("squash", names().kind(), RoundType.DEBUGGING, RoundLength.fixed(45))
                 .menu(90, "Bug squash")
                 .draw(new ExerciseDraw.ForRoundType())
                 .rule(RoundRule.VERDICTS_WITH_REVEALING_HINTS)
+                .overMcp()
                 .build());
     }
 

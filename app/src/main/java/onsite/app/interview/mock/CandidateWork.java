@@ -4,7 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundScorer;
 import onsite.app.platform.rounds.RoundState;
@@ -20,23 +24,68 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     /// A submission that has its verdict.
     ///
     /// @param seq of the round's event that it follows
-    record Judged(int seq, Submission submission, Judgement judgement) {
+    /// @param id unique within the conversation
+    record Judged(int seq, String id, Submission submission, Judgement judgement) {
         boolean isAccepted() {
             return judgement.verdict() == Verdict.ACCEPTED;
         }
     }
 
-    /// The current one, 1-based.
-    int stage() {
-        return 1;
+    private Optional<Workspace> workspace() {
+        return mock.workspace(round, item);
+    }
+
+    Optional<Workspace.InEditor> editor() {
+        return workspace().filter(Workspace.InEditor.class::isInstance).map(Workspace.InEditor.class::cast);
     }
 
     boolean isLastStage() {
-        return true;
+        return workspace().map(it -> it.stage() == it.stages()).orElse(true);
+    }
+
+    /// For each stage after the first, the sequence number of the event that its beginning follows.
+    List<Integer> stageChanges() {
+        return workspace().map(it -> seqsAt(it.stageChanges())).orElse(List.of());
+    }
+
+    /// For each moment, the sequence number of the exercise's latest event by then, or 0.
+    private List<Integer> seqsAt(List<Instant> moments) {
+        if (moments.isEmpty()) {
+            return List.of();
+        }
+        var seqs = new TreeMap<>(Map.of(Instant.MIN, 0));
+        for (var event : mock.user().journal().sessions().of(round.id())) {
+            if (item.clock().containsKey(event.seq())) {
+                seqs.put(event.at(), event.seq());
+            }
+        }
+        return moments.stream()
+                .map(moment -> Objects.requireNonNull(seqs.floorEntry(moment)).getValue())
+                .toList();
     }
 
     /// Oldest first.
     List<Judged> judged() {
+        return editor().map(this::judgedInEditor).orElseGet(this::judgedInRound);
+    }
+
+    private List<Judged> judgedInEditor(Workspace.InEditor editor) {
+        List<StoredSubmission> all = editor.submissions();
+        List<Integer> seqs = seqsAt(all.stream().map(StoredSubmission::at).toList());
+        List<Judged> judged = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            StoredSubmission whole =
+                    mock.user().journal().history().find(all.get(i).id()).orElseThrow();
+            judged.add(new Judged(
+                    seqs.get(i),
+                    whole.id().text(),
+                    whole.submission(),
+                    whole.judgement().orElseThrow()));
+        }
+        return judged;
+    }
+
+    private List<Judged> judgedInRound() {
         List<Judged> judged = new ArrayList<>();
         for (RoundExerciseState.Sent sent : item.submissions()) {
             mock.user()
@@ -44,8 +93,8 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
                     .history()
                     .find(sent.id())
                     .ifPresent(stored -> stored.judgement()
-                            .ifPresent(
-                                    judgement -> judged.add(new Judged(sent.seq(), stored.submission(), judgement))));
+                            .ifPresent(judgement -> judged.add(new Judged(
+                                    sent.seq(), String.valueOf(sent.seq()), stored.submission(), judgement))));
         }
         return judged;
     }
@@ -58,14 +107,21 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     }
 
     Optional<Instant> editedAt() {
-        return mock.sessions().codes(round, item).stream().findFirst().map(Draft::at);
+        return workspace()
+                .flatMap(Workspace::editedAt)
+                .or(() ->
+                        mock.sessions().codes(round, item).stream().findFirst().map(Draft::at));
+    }
+
+    boolean hasStarted() {
+        return mock.ownPage(item).isPresent() ? !text().isEmpty() : current().isPresent();
     }
 
     /// The code as it stands: the latest draft, or what an app has sent since. Empty while it's the starter code.
     Optional<Submission> current() {
         Optional<CodingView> coding = CodingView.of(mock, round, item);
         if (coding.isEmpty()) {
-            return Optional.empty();
+            return editor().flatMap(Workspace.InEditor::current);
         }
         Optional<Draft> draft = coding.get().drafts().stream()
                 .filter(each -> !coding.get().isStarter(each))
@@ -91,7 +147,10 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
 
     /// The current code as one text, for a model or a reader; may be empty.
     String text() {
-        return current().map(code -> String.join("\n", code.files().values())).orElse("");
+        return workspace()
+                .map(Workspace::text)
+                .or(() -> current().map(code -> String.join("\n", code.files().values())))
+                .orElse("");
     }
 
     /// Has the current code judged.
@@ -100,7 +159,7 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
     WorkCheck check(Duration patience) {
         Optional<Submission> current = current();
         if (current.isEmpty()) {
-            return new WorkCheck.Untouched();
+            return mock.ownPage(item).isPresent() ? new WorkCheck.Unknown() : new WorkCheck.Untouched();
         }
         Submission code = current.get();
         for (Judged each : judged().reversed()) {

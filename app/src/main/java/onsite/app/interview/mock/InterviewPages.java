@@ -6,6 +6,7 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.RoundState;
@@ -87,8 +88,11 @@ public record InterviewPages(MockContext mocks) implements Routes {
                         .find(round.id())
                         .map(link -> RoundWithFriend.HOST + link.id())
                 : room(round);
+        Optional<Workspace.InEditor> editor = mock.editor(round);
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);
+        } else if (editor.isPresent()) {
+            editor.get().show(context);
         } else if (!round.ended()) {
             RoundInProgressView view = RoundInProgressView.of(mock, round);
             RequestGuard.allowRecording(context);

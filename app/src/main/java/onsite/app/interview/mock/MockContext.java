@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.PerPersonCache;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.roundformats.RoundFormat;
@@ -31,6 +32,7 @@ import onsite.exercise.interview.Rubric;
 /// @param available whether code in a language can run here
 public record MockContext(
         AppContext app,
+        List<Feature> features,
         RoundFormats formats,
         PerPersonCache<MockSessionService> sessions,
         RoomPresenceRegistry live,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.roundformats.Room;
 import onsite.app.platform.rounds.InterviewLoopState;
@@ -81,10 +82,40 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
 
     /// Empty if the item's format has no script, or its exercise no longer exists.
     Optional<Brief> brief(RoundState round, RoundExerciseState item) {
+        return brief(item, workspace(round, item).map(Workspace::stage).orElse(1));
+    }
+
+    /// In rounds of earlier versions, only coding problems have a script.
+    Optional<Brief> brief(RoundExerciseState item, int stage) {
         return mocks.formats()
                 .script(item.plan())
-                .flatMap(script ->
-                        script.brief(item.exercise(), new CandidateWork(this, round, item).stage(), app().content()));
+                .filter(_ -> item.isProblem() || item.rules().converses())
+                .flatMap(script -> script.brief(item.exercise(), stage, app().content()));
+    }
+
+    /// Empty for a coding problem or a question, and if the exercise no longer exists.
+    Optional<Workspace> workspace(RoundState round, RoundExerciseState item) {
+        return mocks.features().stream()
+                .flatMap(feature -> feature.workspace(app(), user, round, item).stream())
+                .findFirst();
+    }
+
+    /// Whether the interviewer belongs on this exercise's own page right now.
+    boolean isDiscussing(RoundState round, ExerciseId exercise) {
+        return round.runningSince().isPresent()
+                && round.current()
+                        .filter(item -> !item.isProblem() && item.exercise().equals(exercise))
+                        .flatMap(item -> brief(item, 1))
+                        .isPresent();
+    }
+
+    /// The editor that serves as the round's room. It only has the drafts of the newest round on an exercise.
+    Optional<Workspace.InEditor> editor(RoundState round) {
+        return round.current()
+                .filter(item -> isDiscussing(round, item.exercise()))
+                .filter(item ->
+                        user.lock().round(item.exercise()).map(RoundState::id).equals(Optional.of(round.id())))
+                .flatMap(item -> new CandidateWork(this, round, item).editor());
     }
 
     Level level(RoundState round) {

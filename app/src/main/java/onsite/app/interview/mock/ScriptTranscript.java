@@ -4,8 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import onsite.app.platform.practice.ExerciseStage;
 import onsite.app.platform.rounds.CandidateTestChecker;
 import onsite.app.platform.rounds.InterviewerReply;
 import onsite.app.platform.rounds.RoundExerciseState;
@@ -32,7 +36,7 @@ record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work
     List<ConversationLine> lines() {
         List<ConversationLine> lines = new ArrayList<>();
         lines.add(ConversationLine.of(
-                        0, "opening", Reply.of(Move.OPEN, brief.agenda().opening()))
+                        0, "opening", Reply.of(Move.OPEN, briefOf(1).agenda().opening()))
                 .aside());
         item.hints().forEach(hint -> lines.addAll(hint(hint)));
         item.asked().forEach(message -> lines.addAll(exchange(message.seq(), words(message), isForReader(message))));
@@ -45,14 +49,55 @@ record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work
         Optional<Problem> problem = work.mock().problem(item);
         problem.ifPresent(it -> lines.addAll(tests(new CandidateTestChecker(it, item, sessions.scores()::judgement))));
         if (item.rules().converses()) {
-            for (CandidateWork.Judged judged : work.judged()) {
-                reaction(judged, lines)
-                        .ifPresent(reply -> lines.add(ConversationLine.of(judged.seq(), "on-" + judged.seq(), reply)));
-            }
+            addReactions(lines);
         } else if (problem.isPresent()) {
             lines.addAll(new LegacyCodingTranscript(problem.get(), brief, item, sessions, onward).lines());
         }
         return lines;
+    }
+
+    private Brief briefOf(int stage) {
+        return item.isProblem() ? brief : work.mock().brief(item, stage).orElse(brief);
+    }
+
+    /// Finds a fact or a hint, which may belong to an earlier stage.
+    private <T> Optional<T> find(Function<Brief, Map<Integer, T>> part, int number) {
+        return Optional.ofNullable(part.apply(brief).get(number))
+                .or(() -> IntStream.rangeClosed(1, work.stageChanges().size())
+                        .boxed()
+                        .flatMap(stage ->
+                                Stream.ofNullable(part.apply(briefOf(stage)).get(number)))
+                        .findFirst());
+    }
+
+    /// Reacts to each verdict, and opens each stage after the first.
+    private void addReactions(List<ConversationLine> lines) {
+        int stage = 1;
+        for (CandidateWork.Judged judged : work.judged()) {
+            Optional<Integer> earlyStage =
+                    ExerciseStage.of(judged.submission().exercise()).map(ExerciseStage::number);
+            if (!judged.isAccepted() || earlyStage.isEmpty()) {
+                reaction(judged, lines)
+                        .ifPresent(reply -> lines.add(ConversationLine.of(judged.seq(), "on-" + judged.id(), reply)));
+            } else if (earlyStage.get() >= stage) {
+                stage = earlyStage.get() + 1;
+                lines.add(opening(judged.seq(), stage, "That passes. "));
+            }
+        }
+        // On a page of its own, the candidate decides when to move on.
+        if (work.mock().ownPage(item).isPresent()) {
+            for (int seq : work.stageChanges()) {
+                stage++;
+                lines.add(opening(seq, stage, ""));
+            }
+        }
+    }
+
+    private ConversationLine opening(int seq, int stage, String remark) {
+        return ConversationLine.of(
+                seq,
+                "opening-" + stage,
+                Reply.of(Move.OPEN, remark + briefOf(stage).agenda().opening()));
     }
 
     private static boolean isForReader(RoundExerciseState.Asked message) {
@@ -62,7 +107,7 @@ record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work
     private String words(RoundExerciseState.Asked message) {
         return message.text().isEmpty()
                 ? message.index()
-                        .map(brief.facts()::get)
+                        .flatMap(number -> find(Brief::facts, number))
                         .map(InterviewerNotes.Question::question)
                         .orElse("…")
                 : message.text();
@@ -91,8 +136,8 @@ record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work
     }
 
     private List<ConversationLine> hint(RoundExerciseState.Hint hint) {
-        String text = brief.hints().get(hint.index());
-        if (text == null) {
+        String text = find(Brief::hints, hint.index()).orElse("");
+        if (text.isEmpty()) {
             return List.of();
         }
         ConversationLine given = ConversationLine.of(hint.seq(), "hint-" + hint.index(), Reply.of(Move.HINT, text))

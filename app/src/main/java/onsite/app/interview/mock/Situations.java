@@ -48,7 +48,7 @@ final class Situations {
                 plan || item.hasPlanBefore(Integer.MAX_VALUE),
                 ComplexityClass.of(costs.time()),
                 ComplexityClass.of(costs.space()),
-                work.current().isPresent(),
+                work.hasStarted(),
                 work.isLastStage(),
                 work.isSolved(),
                 brief.nextHint(item::hasHint).isPresent());

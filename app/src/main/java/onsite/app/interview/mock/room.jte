@@ -47,21 +47,4 @@
   @template.interview.mock.talk(view = view, conversation = view.conversation().get())
   @endif
 </div>
-<dialog id="ending" aria-labelledby="ending-title">
-  <h2 id="ending-title">End the round?</h2>
-  <div id="ending-limit">
-  @if(view.unseen().isPresent())
-  <p class="notice warn">The interviewer has another question for you. If you end now, it stays unanswered.</p>
-  @elseif(view.counts())
-  <p>You can undo this for one minute.</p>
-  @else
-  <p class="notice warn">If you end it now, this round won't count, because there's nothing to grade yet.</p>
-  @endif
-  </div>
-  <p class="notice bad" id="ending-unsaved" role="alert" hidden></p>
-  <div class="row">
-    @if(view.unseen().isPresent())<form method="post" action="${view.address()}/item"><button class="primary" name="item" value="${view.unseen().get()}">Go to the next question</button></form>@endif
-    <form method="post" action="${view.address()}/end"><button class="${view.unseen().isPresent() ? null : "primary"}">End the round</button></form>
-    <form method="dialog"><button autofocus>Keep going</button></form>
-  </div>
-</dialog>
+@template.interview.mock.ending(view = view)

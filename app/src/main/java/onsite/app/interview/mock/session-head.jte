@@ -2,10 +2,16 @@
 @import onsite.app.interview.mock.RoundInProgressView
 @param RoundInProgressView view
 !{var timer = view.timer();}
+<%-- An exercise in the shared editor shows its own stages. --%>
+!{boolean hasOutline = view.coding().isPresent() || view.messageBox().isEmpty();}
 <header class="top" id="session-head" data-explained="${view.round().current().flatMap(item -> item.approach()).isPresent() ? "true" : null}">
   <h1 class="brand">${Icons.of("circle-check")}<span>${view.title()}</span></h1>
+  @if(hasOutline)
   @template.interview.mock.stages(timer = timer)
-  @if(!view.round().paused() && timer.hasNextStage())
+  @else
+  <span class="space"></span>
+  @endif
+  @if(hasOutline && !view.round().paused() && timer.hasNextStage())
   <form method="post" action="${view.address()}/stage" data-parts="session-head talk-log" data-focus="own-question">
     <input type="hidden" name="item" value="${view.round().item()}">
     <button aria-label="Next stage" title="Next stage"><span class="wide-only">Next stage</span>${Icons.of("arrow-right")}</button>

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,11 +32,13 @@ import onsite.app.platform.submissions.ResultViewBuilder;
 import onsite.app.platform.submissions.SubmissionService;
 import onsite.app.platform.web.FormattedTime;
 import onsite.app.platform.web.PageLayout.Section;
+import onsite.app.platform.web.RequestGuard;
 import onsite.app.platform.web.Templates;
 import onsite.catalog.Decks;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.interview.InterviewContent;
 import onsite.catalog.snapshot.LoadedContent;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.localmodels.models.ModelStore;
@@ -60,6 +63,7 @@ public record AppContext(
         PerPersonCache<PracticeHistory> practice,
         Function<PersonId, RankedRecommendations> next,
         Function<PersonId, MockRoundLinker> rooms,
+        RoundPanel.Source panels,
         ExerciseSearch search,
         ModelStore models,
         QuestionMatcher understanding,
@@ -163,5 +167,14 @@ public record AppContext(
                 section,
                 view,
                 () -> PracticeArea.tabs(practice.of(people.apply(context)).exercises()));
+    }
+
+    /// The interviewer beside an exercise. If there is one, the page may use the microphone.
+    ///
+    /// @param round the id of the mock round that asks for the exercise; may be empty
+    public Optional<RoundPanel> roundPanel(Context context, String round, ExerciseId exercise) {
+        Optional<RoundPanel> panel = panels.find(this, user(context), round, exercise);
+        panel.ifPresent(_ -> RequestGuard.allowRecording(context));
+        return panel;
     }
 }

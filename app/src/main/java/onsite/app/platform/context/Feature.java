@@ -10,6 +10,8 @@ import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.roundformats.RoundFormat;
 import onsite.app.platform.roundformats.RoundFormats;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
@@ -85,4 +87,9 @@ public interface Feature {
 
     /// Stores the score of each finished session that has none.
     default void keepScores(AppContext app, UserContext user) {}
+
+    /// Empty unless a round's exercise is of this type, and has its own editor or page.
+    default Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {
+        return Optional.empty();
+    }
 }

@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.RoundPanel;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.practice.Lesson;
 import onsite.app.platform.practice.LessonProgress;
@@ -23,6 +24,7 @@ import onsite.exercise.Language;
 /// An [EditorView], plus the data that's the same for every exercise type.
 ///
 /// @param round the mock round that's asking for the exercise
+/// @param panel present if the page is that round's room
 /// @param last the latest run
 /// @param beforeToday whether that was on an earlier day
 /// @param history the latest submissions
@@ -31,6 +33,7 @@ public record EditorPage(
         EditorView editor,
         ExerciseInfo exercise,
         Optional<RoundState> round,
+        Optional<RoundPanel> panel,
         Instant now,
         Optional<StoredSubmission> last,
         boolean beforeToday,
@@ -64,6 +67,7 @@ public record EditorPage(
                 editor,
                 exercise,
                 round,
+                round.flatMap(it -> app.roundPanel(context, it.id().text(), exercise.id())),
                 app.now(),
                 last,
                 isFromEarlierDay,

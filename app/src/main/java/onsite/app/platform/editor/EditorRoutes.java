@@ -10,8 +10,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.ExerciseRegistry;
 import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.StoredSubmission;
@@ -68,7 +71,10 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
 
     private EditorRequest<E> request(Context context) {
         UserContext user = app.user(context);
-        ExerciseInfo listed = listed(user, context);
+        return request(context, user, listed(user, context));
+    }
+
+    private EditorRequest<E> request(Context context, UserContext user, ExerciseInfo listed) {
         E exercise = exercises.apply(listed.id().slug());
         StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise).size());
         int stage = attempt.asked(context);
@@ -89,11 +95,20 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         return FormParams.query(context, "language").flatMap(Language::of);
     }
 
+    public Workspace workspace(UserContext user, RoundState round, RoundExerciseState item) {
+        return new EditorWorkspace<>(this, user, round, item);
+    }
+
     private void show(Context context) {
-        EditorRequest<E> request = request(context);
+        UserContext user = app.user(context);
+        show(context, user, listed(user, context));
+    }
+
+    void show(Context context, UserContext user, ExerciseInfo listed) {
+        EditorRequest<E> request = request(context, user, listed);
         StagedAttempt attempt = request.attempt();
         int stage = request.stage();
-        ExerciseInfo listed = listed(request.user(), context);
+
         HintLog.Revealed revealed = request.revealed();
         EditorView.Code code = new EditorView.Code(
                 listed.languages().stream().map(request::code).toList(),

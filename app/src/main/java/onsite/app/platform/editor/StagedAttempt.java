@@ -133,14 +133,14 @@ public record StagedAttempt(
         return IntStream.rangeClosed(1, stages);
     }
 
-    private DraftKey editor(int stage, Language language) {
+    DraftKey editor(int stage, Language language) {
         return round.map(mock -> EarlierWorkLock.draft(mock, id(stage), language))
                 .orElseGet(() -> DraftKey.at(id(stage).shortText(), language));
     }
 
     /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
     /// previous stage's draft in this one, or else the task's own starter.
-    private <E> String starter(EditorAdapter<E> task, E model, int stage, Language language) {
+    <E> String starter(EditorAdapter<E> task, E model, int stage, Language language) {
         Optional<String> earlier = passed(stage - 1)
                 .map(StoredSubmission::submission)
                 .filter(passed -> passed.language() == language)

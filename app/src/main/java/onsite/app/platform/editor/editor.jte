@@ -1,5 +1,6 @@
 @import onsite.app.platform.editor.EditorPage
 @import onsite.app.platform.editor.EditorView
+@import onsite.app.platform.submissions.EarlierWorkLock
 @import onsite.app.platform.submissions.SubmissionHistoryView
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.web.Icons
@@ -8,12 +9,19 @@
 @param EditorPage view
 !{var editor = view.editor(); var code = editor.code(); boolean several = !(code.files() instanceof EditorView.Files.One); boolean project = code.files() instanceof EditorView.Files.Project;}
 !{boolean hasSteps = editor.id().is(ExerciseId.PROBLEM) && view.round().isEmpty();}
-@template.platform.web.layout(chrome = chrome, script = "workbench.js", bench = true, content = @`
+!{var panel = view.panel(); boolean hasHints = editor.interview().isPresent() && panel.isEmpty();}
+!{gg.jte.Content roundHead = @`${panel.get().head()}`;}
+@template.platform.web.layout(chrome = chrome, script = "workbench.js", bench = true, top = panel.isPresent() ? roundHead : null, content = @`
 <script type="application/json" id="code">${view.json()}</script>
+@if(panel.isPresent())
+@template.platform.answers.bar(chrome = chrome, round = panel.get().round())
+@else
 <h1 class="unseen">${view.exercise().name()}</h1>
+@endif
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
   @template.platform.editor.tab(row = "show", id = "statement", label = "Problem", controls = "pane-statement", first = true)
-  @if(editor.interview().isPresent())@template.platform.editor.tab(row = "show", id = "interview", label = "Interview", controls = "pane-statement")@endif
+  @if(hasHints)@template.platform.editor.tab(row = "show", id = "interview", label = "Interview", controls = "pane-statement")@endif
+  @if(panel.isPresent())@template.platform.editor.tab(row = "show", id = "talk", label = "Interviewer", controls = "talk")@endif
   @template.platform.editor.tab(row = "show", id = "solution", label = "Solution", controls = "pane-statement")
   @if(hasSteps)@template.platform.editor.tab(row = "show", id = "steps", label = "Steps", controls = "pane-statement", hidden = true)@endif
   @template.platform.editor.tab(row = "show", id = "editor", label = "Code", controls = "pane-editor")
@@ -24,7 +32,7 @@
     <div class="pane-head">
       <div class="tabs" role="tablist" aria-label="About the exercise" id="about-tabs">
         @template.platform.editor.tab(id = "statement", label = "Problem", first = true)
-        @if(editor.interview().isPresent())@template.platform.editor.tab(id = "interview", label = "Interview")@endif
+        @if(hasHints)@template.platform.editor.tab(id = "interview", label = "Interview")@endif
         @template.platform.editor.tab(id = "solution", label = "Solution")
         @if(hasSteps)@template.platform.editor.tab(id = "steps", label = "Steps", hidden = true)@endif
       </div>
@@ -41,7 +49,7 @@
         </div>
         <div class="blocks" id="statement-text" data-fresh>${editor.statement()}</div>
       </div>
-      @if(editor.interview().isPresent())
+      @if(hasHints)
       <div role="tabpanel" id="panel-interview" aria-labelledby="tab-interview" tabindex="0" hidden>@template.platform.editor.interview(view = editor.interview().get())</div>
       @endif
       <div role="tabpanel" id="panel-solution" aria-labelledby="tab-solution" tabindex="0" hidden>
@@ -95,7 +103,7 @@
         <p class="complaint" id="name-trouble" role="alert"></p>
       </form>
       @template.platform.editor.draft()
-      @if(view.round().isPresent())@template.platform.editor.round(round = view.round().get(), now = view.now())@endif
+      @if(view.round().isPresent() && panel.isEmpty())@template.platform.editor.round(round = view.round().get(), now = view.now())@endif
       <div class="undo-line" id="undo-line" hidden><span id="undo-words"></span><button type="button" class="small" id="undo">${Icons.of("undo-2")}Undo</button></div>
       <p class="notice warn" id="missing" hidden><span></span> isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
       <div class="editor-host" id="editor"></div>
@@ -138,6 +146,7 @@
         @if(several)<div role="tabpanel" id="panel-search" aria-labelledby="tab-search" tabindex="0" hidden>@template.platform.editor.search()</div>@endif
           <div role="tabpanel" id="panel-history" aria-labelledby="tab-history" tabindex="0" hidden>
           <div id="history" data-fresh>
+            @if(panel.isPresent())<p class="hint-line">${EarlierWorkLock.REASON}</p>@endif
             @if(view.history().isEmpty())
             <p class="hint-line">Submit your code to see it here with its verdict.</p>
             @else
@@ -149,5 +158,6 @@
       </div>
     </section>
   </div>
+  @if(panel.isPresent())${panel.get().talk()}@endif
 </div>
 `)

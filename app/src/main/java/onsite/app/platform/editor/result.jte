@@ -30,7 +30,13 @@
     size = "low",
     eyebrow = "Up next",
     title = round.following().isEmpty() ? "Your debrief" : "The next question",
-    actions = @`@if(round.following().isEmpty())<form method="post" action="${round.address()}/end"><button class="primary big">End the round</button></form>@else<a class="button primary big" href="${round.address()}">Go to the round</a>@endif`)
+    text = round.plan().rules().converses() ? "Answer your interviewer's last questions before you go." : "",
+    actions = @`
+      @if(round.following().isEmpty())
+      <form method="post" action="${round.address()}/end"><button class="primary big">End the round</button></form>
+      @else
+      <form method="post" action="${round.address()}/item"><button class="primary big" name="item" value="${round.item() + 1}">Go to the next question</button></form>
+      @endif`)
 @endif
 @if(view.explaining().isEmpty())@template.platform.report.blocks(blocks = view.report().get().blocks(), figures = view::render)@endif
 `)

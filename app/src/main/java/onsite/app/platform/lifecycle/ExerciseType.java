@@ -71,6 +71,11 @@ public interface ExerciseType<E> {
         return List.of();
     }
 
+    /// Gives each of its [#formats] a script; empty if the interviewer can't discuss its exercises.
+    default Optional<InterviewAdapter<E>> interview() {
+        return Optional.empty();
+    }
+
     /// The editor adapter; empty unless the type is solved in the shared editor.
     default Optional<EditorAdapter<E>> code() {
         return Optional.empty();

@@ -14,6 +14,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.context.Feature;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.EditorRoutes;
 import onsite.app.platform.practice.ContentCheckTask;
 import onsite.app.platform.practice.ContentCheckTask.Found;
@@ -23,11 +24,14 @@ import onsite.app.platform.practice.LazyContent;
 import onsite.app.platform.report.GradedSubmission;
 import onsite.app.platform.report.Report;
 import onsite.app.platform.roundformats.RoundFormat;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.rounds.TimedStages;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.Journal;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
+import onsite.catalog.Diagnostics;
 import onsite.catalog.TeaserReader;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
@@ -45,10 +49,12 @@ public final class ExerciseTypeFeature<E> implements Feature {
     private final ExerciseType.Names names;
     private final LazyContent<SequencedMap<Slug, E>> loaded = new LazyContent<>(this::load);
     private final LazyContent<List<ExerciseInfo>> listed;
+    private final Optional<ExerciseScript<E>> script;
 
     public ExerciseTypeFeature(ExerciseType<E> type) {
         this.type = type;
         names = type.names();
+        script = type.interview().map(adapter -> new ExerciseScript<>(type, adapter, loaded));
         listed = LazyContent.listing(names.kind(), this::describe);
     }
 
@@ -146,7 +152,22 @@ public final class ExerciseTypeFeature<E> implements Feature {
 
     @Override
     public List<RoundFormat> formats() {
-        return type.formats();
+        return type.formats().stream()
+                .map(format -> script.map(format::withScript).orElse(format))
+                .toList();
+    }
+
+    @Override
+    public Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {
+        if (!item.exercise().is(names.kind())
+                || !loaded.of(app.content()).containsKey(item.exercise().slug())) {
+            return Optional.empty();
+        }
+        Function<Slug, E> find = finder(app);
+        return type.code()
+                .map(task -> new EditorRoutes<>(app, names.kind(), task, find).workspace(user, round, item))
+                .or(() -> type.session(app, find)
+                        .flatMap(session -> new SessionRunner<>(app, names.kind(), session).workspace(user, item)));
     }
 
     @Override
@@ -172,6 +193,10 @@ public final class ExerciseTypeFeature<E> implements Feature {
                     .whenChosen(() -> verifier.select(exercise)));
         }
         ContentCheckTask.unreadable(names.folder(), read.diagnostics()).ifPresent(checks::add);
+        var briefs = new Diagnostics();
+        script.ifPresent(it -> read.exercises().forEach(exercise -> it.read(exercise, content, briefs)));
+        ContentCheckTask.unreadable("interview/briefs/" + names.folder(), briefs.all())
+                .ifPresent(checks::add);
         return checks;
     }
 }

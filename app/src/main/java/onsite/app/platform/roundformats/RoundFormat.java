@@ -32,6 +32,10 @@ public record RoundFormat(
         return new Builder(id, kind, countsAs, length);
     }
 
+    public RoundFormat withScript(InterviewScript other) {
+        return new RoundFormat(id, kind, countsAs, length, menu, draw, room, rule, Optional.of(other), overMcp);
+    }
+
     /// A single round of this format.
     public RoundPlan plan(ExerciseInfo exercise) {
         return RoundPlan.single(countsAs, exercise.id(), length.minutes().applyAsInt(exercise));

@@ -102,6 +102,18 @@ public record MockRoundLinker(
                 .orElse(measured);
     }
 
+    /// Like [#withWords], for an interview that gets its vote without a reader, too.
+    public DebriefView withOptionalWords(String round, DebriefView measured) {
+        return find(round)
+                .filter(state ->
+                        state.plan().rules().converses() && state.items().size() == 1)
+                .map(state -> measured.withWords(
+                        results.of(state),
+                        new ReadingView(state.subject(), results.scorer().reading(state)),
+                        false))
+                .orElse(measured);
+    }
+
     /// Whether the round has another question after this interview.
     public boolean hasAnotherQuestion(String round) {
         return find(round).flatMap(RoundState::following).isPresent();

@@ -155,7 +155,11 @@ public final class RoundScorer {
     }
 
     private static Optional<Scorecard> reported(RoundExerciseState item) {
-        return item.result().map(result -> Scorecard.reported(result.points(), result.vote(), result.headline()));
+        int hints = item.rules().converses()
+                ? item.hints().size() + item.countedHelp().size()
+                : 0;
+        return item.result()
+                .map(result -> Scorecard.reported(result.points(), result.vote(), result.headline(), hints));
     }
 
     public Optional<TimedStages> timing(ExerciseId exercise) {
@@ -185,7 +189,8 @@ public final class RoundScorer {
         return attempt.score(early, countHelp(round, item, until), readSolution).scorecard();
     }
 
-    private List<StoredSubmission> judged(RoundState round, RoundExerciseState item) {
+    /// The submissions from any page that were made during the round and have a verdict, oldest first.
+    public List<StoredSubmission> judged(RoundState round, RoundExerciseState item) {
         return during(round, item.exercise())
                 .filter(each ->
                         each.judgement().filter(not(HostFailure::prevented)).isPresent())
@@ -219,8 +224,11 @@ public final class RoundScorer {
         if (!item.rules().converses()) {
             return new EditorExerciseScore.Solved(took, readSolution, hints);
         }
-        double helpPerStage = (double) countHelp(round, item, at)
-                / parts.apply(item.exercise()).size();
+        long stages = judged(round, item).stream()
+                .map(each -> each.submission().exercise())
+                .distinct()
+                .count();
+        double helpPerStage = (double) countHelp(round, item, at) / stages;
         boolean unexplained =
                 item.plan().type() == RoundType.DEBUGGING && item.approach().isEmpty();
         return new EditorExerciseScore.Solved(took, readSolution, hints, helpPerStage, unexplained);
@@ -236,7 +244,11 @@ public final class RoundScorer {
     boolean wantsExplanation(RoundExerciseState item) {
         return switch (ruleOf.apply(item.plan())) {
             case STAGES, VERDICTS, VERDICTS_WITH_REVEALING_HINTS -> item.rules().converses();
-            case CODING, REPORTED, WORDS -> false;
+            case REPORTED ->
+                item.rules().converses()
+                        && (item.plan().type() == RoundType.CODE_REVIEW
+                                || item.plan().type() == RoundType.ASSISTED);
+            case CODING, WORDS -> false;
         };
     }
 

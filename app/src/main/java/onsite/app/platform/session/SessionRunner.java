@@ -10,7 +10,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.app.platform.rounds.MockRoundLinker;
+import onsite.app.platform.rounds.RoundExerciseState;
 import onsite.app.platform.rounds.RoundPlan;
 import onsite.app.platform.rounds.VoteGuessView;
 import onsite.app.platform.session.SessionType.GuessStep;
@@ -70,6 +72,16 @@ public record SessionRunner<V, S extends SessionState>(AppContext app, String ki
     public Session<V, S> load(Context request) {
         UserContext user = app.user(request);
         return sessions(user, exercise(request, user)).get(request.pathParam("id"));
+    }
+
+    /// The work in the session that a mock round has opened; empty before that.
+    public Optional<Workspace> workspace(UserContext user, RoundExerciseState item) {
+        Optional<SubmissionId> id =
+                SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1));
+        return user.exercises()
+                .find(item.exercise())
+                .flatMap(exercise -> id.flatMap(sessions(user, exercise)::find))
+                .flatMap(type::workspace);
     }
 
     /// Stores the score of each finished session that has none.

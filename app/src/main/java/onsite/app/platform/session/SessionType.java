@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
 import onsite.coach.session.SessionState;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.interview.Grade;
@@ -53,4 +54,9 @@ public interface SessionType<V, S extends SessionState> {
 
     /// Adds the routes that turn forms into events, usually with [SessionRunner#post].
     void addActions(RoutesConfig routes, SessionRunner<V, S> runner);
+
+    /// Empty unless a mock round's interviewer discusses the session.
+    default Optional<Workspace> workspace(Session<V, S> session) {
+        return Optional.empty();
+    }
 }

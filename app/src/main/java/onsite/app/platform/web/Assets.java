@@ -103,6 +103,7 @@ public final class Assets {
             "interviewer.js",
             "live.js",
             "leaving.js",
+            "room.js",
             "together.js",
             "shared-round.js",
             "review.js",

@@ -32,7 +32,7 @@
 <script type="module" src="${chrome.assets().url(script)}"></script>
 @endif
 </head>
-<body class="${bench ? "bench-page" : top != null ? "room" : null}">
+<body class="${bench && top != null ? "bench-page room" : bench ? "bench-page" : top != null ? "room" : null}">
 <a class="skip" href="#main">Skip to content</a>
 @if(top != null)
 ${top}

@@ -1,6 +1,7 @@
 package onsite.coach.mock;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.interview.Grade;
@@ -17,6 +18,7 @@ public record Scorecard(
     private static final int STRONG = 18;
     private static final int YES = 14;
     private static final int NO = 5;
+    private static final int HINT_COST = 2;
 
     /// One row of the scorecard.
     ///
@@ -52,6 +54,17 @@ public record Scorecard(
     public static Scorecard reported(int points, Optional<Grade> vote, String headline) {
         var all = new Mark("Design", points, MOST, Duration.ZERO, "", "", "");
         return new Scorecard(List.of(all), vote, List.of(headline), Optional.empty());
+    }
+
+    /// Like [#reported(int, Optional, String)], less the cost of the interviewer's help, which that page can't see.
+    public static Scorecard reported(int points, Optional<Grade> vote, String headline, int hints) {
+        if (hints == 0) {
+            return reported(points, vote, headline);
+        }
+        int left = Math.max(0, points - HINT_COST * hints);
+        Scorecard lowered = reported(left, vote.map(own -> Collections.min(List.of(own, vote(left, false)))), headline);
+        String why = "Each hint from the interviewer cost " + HINT_COST + " points.";
+        return new Scorecard(lowered.marks, lowered.vote, lowered.headline, Optional.empty(), why);
     }
 
     /// Such as `16 of 20: Yes`.

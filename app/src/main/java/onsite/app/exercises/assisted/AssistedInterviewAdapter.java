@@ -1,0 +1,35 @@
+package onsite.app.exercises.assisted;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import onsite.app.platform.lifecycle.InterviewAdapter;
+import onsite.codebase.assisted.AssistedExercise;
+import onsite.interviewer.Agenda;
+import onsite.rubrics.AnswerType;
+
+/// Prepares the interviewer for assisted rounds.
+final class AssistedInterviewAdapter implements InterviewAdapter<AssistedExercise> {
+    @Override
+    public Agenda agenda(AssistedExercise exercise) {
+        return new Agenda(
+                AnswerType.VERIFICATION,
+                "Use the assistant as much as you like, but you own the code. Tell me what you accept, and why.",
+                "What will you do first, and how will you check it?",
+                "Go ahead.",
+                "Run the tests, and move on when you trust the code.",
+                List.of(),
+                List.of("finding", "check", "risk"));
+    }
+
+    @Override
+    public List<String> statements(AssistedExercise exercise) {
+        return IntStream.rangeClosed(1, exercise.stages())
+                .mapToObj(stage -> exercise.stage(stage).task())
+                .toList();
+    }
+
+    @Override
+    public String background(AssistedExercise exercise) {
+        return exercise.readme();
+    }
+}

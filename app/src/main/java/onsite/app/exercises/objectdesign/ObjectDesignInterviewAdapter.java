@@ -1,0 +1,63 @@
+package onsite.app.exercises.objectdesign;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import onsite.app.platform.lifecycle.InterviewAdapter;
+import onsite.app.platform.roundformats.EvidenceQuestion;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.exercise.Judgement;
+import onsite.interviewer.Agenda;
+import onsite.objectdesign.ObjectDesign;
+import onsite.rubrics.AnswerType;
+
+/// Prepares the interviewer for object designs.
+final class ObjectDesignInterviewAdapter implements InterviewAdapter<ObjectDesign> {
+    @Override
+    public Agenda agenda(ObjectDesign design) {
+        return new Agenda(
+                AnswerType.OBJECT_MODEL,
+                "Read the requirements, and ask me anything. I'll add more as we go.",
+                "What classes would you have, and what would each one do?",
+                "Go ahead and write them.",
+                "Go ahead and submit it.",
+                List.of(),
+                List.of("change", "alternative"));
+    }
+
+    @Override
+    public List<String> statements(ObjectDesign design) {
+        return design.stages().stream()
+                .map(stage -> "# " + stage.title() + "\n\n" + stage.statement())
+                .toList();
+    }
+
+    @Override
+    public Map<Integer, Question> clarifications(ObjectDesign design, int stage) {
+        var questions = new TreeMap<Integer, Question>();
+        for (var each : DesignInterviewNotes.read(design.talk()).guidance(stage).questions()) {
+            questions.put(each.number(), new Question(each.question(), each.answer(), List.of()));
+        }
+        return questions;
+    }
+
+    /// A scenario with a caveat may not fail on its own.
+    @Override
+    public Optional<String> challenge(ObjectDesign design, int stage, Judgement failed) {
+        return failed.failure()
+                .flatMap(failure -> FailingScenario.of(failure, failed.verdict()))
+                .filter(scenario -> scenario.caveat().isEmpty())
+                .flatMap(scenario -> EvidenceQuestion.of(
+                        "Here's what I'd expect. Walk me through it with your classes. Does it end the same way?",
+                        lines(scenario)));
+    }
+
+    private static List<String> lines(FailingScenario scenario) {
+        List<String> lines = new ArrayList<>(List.of(scenario.setup()));
+        lines.addAll(scenario.steps());
+        lines.add(scenario.expected().text());
+        return lines;
+    }
+}

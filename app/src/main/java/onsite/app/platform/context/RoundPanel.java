@@ -1,0 +1,21 @@
+package onsite.app.platform.context;
+
+import java.util.Optional;
+import onsite.app.platform.web.Html;
+import onsite.exercise.ExerciseId;
+
+/// The parts of a running mock round that an exercise's page shows.
+///
+/// @param round its id
+/// @param head the clock, with Pause and End
+/// @param talk the conversation
+public record RoundPanel(String round, Html head, Html talk) {
+    /// Lets exercises show the interviewer without depending on it.
+    public interface Source {
+        /// Empty unless the round is running, and its interviewer is discussing this exercise.
+        Optional<RoundPanel> find(AppContext app, UserContext user, String round, ExerciseId exercise);
+
+        /// Quotes the help that the interviewer gave, for a debrief; may be empty.
+        Html help(AppContext app, UserContext user, String round);
+    }
+}

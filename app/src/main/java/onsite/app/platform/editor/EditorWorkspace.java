@@ -1,0 +1,155 @@
+package onsite.app.platform.editor;
+
+import io.javalin.http.Context;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.context.Workspace;
+import onsite.app.platform.practice.ExerciseStage;
+import onsite.app.platform.rounds.RoundExerciseState;
+import onsite.app.platform.rounds.RoundState;
+import onsite.app.platform.store.Draft;
+import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.submissions.InitialEditorCode;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+
+/// A mock round's drafts and submissions in the shared editor. Practice after the round doesn't change them.
+final class EditorWorkspace<E> implements Workspace.InEditor {
+    private final EditorRoutes<E> routes;
+    private final UserContext user;
+    private final ExerciseInfo listed;
+    private final E exercise;
+    private final StagedAttempt attempt;
+    private final List<StoredSubmission> submissions;
+
+    EditorWorkspace(EditorRoutes<E> routes, UserContext user, RoundState round, RoundExerciseState item) {
+        this.routes = routes;
+        this.user = user;
+        listed = user.exercises().find(item.exercise()).orElseThrow();
+        exercise = routes.exercises().apply(listed.id().slug());
+        AppContext app = routes.app();
+        int stages = routes.task().stages(exercise).size();
+        attempt = new StagedAttempt(user.journal(), listed.id(), stages, Instant.EPOCH, app.now()).in(round);
+        submissions = app.rooms().apply(user.person()).results().scorer().judged(round, item);
+    }
+
+    @Override
+    public List<StoredSubmission> submissions() {
+        return submissions;
+    }
+
+    @Override
+    public int stages() {
+        return attempt.stages();
+    }
+
+    /// A terminal can skip stages, so passing one also passes those before it.
+    @Override
+    public List<Instant> stageChanges() {
+        List<Instant> changes = new ArrayList<>();
+        for (StoredSubmission each : submissions) {
+            boolean accepted = each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED;
+            int stage =
+                    ExerciseStage.number(each.submission().exercise(), stages()).orElse(0);
+            while (accepted && changes.size() < Math.min(stage, stages() - 1)) {
+                changes.add(each.at());
+            }
+        }
+        return changes;
+    }
+
+    @Override
+    public Optional<Instant> editedAt() {
+        return Stream.concat(
+                        draft().map(Draft::at).stream(), submissions.stream().map(StoredSubmission::at))
+                .max(Instant::compareTo);
+    }
+
+    @Override
+    public Optional<Submission> current() {
+        Optional<Draft> draft = draft();
+        Instant edited = draft.map(Draft::at).orElse(Instant.MIN);
+        ExerciseId id = attempt.id(stage());
+        return submissions.reversed().stream()
+                .filter(each -> each.at().isAfter(edited))
+                .map(StoredSubmission::submission)
+                .filter(each -> each.exercise().equals(id))
+                .findFirst()
+                .or(() -> draft.flatMap(this::submission));
+    }
+
+    /// The most recent one that differs from its starter code.
+    private Optional<Draft> draft() {
+        return listed.languages().stream()
+                .flatMap(language -> user.journal().drafts().find(attempt.editor(stage(), language)).stream())
+                .filter(draft -> !isStarter(draft))
+                .max(Comparator.comparing(Draft::at));
+    }
+
+    /// The editor indents starter code as the candidate likes it. In a given program, indentation may be the fix.
+    private boolean isStarter(Draft draft) {
+        String typed = draft.text().source();
+        String starter = starter(draft.editor().language());
+        return layout() instanceof EditorView.Files.Project
+                ? typed.equals(starter)
+                : typed.replaceAll("\\s", "").equals(starter.replaceAll("\\s", ""));
+    }
+
+    private String starter(Language language) {
+        return attempt.starter(routes.task(), exercise, stage(), language);
+    }
+
+    private EditorView.Files layout() {
+        return routes.task().files(exercise, stage());
+    }
+
+    private Optional<Submission> submission(Draft draft) {
+        Language language = draft.editor().language();
+        String text = draft.text().source();
+        SortedMap<String, String> files = layout() instanceof EditorView.Files.One(var names)
+                ? new TreeMap<>(Map.of(names.getOrDefault(language.id(), language.fileName()), text))
+                : InitialEditorCode.files(text);
+        try {
+            return Optional.of(new Submission(attempt.id(stage()), language, files, Optional.empty()));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // blank, for example
+        }
+    }
+
+    /// Until they edit a new stage, their code is what they last submitted.
+    @Override
+    public String text() {
+        return current()
+                .or(() -> submissions.reversed().stream()
+                        .map(StoredSubmission::submission)
+                        .findFirst())
+                .map(this::textOf)
+                .orElse("");
+    }
+
+    private String textOf(Submission code) {
+        return switch (layout()) {
+            case EditorView.Files.One _ -> String.join("\n", code.files().values());
+            case EditorView.Files.Several _ -> InitialEditorCode.join(code.files());
+            case EditorView.Files.Project _ ->
+                ChangedLines.between(InitialEditorCode.files(starter(code.language())), code.files());
+        };
+    }
+
+    @Override
+    public void show(Context context) {
+        routes.show(context, user, listed);
+    }
+}
