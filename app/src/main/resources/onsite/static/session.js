@@ -1,8 +1,8 @@
 // A round: clocks, notes that save themselves, the editor once it is open, runs, and the line to
 // the interviewer.
 import { fetchPage, say, tabs, takeParts } from "./page.js";
-import { saveBeforeLeaving } from "./leaving.js";
-import { openLine, tickClocks } from "./live.js";
+import { tickClocks } from "./live.js";
+import { followInterviewer, guardEnding, look } from "./room.js";
 import { beforeEachMessage, showLatest } from "./talk.js";
 
 const byId = (id) => document.getElementById(id);
@@ -21,18 +21,8 @@ function later(millis, call) {
   };
 }
 
-document.addEventListener("submit", async (event) => {
-  const { ask } = event.target.dataset;
-  if (!ask) return;
-  event.preventDefault();
-  // Whether the round would count changes with time.
-  await fetchPage(location.pathname).then((html) => takeParts(html, ["ending-limit"]), () => {});
-  byId("ending-unsaved").hidden = true;
-  byId(ask).showModal();
-});
-
 const texts = [];
-saveBeforeLeaving(texts, byId("ending-unsaved"));
+guardEnding(texts);
 
 // A phone shows one part of a coding round at a time.
 const phoneTabs = document.querySelector(".phone-tabs");
@@ -79,39 +69,8 @@ if (byId("notes")) {
 }
 
 // The line to the interviewer
-let tell = () => false;
 let typed = null;
-if (session.dataset.live) {
-  tell = openLine(`${address}/live`, {
-    onOpen: (send) => {
-      if (typed) send(typed());
-      look(); // something may have changed since the page was made
-    },
-    onLost: () => presence(false),
-    onMessage: (message) => {
-      if (message.type === "presence") presence(message.there);
-      else if (message.type === "changed") look();
-    },
-  });
-}
-
-function presence(there) {
-  const line = byId("presence");
-  if (line) line.hidden = !there;
-}
-
-/** Takes what the interviewer changed; forms that are being filled stay as they are. */
-async function look() {
-  try {
-    const html = await fetchPage(location.pathname);
-    const page = new DOMParser().parseFromString(html, "text/html");
-    const there = page.getElementById("session");
-    if (!there || there.dataset.paused !== session.dataset.paused) location.reload();
-    else takeParts(html, ["talk-log"]);
-  } catch {
-    // The next word of a change looks again.
-  }
-}
+const tell = followInterviewer(() => typed && tell(typed()));
 
 // The editor
 if (byId("code")) await startEditor(JSON.parse(byId("code").textContent));
@@ -210,7 +169,7 @@ async function startEditor(problem) {
           setBusy(false);
         }
       },
-      onExplained: () => addEvidence(id, location.pathname).then(look, (error) => trouble(error.message)),
+      onExplained: () => addEvidence(id, location.pathname).then(() => look(), (error) => trouble(error.message)),
       onLoss: (name, why) => {
         if (name === "noWorker") words(why);
         else words(name === "lost" ? "Connection lost. Reload the page to check again." : "Onsite can't finish this now. Your submission will get its verdict later.");

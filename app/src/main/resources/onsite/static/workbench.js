@@ -11,6 +11,7 @@ import { makeSubmitting } from "./submitting.js";
 import { makeStepping } from "./stepping.js";
 import { colorAll } from "./highlight.js";
 import { tickClocks } from "./live.js";
+import { joinRound } from "./room.js";
 import "./story.js";
 
 const UNDO_MILLIS = 20_000;
@@ -257,7 +258,7 @@ async function loadSubmission(id) {
   }
 }
 
-if (byId("session")) import("./room.js").then(({ joinRound }) => joinRound({ isSaved: drafts.isSaved, save: drafts.flush }));
+if (byId("session")) joinRound({ isSaved: drafts.isSaved, save: drafts.flush });
 
 // What was there before
 showLanguage();

@@ -217,7 +217,7 @@ class AnotherKindTest {
                     + sessions.begin(RoundPlan.of(
                             sessions.begin(loop, company.name()), loop.rounds().getFirst()));
 
-            assertThat(api.get(session).body()).contains("Greet the interviewer.", "Open Say hello", "/toy/greeting");
+            assertThat(api.get(session).body()).contains("Greet the interviewer.", "id=\"talk-log\"", "/toy/greeting");
             api.form(session + "/notes", Map.of("item", "0", "text", "hello"));
             api.form(session + "/end", Map.of());
             Map<String, String> grades =

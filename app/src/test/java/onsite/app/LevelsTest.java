@@ -65,7 +65,7 @@ final class LevelsTest {
         api.form("/mocks/single", Map.of("exercise", "levels:stockroom"));
         String page = api.get(PAGE).body();
         assertThat(page).contains("role=\"timer\"").doesNotContain("Start the clock");
-        return page.replaceFirst("(?s).*\"(/interview/session/\\w+)\">Go to the round.*", "$1");
+        return page.replaceFirst("(?s).*\"(/interview/session/\\w+)/pause\".*", "$1");
     }
 
     private static String debrief(String round) throws Exception {

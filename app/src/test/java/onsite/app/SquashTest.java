@@ -173,7 +173,7 @@ final class SquashTest {
     void aMockRoundStartsOverAndIsDecidedByTheSubmission() throws Exception {
         String round = startRound();
 
-        assertThat(api.get(round).body()).contains("Open Bank import", "214 payments");
+        assertThat(api.get(round).body()).contains("id=\"editor\"", "id=\"talk-log\"", "214 payments");
         assertThat(api.get(PAGE).body()).contains("role=\"timer\"");
         assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.", "when your mock round is over");
         assertThat(api.get(DRAFT).statusCode()).isEqualTo(409);

@@ -22,8 +22,8 @@ final class LevelsTest {
         try (Visit visit = stage.visit()) {
             Page page = visit.open("/levels/stockroom").page();
             visit.button("Start the clock").click();
-            assertThat(page.locator("#in-round .clock")).containsText("left");
-            assertThat(page.locator("#in-round .time")).not().hasText("90:00");
+            assertThat(page.locator("#session-head .clock")).containsText("left");
+            assertThat(page.locator("#session-head .time")).not().hasText("90:00");
 
             visit.write("Python", wrong).submit().seeVerdict("Accepted");
             page.getByText("Start level 2").click();

@@ -4,6 +4,7 @@
 /// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
 /// [InterviewerTurn] and [QuestionInterviewer] get the interviewer's reply, and store it. The rules are in
 /// `onsite.interviewer`: [Situations] describes the round to them, and [CandidateWork] has the current draft judged.
+/// [RoundPanels] puts the clock and the conversation on an exercise's own page.
 /// The classes that start with `Legacy` only rebuild the conversations of earlier versions.
 /// [InterviewConversation] turns the events into lines, [RoundExerciseAnswer] prepares them for a reader, and
 /// [RoundDebrief] describes the result.

@@ -12,6 +12,9 @@
 /// suggestions. A mock round turns both off. The editor's settings stay in the browser (`settings.jte`,
 /// `preferences.js`).
 ///
+/// In a mock round, the editor is the room: the conversation replaces the Interview tab (`room.js`), and
+/// [EditorWorkspace] gives the interviewer the stage and the code.
+///
 /// [ResultView] frames the report with the judge's progress, the next stage and the next exercise.
 ///
 /// After a verdict or a language switch, the script refetches [EditorView#address] with `language=…`, and replaces the

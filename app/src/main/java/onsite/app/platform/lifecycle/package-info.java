@@ -12,6 +12,8 @@
 ///   [onsite.app.platform.session.SessionType] from [ExerciseType#session].
 /// - Describe its results as an [onsite.app.platform.report.Report], which both the page and the terminal show.
 ///   A new record of [onsite.exercise.Evidence] needs a case in [onsite.app.platform.compat.JudgementEncoding].
+/// - For an interviewer in its mock rounds, return an [InterviewAdapter] from [ExerciseType#interview].
+///   [ExerciseScript] combines it with the editor's hints and the exercise's [BriefFile].
 /// - Add a line to `FeatureRegistry.java`.
 ///
 /// Lists, search, the plan, mock interviews, readiness, `content check`, export and import then work unchanged.

@@ -69,6 +69,10 @@ public record DebriefView(
         return new DebriefView(subject, headline, weakest, other, "", guess, rows, links, words);
     }
 
+    DebriefView withWhy(String other) {
+        return new DebriefView(subject, headline, weakest, result, other, guess, rows, links, words);
+    }
+
     /// Lets the words decide the headline wherever they decide the round.
     ///
     /// @param readable whether to offer a reader even if the round doesn't count

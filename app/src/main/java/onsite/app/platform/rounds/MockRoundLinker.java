@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import onsite.app.platform.store.MockEventLog;
 import onsite.app.platform.store.SessionId;
+import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
@@ -107,11 +108,21 @@ public record MockRoundLinker(
         return find(round)
                 .filter(state ->
                         state.plan().rules().converses() && state.items().size() == 1)
-                .map(state -> measured.withWords(
-                        results.of(state),
-                        new ReadingView(state.subject(), results.scorer().reading(state)),
-                        false))
+                .map(state -> withRoundResult(state, measured))
                 .orElse(measured);
+    }
+
+    private DebriefView withRoundResult(RoundState round, DebriefView measured) {
+        RoundResult result = results.of(round);
+        String costOfHelp = result.scores().values().stream()
+                .map(Scorecard::withheld)
+                .findFirst()
+                .orElse("");
+        return measured.withWhy((measured.why() + " " + costOfHelp).strip())
+                .withWords(
+                        result,
+                        new ReadingView(round.subject(), results.scorer().reading(round)),
+                        false);
     }
 
     /// Whether the round has another question after this interview.

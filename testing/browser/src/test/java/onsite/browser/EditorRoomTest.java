@@ -1,0 +1,37 @@
+package onsite.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A mock round in the shared editor.
+@ExtendWith(Stage.class)
+@Tag("long")
+final class EditorRoomTest {
+    @Test
+    void theInterviewerSeesTheDraftAndTheVerdict(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/mocks").page();
+            page.locator("button[value=squash]").click();
+            assertThat(page.locator("#statement-text")).isVisible();
+            visit.editor().click();
+            page.keyboard().press("Control+End");
+            page.keyboard().insertText("\n\n");
+            page.locator("#own-question").fill("I think that's it.");
+            page.keyboard().press("Enter");
+            assertThat(page.locator("#talk-log .latest")).containsText("Try the case from the report.");
+            visit.seeNoBarrier("the room");
+
+            visit.submit();
+            assertThat(page.locator("#talk-log .latest")).containsText("not right yet");
+            visit.button("Pause").click();
+            visit.button("Resume").click();
+            assertThat(visit.editor()).isVisible();
+            visit.endRound();
+            assertThat(page.locator("main")).containsText("Would they hire you?");
+        }
+    }
+}
