@@ -82,14 +82,16 @@ class SpeakingTest {
             var api = new ApiClient(server.address());
             String round = begin(api);
             assertThat(api.get("/speaking/controls").body())
-                    .contains("/setup#models")
+                    .contains("model-offer")
                     .doesNotContain("data-ready");
             ApiClient.assertProblem(sound(api, round), 409, "needs the speech model");
+            assertThat(api.get("/setup/models/offer").body()).contains("Download 65 MB");
 
             installBrokenModel();
             ApiClient.assertProblem(sound(api, "story:nothing"), 404, "no round, story or question");
             ApiClient.assertProblem(sound(api, round, "noon", SECOND), 422, "last two minutes");
             ApiClient.assertProblem(sound(api, round, Instant.now().toEpochMilli(), 7), 422, "16-bit");
+            ApiClient.assertProblem(sound(api, round, Instant.now().toEpochMilli(), 20 * SECOND), 413, "the limit");
             assertThat(sound(api, round).statusCode()).isEqualTo(204);
             assertThat(held("self")).singleElement().asString().endsWith("(deleted)");
 

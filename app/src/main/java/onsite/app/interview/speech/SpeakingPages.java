@@ -15,6 +15,7 @@ import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.PersonId;
+import onsite.app.platform.text.RecordJson;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
@@ -89,7 +90,7 @@ public record SpeakingPages(AppContext app, AudioBuffers recordings) implements 
                     507, "Can't record", "Onsite can't store the recording: " + e.getMessage() + ".");
         }
         if (marks.contains("live")) {
-            context.json(recordings.heard(person, subject, marks));
+            context.contentType("application/json").result(RecordJson.write(recordings.heard(person, subject, marks)));
         } else {
             context.status(HttpStatus.NO_CONTENT);
         }

@@ -55,6 +55,7 @@ final class InterviewTerms {
 
     private static final Set<String> TERM_STEMS = TERMS.stream()
             .flatMap(term -> words(term).stream())
+            .filter(word -> !word.equals("of"))
             .map(InterviewTerms::stem)
             .collect(Collectors.toUnmodifiableSet());
 
@@ -91,7 +92,7 @@ final class InterviewTerms {
             }
         }
         result.addAll(choose(plain.subList(plainFrom, plain.size()), prompted.subList(promptedFrom, prompted.size())));
-        return String.join(" ", result);
+        return SpokenComplexity.normalize(String.join(" ", result));
     }
 
     private static int[][] commonLengths(List<String> first, List<String> second) {
@@ -135,7 +136,11 @@ final class InterviewTerms {
 
     /// A rough phonetic spelling, in which "deck" and "deque" are the same.
     private static String sound(String text) {
-        return letters(text)
+        String symbols = text.replaceAll("(?i)\\b(?:over|a rough)\\b", "of")
+                .replaceAll("(?i)\\b(?:all|oh)\\b", "o")
+                .replaceAll("(?i)\\b(?:in|end|v?an)\\b", "n")
+                .replaceAll("(?i)\\bone\\b", "1");
+        return letters(symbols)
                 .replaceAll("[cq](?:ue)+|ck|[cq]", "k")
                 .replace('z', 's')
                 .replace('v', 'f')

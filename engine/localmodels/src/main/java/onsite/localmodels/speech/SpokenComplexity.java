@@ -16,9 +16,15 @@ final class SpokenComplexity {
 
     private static final List<Rule> RULES = List.of(
             new Rule("(?:o|oh|owe),?[ -]?(?:of|off)(?! course)", "O of"),
-            new Rule("(?:o|oh)[ -]?(?:fn|vn|ven|event)" + BEFORE_UNIT + "|o[ -]?[fv][ -]?n", "O of n"),
-            new Rule("(?:0|zero|all) of(?= (?:n|log)\\b)", "O of"),
-            new Rule("o[ -]?[fv]?[ -]?(?:1|one)", "O of 1"),
+            new Rule("(?:o|oh)[ -]?(?:fn|vn|ven|event)" + BEFORE_UNIT + "|o-?[fv]-?n", "O of n"),
+            new Rule(
+                    "(?:0|zero) of(?= (?:n|log)\\b)|(?<=\\b(?:is|it's|that's|takes) )(?:over|all of)(?= log[ -]?[ie]?n\\b)",
+                    "O of"),
+            new Rule(
+                    "all of " + N + BEFORE_UNIT + "|over " + N + "(?= (?:space|log [ie]?n)\\b)|(?<=takes )over " + N
+                            + "(?= time\\b)",
+                    "O of n"),
+            new Rule("o[ -]?1|(?:over|all of) (?:1|one)(?= (?:extra )?space\\b)", "O of 1"),
             new Rule("o[ -]n", "O of n"),
             new Rule("O of (?:one|won)", "O of 1"),
             new Rule("O of (?:analog|" + N + "[ -]?log)", "O of n log"),
