@@ -100,9 +100,9 @@ export class HandsFree {
 
   #offerCorrections() {
     const form = /** @type {HTMLFormElement} */ (byId("voice-correction"));
-    let seq = "";
+    let heard = "";
     byId("voice-correct").addEventListener("click", () => {
-      seq = latestSeq(this.#latest);
+      heard = this.#latest;
       form.hidden = false;
       form.text.value = this.#latest;
       form.text.focus();
@@ -111,9 +111,13 @@ export class HandsFree {
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       const text = form.text.value.trim();
-      if (text && text !== this.#latest) {
+      if (text && text !== heard) {
+        // The pieces of a story grow into one message, which a correction replaces as a whole.
+        const seq = latestSeq(heard);
+        const whole = document.querySelector(`#said-${seq} .prose`)?.textContent?.trim() ?? heard;
+        const start = whole.lastIndexOf(heard);
         this.#latest = text;
-        send(text, { correct: seq });
+        send(whole.slice(0, start) + text + whole.slice(start + heard.length), { correct: seq || "0" });
       }
       form.reset();
     });

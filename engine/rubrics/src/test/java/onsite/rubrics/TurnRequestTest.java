@@ -100,4 +100,19 @@ class TurnRequestTest {
                 .contains("Is it sorted?", "cache = 64", "twelve servers");
         assertThat(TurnRequest.rules()).doesNotContain("{round}");
     }
+
+    @Test
+    void ownWordsComeWithTheirHelpAndAKnownTopic() {
+        assertThat(check("{'say':'Okay. Who did?','help':1,'topic':'own'}").speech())
+                .contains(new Turn.Speech("Okay. Who did?", 1, "own"));
+        assertThat(check("{'say':'Why?','help':0,'topic':'other'}").speech()).contains(new Turn.Speech("Why?", 0, ""));
+        assertThat(check("{'say':''}").speech()).contains(new Turn.Speech("", 0, ""));
+    }
+
+    @Test
+    void uncountedHelpAndLecturesAreRefused() {
+        assertThat(REQUEST.check("{\"say\":\"Use a heap.\"}")).isEmpty();
+        assertThat(REQUEST.check("{\"help\":0,\"say\":\"" + "word ".repeat(100) + "\"}"))
+                .isEmpty();
+    }
 }

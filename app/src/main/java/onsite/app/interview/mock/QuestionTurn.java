@@ -65,9 +65,7 @@ final class QuestionTurn {
         AnswerMessage message =
                 item.rules().converses() ? AnswerMessage.of(text) : new AnswerMessage(Purpose.NONE, true);
         Purpose purpose = message.purpose();
-        boolean graded = !follows
-                || conversation.isGraded()
-                || (!conversation.isIntroducing() && AFTERTHOUGHT.matcher(text).find());
+        boolean graded = isGraded(text, follows);
         boolean closing = !graded && !conversation.isIntroducing();
         boolean goesOn = purpose == Purpose.NONE
                 || (purpose == Purpose.FILLER && unanswered().isPresent());
@@ -89,6 +87,13 @@ final class QuestionTurn {
         } else {
             replyUngraded(text);
         }
+    }
+
+    private boolean isGraded(String text, boolean follows) {
+        if (conversation.isIntroducing()) {
+            return !follows;
+        }
+        return conversation.isGraded() || AFTERTHOUGHT.matcher(text).find() || (!follows && !text.endsWith("?"));
     }
 
     /// Speaks up if the candidate has stopped talking, or time is short.

@@ -2,7 +2,7 @@
 ///
 /// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
 /// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
-/// [InterviewerTurn] and [QuestionInterviewer] get the interviewer's reply, and store it. The rules are in
+/// [InterviewerTurn] and [QuestionTurn] get the interviewer's reply, and store it. The rules are in
 /// `onsite.interviewer`: [Situations] describes the round to them, and [CandidateWork] has the current draft judged.
 /// [RoundPanels] puts the clock and the conversation on an exercise's own page.
 /// The classes that start with `Legacy` only rebuild the conversations of earlier versions.

@@ -1,0 +1,40 @@
+package onsite.interviewer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AnswerMessageTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Sorry, could you say that again?|REPEAT",
+                "What do you mean by conflict?|MEANING",
+                "Hmm, good question. Let me think.|MOMENT",
+                "How are we on time?|TIME_LEFT",
+                "Does that answer it?|FINISHED",
+                "Can I use an example from my internship?|CHOOSE_EXAMPLE",
+                "Honestly, I can't think of one.|BLANK"
+            })
+    void aRequestIsNotAnAnswer(String text, AnswerMessage.Purpose purpose) {
+        assertThat(AnswerMessage.of(text)).isEqualTo(new AnswerMessage(purpose, false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "I got stuck.",
+                "By May we were done.",
+                "Just five minutes.",
+                "I asked her, what do you mean?",
+                "So what did I do?",
+                "Let me think. It was in May.",
+                "No."
+            })
+    void aStoryMayUseTheSameWords(String text) {
+        assertThat(AnswerMessage.of(text)).isEqualTo(new AnswerMessage(AnswerMessage.Purpose.NONE, true));
+    }
+}
