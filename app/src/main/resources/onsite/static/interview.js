@@ -1,6 +1,7 @@
 // A system design interview, and the simulator: clocks, text that's used as soon as it's typed, and keys for the drawing.
 import { fetchPage, isTyping, takeParts } from "./page.js";
 import { showWaiting, tickClocks } from "./live.js";
+import { beforeEachMessage } from "./talk.js";
 import "./connecting.js";
 
 const PAUSE = 700;
@@ -9,19 +10,10 @@ const byId = (id) => document.getElementById(id);
 tickClocks();
 document.documentElement.classList.add("scripted");
 
-function showLatest() {
-  const log = byId("talk-log");
-  if (log) log.scrollTop = log.scrollHeight;
-}
-showLatest();
 const showSelected = () => document.querySelector("#canvas .selected")?.scrollIntoView({ block: "nearest" });
 showSelected();
-let sent = null; // what the interviewer hears right now
 document.addEventListener("onsite:parts", (event) => {
   if (event.detail.includes("canvas")) showSelected();
-  if (!event.detail.includes("talk-log")) return;
-  showLatest();
-  if (byId("say").value === sent) byId("say").value = "";
 });
 
 // What people type counts without a click.
@@ -61,12 +53,13 @@ addEventListener("pagehide", () => {
 });
 
 showWaiting();
+const staysOnPage = (form) => Boolean(form.dataset.parts || form.closest("#talk-log, #saying"));
 // A message belongs to the question that was open, so moving on waits until the interviewer has heard it.
 document.addEventListener(
   "submit",
   (event) => {
     const saying = byId("saying");
-    if (event.target.dataset.parts || !saying?.dataset.busy) return;
+    if (staysOnPage(event.target) || !saying?.dataset.busy) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     const { target, submitter } = event;
@@ -79,29 +72,27 @@ document.addEventListener(
   },
   true,
 );
-// What was typed a moment ago counts before the interview moves on.
+// What was typed a moment ago counts before the interviewer replies, or the interview moves on.
+const findUnsent = () => [...document.querySelectorAll("form[data-live], form[data-at-once]")].filter((each) => timers.has(each));
+async function saveUnsent() {
+  for (const form of findUnsent()) {
+    clearTimeout(timers.get(form));
+    timers.delete(form);
+    for (const text of form.querySelectorAll("textarea")) text.defaultValue = text.value;
+    const html = await fetchPage(form.action, { method: "post", body: new URLSearchParams(new FormData(form)) }).catch(() => null);
+    if (html && form.dataset.live && form.dataset.parts) takeParts(html, form.dataset.parts.split(" "));
+  }
+}
+beforeEachMessage(saveUnsent);
 document.addEventListener(
   "submit",
   async (event) => {
     const form = event.target;
-    const unsent = form.dataset.parts ? [] : [...document.querySelectorAll("form[data-live], form[data-at-once]")].filter((each) => timers.has(each));
-    if (unsent.length === 0) return;
+    if (staysOnPage(form) || findUnsent().length === 0) return;
     event.preventDefault();
-    for (const each of unsent) {
-      clearTimeout(timers.get(each));
-      timers.delete(each);
-      for (const text of each.querySelectorAll("textarea")) text.defaultValue = text.value;
-      await fetchPage(each.action, { method: "post", body: new URLSearchParams(new FormData(each)) }).catch(() => null);
-    }
+    await saveUnsent();
+    if (!form.isConnected) document.body.append(Object.assign(form, { hidden: true }));
     form.requestSubmit(event.submitter);
-  },
-  true,
-);
-// Before page.js marks the form as busy: while it is, what people type is the next thing they say.
-document.addEventListener(
-  "submit",
-  (event) => {
-    if (event.target.contains(byId("say")) && !event.target.dataset.busy) sent = byId("say").value;
   },
   true,
 );

@@ -202,8 +202,8 @@ class DesignPagesTest {
     @Test
     void theCandidateSaysWhatAMessageIsUnlessAnAppDecides() throws Exception {
         String room = post("/design/url-shortener", Map.of());
-        post(room + "/say", Map.of("text", "Links expire, I assume.", "as", "auto"));
-        assertThat(page(room)).contains("Noted. Go on.", "That was a question").doesNotContain("five years");
+        post(room + "/say", Map.of("text", "Links will expire at some point.", "as", "auto"));
+        assertThat(page(room)).contains("The interviewer is listening.").doesNotContain("five years");
         post(room + "/say", Map.of("text", "Do links expire", "as", "ask"));
         post(room + "/say", Map.of("text", "Cash?", "turn", "{\"facts\": [\"budget\"]}"));
         post(room + "/say", Map.of("text", "I'd use Postgres.", "turn", """
@@ -255,5 +255,69 @@ class DesignPagesTest {
         String room = post("/design/url-shortener?round=" + round.text(), Map.of());
 
         assertThat(api.get(room).body()).contains("data-most=\"3600\"");
+    }
+
+    private static String say(String room, String text) throws Exception {
+        return say(room, Map.of("text", text));
+    }
+
+    /// The page from the candidate's message on.
+    private static String say(String room, Map<String, String> fields) throws Exception {
+        String page = api.get(post(room + "/say", fields)).body();
+        return RecordedVersion.readable(page.substring(page.lastIndexOf("id=\"said-")));
+    }
+
+    private static String drawn(String drawing) throws Exception {
+        String room = begin();
+        post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "codes", "text", links(room) + " * 365 * 5"));
+        return post(room + "/draw", Map.of("text", drawing));
+    }
+
+    @Test
+    void theInterviewerConversesWithoutAModel() throws Exception {
+        String room = post("/design/url-shortener", Map.of());
+        assertThat(say(room, "Do lynx perspire?")).doesNotContain("five years", "Do you mean");
+        say(
+                room,
+                Map.of(
+                        "text",
+                        "So people paste a URL, and we hand back a short one. That's the core of it. Do links expire?",
+                        "correct",
+                        "1"));
+        assertThat(page(room)).contains("five years").doesNotContain("lynx");
+        assertThat(say(room, "Sorry, say that again?")).contains("five years");
+        assertThat(api.form(room + "/say", Map.of("text", "Hi", "correct", "1")).statusCode())
+                .isEqualTo(409);
+        assertThat(say(room, "How much time do we have left?")).contains("minutes left");
+        assertThat(say(room, "How long do we have to keep links?")).contains("five years");
+        assertThat(say(room, "Should I start drawing?")).contains("size it first");
+        assertThat(say(room, "I'm stuck.")).contains("Would you like a hint?");
+        assertThat(say(room, "Yes, give me a hint.")).contains("how much traffic");
+        assertThat(api.form(room + "/observe", Map.of()).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void aModelCannotApproveOfADrawingThatFails() throws Exception {
+        String room = drawn("components:\n  web: {kind: service, machines: 2}\n");
+        assertThat(say(
+                        room,
+                        Map.of("text", "Does this look right?", "turn", "{\"say\": \"Looks great.\", \"help\": 0}")))
+                .contains("How does your drawing meet")
+                .doesNotContain("Looks great.");
+        post(room + "/draw", Map.of("text", SOUND));
+        assertThat(say(room, "That's my design.")).contains("handles the peak");
+    }
+
+    @Test
+    void aSpokenExplanationGetsItsFollowUpOnceTheCandidateIsQuiet() throws Exception {
+        String room = drawn(SOUND);
+        post(room + "/go", Map.of("step", "deep-dive"));
+        post(room + "/run", Map.of("errors", "0", "latency", "25"));
+        assertThat(say(room, Map.of("text", "Requests wait for the other machine.", "spoken", "yes")))
+                .contains("is listening");
+        assertThat(page(post(room + "/observe", Map.of("quiet", "yes")))).doesNotContain("is listening");
+        assertThat(api.form(room + "/observe", Map.of("quiet", "yes")).statusCode())
+                .isEqualTo(204);
     }
 }

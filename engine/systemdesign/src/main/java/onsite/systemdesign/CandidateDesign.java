@@ -273,11 +273,19 @@ public record CandidateDesign(Architecture architecture, List<RequestPathRequire
     ///
     /// @param dive empty for the peak-load run, after which any missing component gets a hint
     public String hint(Optional<DeepDiveQuestion> dive) {
-        return broken().or(() -> dive.isPresent()
-                        ? unmet(dive.get().id())
-                        : unmet.stream().findFirst())
-                .map(RequestPathRequirement::hint)
+        return missing(dive).map(RequestPathRequirement::hint).orElse("");
+    }
+
+    /// Like [#hint], but only asks about the requirement, and doesn't say how to meet it.
+    public String question(Optional<DeepDiveQuestion> dive) {
+        return missing(dive)
+                .map(need -> "How does your drawing meet “" + need.says() + "”?")
                 .orElse("");
+    }
+
+    private Optional<RequestPathRequirement> missing(Optional<DeepDiveQuestion> dive) {
+        return broken().or(() ->
+                dive.isPresent() ? unmet(dive.get().id()) : unmet.stream().findFirst());
     }
 
     /// Returns the first unmet requirement that fails this deep dive.

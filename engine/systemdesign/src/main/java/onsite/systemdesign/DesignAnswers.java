@@ -66,6 +66,17 @@ public final class DesignAnswers {
                 answers.add(dive(unasked, List.of()));
             }
         }
+        // A model counts its own help, so the reader counts it again.
+        if (session.converses() && lines.stream().anyMatch(line -> !line.model().isEmpty())) {
+            String context = session.interview().problem()
+                    + "\nThe prepared faults, the simulation's results, and questions about them aren't hints or nudges.";
+            answers.add(new Answer(
+                    AnswerType.INDEPENDENCE,
+                    "The help you got",
+                    context,
+                    Map.of(),
+                    DesignTurns.conversation(session, "")));
+        }
         return answers;
     }
 

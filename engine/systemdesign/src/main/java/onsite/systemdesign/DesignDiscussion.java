@@ -25,12 +25,12 @@ final class DesignDiscussion {
     private static final Rubric DIVE = AnswerType.DESIGN_DIVE.rubric();
 
     /// The most follow-up questions in one deep dive or step. Without a model, they can't react to the answer.
-    private static final int PLAIN_PROBES_MAX = 2;
+    static final int PLAIN_PROBES_MAX = 2;
 
     private static final int MODEL_PROBES_MAX = 6;
 
     /// The criteria that a deep dive's own question asks for.
-    private static final Set<String> ASKED_FOR = Set.of("effect", "fix");
+    static final Set<String> ASKED_FOR = Set.of("effect", "fix");
 
     /// @param line its index in the transcript
     /// @param dive the id of the deep dive that was open, or empty
@@ -120,10 +120,10 @@ final class DesignDiscussion {
     }
 
     /// @param dive the id of the open deep dive, or empty
-    void hear(DesignEvent.Say say, int line, DesignPhase phase, String dive) {
-        Set<String> fresh = say.turn().covered().stream().filter(noticed::add).collect(Collectors.toSet());
-        messages.add(new Message(say.text(), line, phase, dive, say.asks(), fresh));
-        progress(messages.getLast()).covered().addAll(say.turn().covered());
+    void hear(String text, boolean asks, List<String> covered, int line, DesignPhase phase, String dive) {
+        Set<String> fresh = covered.stream().filter(noticed::add).collect(Collectors.toSet());
+        messages.add(new Message(text, line, phase, dive, asks, fresh));
+        progress(messages.getLast()).covered().addAll(covered);
     }
 
     /// Picks the follow-up question for the latest message, and counts it as asked.

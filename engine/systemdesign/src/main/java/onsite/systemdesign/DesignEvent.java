@@ -6,6 +6,8 @@ import java.util.Optional;
 import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
 
 /// A stored event of a design interview. The names of the records and their components are part of the data format.
 public sealed interface DesignEvent {
@@ -17,6 +19,7 @@ public sealed interface DesignEvent {
     /// @param drawing the earlier design that this session repairs, or empty
     /// @param dive the deep dive that the earlier design failed, or empty
     /// @param reader whether a reader gets the candidate's words, so that the interviewer asks for them
+    /// @param conversation whether a fix is a hint, and hints cost points
     record Begin(
             String design,
             Optional<Level> level,
@@ -27,15 +30,48 @@ public sealed interface DesignEvent {
             String round,
             String drawing,
             String dive,
-            boolean reader)
+            boolean reader,
+            boolean conversation)
             implements DesignEvent {
         /// A session with the level's usual numbers and no required calculations.
         public static Begin plain(Level level, String drawing, String dive) {
-            return new Begin("", Optional.of(level), "", "", false, List.of(), "", drawing, dive, false);
+            return new Begin("", Optional.of(level), "", "", false, List.of(), "", drawing, dive, false, false);
         }
     }
 
-    /// A chat message, and what it matched.
+    /// A message, and the interviewer's reply in words.
+    ///
+    /// @param text empty if the interviewer spoke up by itself
+    /// @param explains whether the text is about the design, rather than a request
+    /// @param facts the ids of the facts that the reply gives
+    /// @param answer those facts in words, which come before `speech`; may be empty
+    /// @param failure why the model didn't reply, as a sentence; may be empty
+    record Talk(String text, boolean explains, List<String> facts, String answer, Speech speech, String failure)
+            implements DesignEvent {
+        public static Talk unprompted(Speech speech, String failure) {
+            return new Talk("", false, List.of(), "", speech, failure);
+        }
+    }
+
+    /// A stored [Reply], in plain text.
+    ///
+    /// @param model that worded it; empty for the built-in interviewer
+    record Speech(Move move, String topic, String words, int help, String model) {
+        public static Speech of(Reply reply, String model) {
+            return new Speech(reply.move(), reply.topic(), reply.words(), reply.help(), model);
+        }
+    }
+
+    /// Takes back the candidate's latest message. Help that it got still counts.
+    record Withdraw() implements DesignEvent {}
+
+    /// Whether it has words that the candidate sent to the interviewer.
+    default boolean isMessage() {
+        return this instanceof Say || (this instanceof Talk talk && !talk.text().isEmpty());
+    }
+
+    /// A message whose reply follows from what it matched. Earlier versions stored these, and so does a model that
+    /// has no words of its own.
     ///
     /// @param facts the ids of the facts that it asks for
     /// @param maybe the ids of the facts that it might ask for

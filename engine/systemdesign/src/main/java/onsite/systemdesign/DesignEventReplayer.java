@@ -1,5 +1,6 @@
 package onsite.systemdesign;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,37 @@ final class DesignEventReplayer {
         } else {
             interviewer.say(interview.opening(), progress.latest);
         }
-        events.forEach(this::apply);
+        withoutWithdrawn(events).forEach(this::apply);
+    }
+
+    private static List<TimedEvent<DesignEvent>> withoutWithdrawn(List<TimedEvent<DesignEvent>> events) {
+        List<TimedEvent<DesignEvent>> kept = new ArrayList<>();
+        for (TimedEvent<DesignEvent> each : events) {
+            if (each.event() instanceof DesignEvent.Withdraw) {
+                withdrawLatest(kept);
+            }
+            kept.add(each);
+        }
+        return kept;
+    }
+
+    /// Removes the latest message, and whatever the interviewer has said since, unless it helped.
+    private static void withdrawLatest(List<TimedEvent<DesignEvent>> events) {
+        for (int i = events.size() - 1; i > 0; i--) {
+            DesignEvent event = events.get(i).event();
+            if (event instanceof DesignEvent.Talk talk && talk.speech().help() > 0) {
+                events.set(
+                        i,
+                        new TimedEvent<>(
+                                DesignEvent.Talk.unprompted(talk.speech(), ""),
+                                events.get(i).at()));
+            } else if (event instanceof DesignEvent.Talk || event instanceof DesignEvent.Say) {
+                events.remove(i);
+            }
+            if (event.isMessage()) {
+                return;
+            }
+        }
     }
 
     private void apply(TimedEvent<DesignEvent> timed) {
@@ -47,7 +78,8 @@ final class DesignEventReplayer {
             progress.latest = timed.at();
         }
         switch (timed.event()) {
-            case DesignEvent.Begin _ -> {}
+            case DesignEvent.Begin _, DesignEvent.Withdraw _ -> {}
+            case DesignEvent.Talk talk -> talk(talk);
             case DesignEvent.Say message -> talk(message);
             case DesignEvent.Estimate(String id, String text) -> {
                 progress.estimates.put(id, text);
@@ -76,12 +108,30 @@ final class DesignEventReplayer {
         }
     }
 
+    private void talk(DesignEvent.Talk talk) {
+        progress.asked.addAll(talk.facts());
+        if (talk.isMessage()) {
+            file(talk.text(), !talk.explains(), List.of());
+        }
+        session.transcript().add(talk, progress.latest);
+    }
+
     private void talk(DesignEvent.Say message) {
         progress.asked.addAll(message.facts());
+        file(message.text(), message.asks(), message.turn().covered());
+        interviewer.hear(message, () -> discussion.probe(message.turn()), progress.latest);
+    }
+
+    /// Files a message under the current step and deep dive.
+    private void file(String text, boolean asks, List<String> covered) {
         String dive = session.discussed().map(DeepDiveQuestion::id).orElse("");
         discussion.hear(
-                message, session.lines().size(), session.isWrappingUp() ? DesignPhase.WRAP_UP : progress.step, dive);
-        interviewer.hear(message, () -> discussion.probe(message.turn()), progress.latest);
+                text,
+                asks,
+                covered,
+                session.lines().size(),
+                session.isWrappingUp() ? DesignPhase.WRAP_UP : progress.step,
+                dive);
     }
 
     private void draw(String text) {

@@ -8,12 +8,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.coach.mock.Scorecard;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
 import onsite.systemdesign.DesignScorecard.Flaw;
 import onsite.systemdesign.DesignScorecard.Row;
 import onsite.systemdesign.DesignScorecard.Topic;
 
 /// Decides whether a design works, and totals its [MeasurementScorer] into [DesignScorecard].
 final class DesignGrader {
+    /// Each hint costs a point. As in a coding round, more than this many rule out a yes.
+    private static final int HINTS_MAX = 2;
+
     private final DesignSession session;
     private final List<String> mistakes = new ArrayList<>();
     private final Optional<CandidateDesign> drawing;
@@ -44,6 +48,9 @@ final class DesignGrader {
             rows.add(new PredictionScorer(session, drawing.get()).row());
         }
         rows.add(measured.cost());
+        if (!hints().isEmpty()) {
+            rows.add(hintsRow(rows.stream().mapToInt(Row::points).sum()));
+        }
         // An outage, at the peak or else in a fault, matters more than any points, and no praise comes before it.
         Optional<Flaw> outage = rows.stream()
                 .flatMap(
@@ -56,7 +63,7 @@ final class DesignGrader {
                 .flatMap(Row::flaw));
         List<String> headline = new ArrayList<>();
         rows.stream()
-                .filter(row -> outage.isEmpty() && row.points() == row.most())
+                .filter(row -> outage.isEmpty() && row.topic() != Topic.HINTS && row.points() == row.most())
                 .map(Row::topic)
                 .min(Comparator.naturalOrder())
                 .map(this::praise)
@@ -65,14 +72,33 @@ final class DesignGrader {
         int points = rows.stream().mapToInt(Row::points).sum();
         List<String> lacks = lacks(rows);
         Grade earned = Scorecard.vote(points, lacks.isEmpty());
-        boolean isVetoed = !session.isRepair() && (earned == Grade.YES || earned == Grade.STRONG_YES) && repeats();
+        boolean isVetoed = !session.isRepair()
+                && (earned == Grade.YES || earned == Grade.STRONG_YES)
+                && (repeats() || hints().size() > HINTS_MAX);
         Grade grade = isVetoed ? Grade.NO : earned;
         // A repair gets no hiring vote, because the debrief has already shown a working design.
         Optional<Grade> vote = session.isRepair() ? Optional.empty() : Optional.of(grade);
-        String withheld = isVetoed
-                ? "To get a yes, you need a design that never does the same work twice."
-                : Scorecard.withheld(points, lacks);
+        String needed = repeats() ? "a design that never does the same work twice" : "to get by with at most two hints";
+        String withheld = isVetoed ? "To get a yes, you need " + needed + "." : Scorecard.withheld(points, lacks);
         return new DesignScorecard(rows, headline, weakest, vote, true, withheld);
+    }
+
+    private List<DesignTranscript.Help> hints() {
+        return session.converses()
+                ? session.transcript().help().stream()
+                        .filter(DesignTranscript.Help::counts)
+                        .toList()
+                : List.of();
+    }
+
+    private Row hintsRow(int earned) {
+        String took = "You took " + HumanFormat.count(hints().size(), "hint") + ".";
+        var flaw = new Flaw(
+                "You needed help.",
+                took,
+                "Try it again with new numbers, and without hints.",
+                hints().getFirst().at());
+        return new Row(Topic.HINTS, -Math.min(hints().size(), earned), 0, took, Optional.of(flaw));
     }
 
     private boolean repeats() {
@@ -112,6 +138,9 @@ final class DesignGrader {
         }
         if (!session.walkthrough().isStrong()) {
             lacks.add("at most one wrong answer about how it works");
+        }
+        if (!hints().isEmpty()) {
+            lacks.add("a design without hints");
         }
         return lacks;
     }

@@ -1,7 +1,6 @@
 package onsite.systemdesign;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,22 +39,25 @@ final class DesignInterviewer {
     private final Level level;
     private final ScaleParameters scale;
     private final boolean wantsWords;
-    private final List<Line> lines = new ArrayList<>();
+    private final boolean converses;
+    private final DesignTranscript transcript;
     private final Set<String> objections = new HashSet<>();
     private final Set<HiddenRequirement> told = new HashSet<>();
     private int loadDoubts;
     private int otherDoubts;
 
-    /// @param wantsWords whether to ask for the API and the tables
-    DesignInterviewer(DesignInterview interview, Level level, ScaleParameters scale, boolean wantsWords) {
+    DesignInterviewer(
+            DesignInterview interview,
+            Level level,
+            ScaleParameters scale,
+            DesignEvent.Begin first,
+            DesignTranscript transcript) {
         this.interview = interview;
         this.level = level;
         this.scale = scale;
-        this.wantsWords = wantsWords;
-    }
-
-    List<Line> lines() {
-        return List.copyOf(lines);
+        this.wantsWords = first.reader();
+        this.converses = first.conversation();
+        this.transcript = transcript;
     }
 
     /// Whether the interviewer volunteered this fact.
@@ -64,7 +66,7 @@ final class DesignInterviewer {
     }
 
     void say(String text, Instant at) {
-        lines.add(new Line(false, scale.fill(text), at, List.of(), ""));
+        transcript.add(new Line(false, scale.fill(text), at, List.of(), ""));
     }
 
     private List<HiddenRequirement> facts(Predicate<HiddenRequirement> which) {
@@ -76,7 +78,7 @@ final class DesignInterviewer {
     }
 
     void hearChoice(WalkthroughQuiz.Answer answer, Instant at) {
-        lines.add(new Line(true, answer.text(), at, List.of(), ""));
+        transcript.add(new Line(true, answer.text(), at, List.of(), ""));
         String ours = "A strong answer: " + answer.question().right() + ".";
         say(
                 answer.isRight()
@@ -91,9 +93,9 @@ final class DesignInterviewer {
 
     /// @param probe picks the follow-up question for an explanation
     void hear(DesignEvent.Say message, Supplier<Optional<Turn.Probe>> probe, Instant at) {
-        boolean afterMenu =
-                message.intent().isPresent() && !lines.getLast().choices().isEmpty();
-        lines.add(new Line(true, message.text(), at, List.of(), ""));
+        boolean afterMenu = message.intent().isPresent()
+                && !transcript.lines().getLast().choices().isEmpty();
+        transcript.add(new Line(true, message.text(), at, List.of(), ""));
         String facts = answers(facts(fact -> message.facts().contains(fact.id())));
         List<String> choices = facts(fact -> message.maybe().contains(fact.id())).stream()
                 .map(fact -> fact.asks().getFirst())
@@ -108,7 +110,7 @@ final class DesignInterviewer {
             say(NOTHING_PREPARED, at);
         } else if (!choices.isEmpty()) {
             String text = choices.size() == 1 ? "Do you mean this?" : "Which do you mean?";
-            lines.add(new Line(false, text, at, choices, ""));
+            transcript.add(new Line(false, text, at, choices, ""));
         } else if (message.asks()) {
             say("I don't have an answer for that. Ask it another way, or tell me what you're assuming.", at);
         } else {
@@ -130,12 +132,12 @@ final class DesignInterviewer {
         String rest = turn.hint() ? NO_HINT : unspecified ? open : "";
         String answer = (known + " " + rest).strip();
         Optional<Turn.Probe> next = message.asks() || !rest.isEmpty() ? Optional.empty() : probe.get();
-        if (!answer.isEmpty() || next.isEmpty()) {
+        if (!answer.isEmpty() || (next.isEmpty() && !converses)) {
             say(answer.isEmpty() ? NOTED : answer, at);
         }
         // Not through `say`, which would fill a name in braces with a number that nobody asked for.
         next.map(Turn.Probe::question)
-                .ifPresent(question -> lines.add(
+                .ifPresent(question -> transcript.add(
                         new Line(false, question, at, List.of(), question.equals(turn.probe()) ? turn.model() : "")));
     }
 
@@ -242,7 +244,7 @@ final class DesignInterviewer {
     }
 
     /// Empty if the run gives no reason to object.
-    private String objectionTo(DiveRun peak, double budget) {
+    String objectionTo(DiveRun peak, double budget) {
         SimulationOutcome outcome = peak.outcome();
         if (!peak.unmet().isEmpty()) {
             return "Something is missing. " + peak.unmet();
@@ -272,8 +274,8 @@ final class DesignInterviewer {
             text = "That run doesn't count, because something is missing. " + run.unmet();
             explain = "";
         } else if (failed) {
-            text = missed(dive, run);
-            explain = " Tell me what went wrong, and why your fix works.";
+            text = converses ? "{result} What went wrong, and what would you change?" : missed(dive, run);
+            explain = converses ? "" : " Tell me what went wrong, and why your fix works.";
         } else {
             text = "It held.";
             explain = " Tell me what could have gone wrong, and what in your design prevents it.";
@@ -284,7 +286,7 @@ final class DesignInterviewer {
     }
 
     /// A deep dive's own follow-up wouldn't fit a design that failed for another reason.
-    private static String missed(DeepDiveQuestion dive, DiveRun run) {
+    static String missed(DeepDiveQuestion dive, DiveRun run) {
         return run.outcome().twice() > 0 && !dive.predicts(DeepDiveQuestion.Measure.TWICE)
                 ? "{result} What makes it safe to repeat a call?"
                 : dive.missed().orElse("It didn't hold. What would you change?");

@@ -35,7 +35,9 @@ public record DesignScorecard(
         QUESTIONS("Questions", "You asked about what mattered."),
         MACHINES("Spare machines", "Your design survives losing any machine."),
         PREDICTIONS("Predictions", "You knew what would happen."),
-        COST("Cost", "Your design is within budget.");
+        COST("Cost", "Your design is within budget."),
+        /// Only takes points away.
+        HINTS("Hints", "");
 
         private final String label;
         private final String praise;

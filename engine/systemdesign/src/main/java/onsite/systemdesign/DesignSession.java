@@ -27,6 +27,7 @@ public final class DesignSession implements SessionState {
     private final ScaleParameters scale;
     private final DesignInterviewer interviewer;
     private final DesignDiscussion discussion;
+    private final DesignTranscript transcript = new DesignTranscript();
     private final WalkthroughQuiz walkthrough;
     private final WalkthroughQuiz practice;
     private final DesignProgress progress;
@@ -60,7 +61,7 @@ public final class DesignSession implements SessionState {
         began = events.getFirst().at();
         level = first.level().orElse(Level.SENIOR);
         scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
-        interviewer = new DesignInterviewer(interview, level, scale, first.reader());
+        interviewer = new DesignInterviewer(interview, level, scale, first, transcript);
         discussion = new DesignDiscussion(level);
         walkthrough = new WalkthroughQuiz(
                 interview.walkthrough().stream()
@@ -225,7 +226,20 @@ public final class DesignSession implements SessionState {
     }
 
     public List<Line> lines() {
-        return interviewer.lines();
+        return transcript.lines();
+    }
+
+    public DesignTranscript transcript() {
+        return transcript;
+    }
+
+    /// Whether a fix is a hint, and hints cost points. False for repairs, and for older interviews.
+    public boolean converses() {
+        return first.conversation();
+    }
+
+    DesignInterviewer interviewer() {
+        return interviewer;
     }
 
     /// The facts that the candidate asked for, or was told anyway.

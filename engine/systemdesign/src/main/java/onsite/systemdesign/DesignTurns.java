@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import onsite.interviewer.SmallTalk;
 import onsite.rubrics.AnswerType;
 import onsite.rubrics.Exchange;
 import onsite.rubrics.Turn;
@@ -15,10 +17,11 @@ import onsite.systemdesign.DesignSession.Line;
 
 /// Asks a language model what the interviewer does next, and turns its decision into an event.
 ///
-/// The model sees only what the candidate has seen, and the prepared questions without their answers.
+/// The model gets the prepared questions without their answers, and private notes about the current step. It never
+/// sees the reference drawing, or a deep dive that hasn't been asked.
 public final class DesignTurns {
     /// Stands for every question that the problem itself answers.
-    private static final String STATEMENT = "the-statement";
+    public static final String STATEMENT = "the-statement";
 
     private DesignTurns() {}
 
@@ -27,7 +30,55 @@ public final class DesignTurns {
         var facts = new LinkedHashMap<String, String>();
         now.interview().facts(now.level()).forEach(fact -> facts.put(fact.id(), String.join(" ", fact.asks())));
         facts.put(STATEMENT, "Any other question that the statement itself answers.");
-        return new TurnRequest(now.interview().problem(), facts, topics(now), work(now), conversation(now, message));
+        return new TurnRequest(
+                now.interview().problem(), facts, topics(now), notes(now), work(now), conversation(now, message));
+    }
+
+    /// The same, with the clock and the simulation's finding.
+    public static TurnRequest request(DesignReplies moment, String message) {
+        TurnRequest plain = request(moment.now(), message);
+        var notes = new LinkedHashMap<>(plain.notes());
+        moment.check().ifPresent(check -> notes.put("judge", check.finding()));
+        notes.put("clock", SmallTalk.timeLeft(moment.left()));
+        return new TurnRequest(
+                plain.statement(), plain.facts(), plain.topics(), notes, plain.work(), plain.conversation());
+    }
+
+    /// For checking the turn of an app, which may report a deep dive as covered before it's asked.
+    public static TurnRequest withLaterDives(TurnRequest request, DesignSession now) {
+        var topics = new LinkedHashMap<>(request.topics());
+        for (DeepDiveQuestion dive : now.interview().deepDives(now.level())) {
+            if (dive.event().isEmpty() && !now.discussion().wasAsked(dive)) {
+                topics.put(DesignDiscussion.topic(dive), "");
+            }
+        }
+        return new TurnRequest(
+                request.statement(), request.facts(), topics, request.notes(), request.work(), request.conversation());
+    }
+
+    private static SequencedMap<String, String> notes(DesignSession now) {
+        DesignInterview interview = now.interview();
+        var notes = new LinkedHashMap<String, String>();
+        notes.put(
+                "step",
+                now.step().label()
+                        + ". The candidate moves on with a button. The program asks about failures later, so bring up none yourself.");
+        if (now.step().compareTo(DesignPhase.DESIGN) >= 0) {
+            notes.put(
+                    "approach",
+                    interview.needs().stream()
+                            .filter(RequestPathRequirement::isVital)
+                            .map(need -> need.says() + ". " + need.hint())
+                            .collect(Collectors.joining(" ")));
+            notes.put("api", String.join("\n", interview.api()));
+            notes.put("tables", String.join("\n", interview.data()));
+        }
+        now.discussed().ifPresent(dive -> {
+            notes.put("strong answer", now.scale().fill(now.fitted(dive).strong()));
+            notes.put("pace", "After at most six questions about this, send them on to the next question.");
+        });
+        notes.put("judge", "The current drawing hasn't been checked.");
+        return notes;
     }
 
     private static SequencedMap<String, String> topics(DesignSession now) {
@@ -43,12 +94,6 @@ public final class DesignTurns {
         }
         topics.put(DesignDiscussion.API, DesignAnswers.API_QUESTION);
         topics.put(DesignDiscussion.DATA, DesignAnswers.DATA_QUESTION);
-        for (DeepDiveQuestion dive : now.interview().deepDives(now.level())) {
-            if (dive.event().isEmpty() && !now.discussion().wasAsked(dive)) {
-                // Unfilled, because its numbers are facts that the candidate may not have asked for.
-                topics.put(DesignDiscussion.topic(dive), "Asked later, so don't bring it up: " + dive.ask());
-            }
-        }
         return topics;
     }
 
@@ -60,7 +105,7 @@ public final class DesignTurns {
     }
 
     /// The note fields come first, so that the model can quote from them.
-    private static List<Exchange> conversation(DesignSession now, String message) {
+    static List<Exchange> conversation(DesignSession now, String message) {
         List<Exchange> conversation = new ArrayList<>(DesignAnswers.noteFields(now));
         List<String> asked = new ArrayList<>();
         for (Line line : now.lines()) {

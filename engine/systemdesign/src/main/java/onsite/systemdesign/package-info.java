@@ -12,6 +12,8 @@
 ///   the points.
 /// - [DesignDiscussion] tracks what each message was about, and picks follow-up questions. [DesignTurns] lets a
 ///   language model choose them, and [DesignAnswers] collects the words for a reader, with the [DesignNotes].
+/// - [DesignReplies] answers a message by rule, with a [DrawingCheck] and [DesignHints]. Replies are stored as
+///   words, and [DesignTranscript] counts their help.
 ///
 /// [DesignInterviewCatalog] loads the questions from `content/designs`. Knows nothing about HTTP, SQL or users.
 @NullMarked

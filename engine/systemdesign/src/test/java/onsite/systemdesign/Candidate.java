@@ -26,7 +26,8 @@ final class Candidate {
     /// @param numbers those that differ from a senior's own
     Candidate(String design, String numbers) {
         interview = interview(design);
-        does(new DesignEvent.Begin(design, Optional.of(Level.SENIOR), numbers, "", true, List.of(), "", "", "", true));
+        does(new DesignEvent.Begin(
+                design, Optional.of(Level.SENIOR), numbers, "", true, List.of(), "", "", "", true, false));
     }
 
     /// With a senior's own numbers, and the budget that they get.
@@ -50,6 +51,7 @@ final class Candidate {
                 "",
                 "",
                 "",
+                false,
                 false));
     }
 
@@ -96,8 +98,9 @@ final class Candidate {
 
     /// Says something to an interviewer whose model replies with this JSON, in which `'` stands for `"`.
     Candidate tells(String text, String reply) {
-        Turn turn =
-                DesignTurns.request(now(), text).check(reply.replace('\'', '"')).orElseThrow();
+        Turn turn = DesignTurns.withLaterDives(DesignTurns.request(now(), text), now())
+                .check(reply.replace('\'', '"'))
+                .orElseThrow();
         return does(DesignTurns.event(now(), text, Intent.EXPLAIN, turn, "tiny"));
     }
 
@@ -161,5 +164,12 @@ final class Candidate {
 
     String heard() {
         return now().lines().getLast().text();
+    }
+
+    /// In an interview whose hints cost points.
+    Candidate conversing() {
+        var first = (DesignEvent.Begin) acts.removeFirst().event();
+        return does(new DesignEvent.Begin(
+                first.design(), first.level(), first.numbers(), "", true, List.of(), "", "", "", true, true));
     }
 }

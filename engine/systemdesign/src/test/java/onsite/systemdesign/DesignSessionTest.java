@@ -80,7 +80,8 @@ class DesignSessionTest {
     @Test
     void anInterviewerWhoNeverAskedForCalculationsAcceptsALoadThatIsClose() {
         Stream<DesignEvent> events = Stream.of(
-                new DesignEvent.Begin("", Optional.empty(), "links=3000000", "", false, List.of(), "", "", "", false),
+                new DesignEvent.Begin(
+                        "", Optional.empty(), "links=3000000", "", false, List.of(), "", "", "", false, false),
                 new DesignEvent.Estimate("requests", "6000"),
                 new DesignEvent.Go(DesignPhase.DESIGN));
         var now = new DesignSession(

@@ -55,7 +55,7 @@ final class SystemDesignTest {
             assertThat(page.locator("#result")).hasText("Objective missed");
             assertThat(page.locator(".diving td.bad").first()).containsText("%");
             page.locator("#say").fill("Should I add replicas? I think so.");
-            visit.button("Explain").click();
+            page.locator("#say").press("Enter");
             assertThat(page.locator("#talk-log .me").last()).containsText("I think so.");
             visit.seeNoBarrier("a run");
 

@@ -30,6 +30,7 @@ import onsite.systemdesign.DesignScorecard;
 import onsite.systemdesign.DesignScorecard.Flaw;
 import onsite.systemdesign.DesignScorecard.Topic;
 import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignTranscript;
 import onsite.systemdesign.MetricFormat;
 import onsite.systemdesign.ReferenceDesign;
 import onsite.systemdesign.SimulationOutcome;
@@ -147,8 +148,7 @@ public record DesignDebrief(
     static SessionScore scoreOf(DesignSession over) {
         DesignScorecard marks = DesignScorecard.of(over);
         List<ScoreRow> rows = new ArrayList<>();
-        marks.rows()
-                .forEach(row -> rows.add(new ScoreRow(row.topic().label(), row.points(), row.most(), row.measured())));
+        marks.rows().forEach(row -> rows.add(scoreRow(row)));
         String rest = over.walkthrough().size() == 0
                 ? "Only your estimates count until you have a design that works, and the math behind it."
                 : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
@@ -158,6 +158,19 @@ public record DesignDebrief(
                         HumanFormat.clock(Duration.between(over.began(), flaw.at())), flaw.measured(), flaw.advice()));
         return new SessionScore(
                 marks.points(), marks.vote(), marks.headline(), weakest, result(over, marks), why, rows);
+    }
+
+    private static ScoreRow scoreRow(DesignScorecard.Row row) {
+        return row.topic() == Topic.HINTS
+                ? new ScoreRow(row.topic().label(), 0, 0, "−" + Math.abs(row.points()), row.measured())
+                : new ScoreRow(row.topic().label(), row.points(), row.most(), row.measured());
+    }
+
+    /// When a piece of help came, and whether it counted.
+    public String label(DesignTranscript.Help help) {
+        String nudge = help.counts() ? "Nudge, counted as a hint" : "First nudge, free";
+        return HumanFormat.clock(Duration.between(over.began(), help.at())) + " · "
+                + (help.nudge() && over.converses() ? nudge : "Hint");
     }
 
     private static List<Link> links(DesignSession over, LessonProgress lessons) {

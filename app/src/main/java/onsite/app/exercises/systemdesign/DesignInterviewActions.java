@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.app.exercises.systemdesign.DiagramFormEdits.Edited;
 import onsite.app.platform.context.AppContext;
-import onsite.app.platform.modelclient.TurnDecision;
 import onsite.app.platform.session.Session;
 import onsite.app.platform.session.SessionRunner;
 import onsite.app.platform.store.SerialTaskRunner;
@@ -26,12 +25,9 @@ import onsite.exercise.KebabCaseEnum;
 import onsite.systemdesign.CandidateDesign;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignEvent.Intent;
-import onsite.systemdesign.DesignEvent.ModelTurn;
 import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.DesignSimulator;
-import onsite.systemdesign.DesignTurns;
 import onsite.systemdesign.ScaleRandomizer;
 import onsite.systemdesign.SimulationOutcome;
 import onsite.systemdesign.WalkthroughQuiz;
@@ -41,7 +37,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
     private static final int WORDS_MAX = 2_000;
 
     void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
-        runner.post(routes, "/say", this::say);
+
         // Only redirects: pages that an earlier version showed may still post to it.
         runner.post(routes, "/remark", (_, _) -> {});
         runner.post(routes, "/estimate", DesignInterviewActions::estimate);
@@ -58,39 +54,6 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         runner.post(routes, "/next", (_, session) -> session.append(new DesignEvent.Next()));
         runner.post(routes, "/end", (_, session) -> end(session));
         routes.post(runner.path("/fix"), context -> fix(context, runner.load(context)));
-    }
-
-    /// Stores a message with what the interviewer made of it. The field `as` is `ask`, `explain`, or `auto` for
-    /// the Enter key.
-    private void say(Context context, Session<DesignEvent, DesignSession> session) {
-        String text = FormParams.text(context, "text", WORDS_MAX);
-        String given = FormParams.field(context, "as");
-        Intent intent = KebabCaseEnum.of(Intent.class, given).orElse(text.endsWith("?") ? Intent.ASK : Intent.EXPLAIN);
-        DesignSession now = session.state();
-        TurnDecision decision = TurnDecision.of(context, app.ownModel(), () -> DesignTurns.request(now, text));
-        DesignEvent.Say message = decision.turn()
-                .map(turn -> DesignTurns.event(now, text, intent, turn, decision.model()))
-                .orElseGet(() -> (given.isEmpty()
-                                ? DesignMessageMatcher.match(app.understanding(), text, now)
-                                : plain(text, intent, now))
-                        .with(ModelTurn.failed(decision.failure())));
-        // A model takes seconds, in which the page may save a drawing. That mustn't drop the message.
-        Session<DesignEvent, DesignSession> latest =
-                session.store().get(session.id().text());
-        boolean repeated = latest.events().stream()
-                .skip(session.events().size())
-                .anyMatch(each -> each.event() instanceof DesignEvent.Say said
-                        && said.text().equals(text));
-        if (!repeated && !latest.state().isOver()) {
-            latest.append(message);
-        }
-    }
-
-    private DesignEvent.Say plain(String text, Intent intent, DesignSession now) {
-        return switch (intent) {
-            case ASK -> DesignMessageMatcher.question(app.understanding(), text, now);
-            case EXPLAIN -> DesignMessageMatcher.explanation(text, now);
-        };
     }
 
     /// A field that the form leaves out keeps its text.
@@ -205,14 +168,26 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
         SimulationOutcome outcome =
                 simulations.inTurn(() -> dive.map(trial::run).orElseGet(trial::peak));
         String id = dive.map(DeepDiveQuestion::id).orElse("");
-        return Optional.of(session.append(new DesignEvent.Run(id, outcome, drawing.hint(dive), predicted)));
+        String unmet = now.converses() ? drawing.question(dive) : drawing.hint(dive);
+        return Optional.of(withNewTalk(session).append(new DesignEvent.Run(id, outcome, unmet, predicted)));
+    }
+
+    /// People talk on while a simulation runs, which mustn't drop its result.
+    private static Session<DesignEvent, DesignSession> withNewTalk(Session<DesignEvent, DesignSession> session) {
+        Session<DesignEvent, DesignSession> latest =
+                session.store().get(session.id().text());
+        boolean onlyTalk = latest.events().stream()
+                .skip(session.events().size())
+                .allMatch(each -> each.event() instanceof DesignEvent.Talk);
+        return onlyTalk ? latest : session;
     }
 
     /// Simulates the final design, which takes seconds, and ends the interview.
     Session<DesignEvent, DesignSession> end(Session<DesignEvent, DesignSession> session) {
         var measure = new DesignEvent.Measure(simulations.inTurn(session.state()::measure));
-        int points = session.after(List.of(measure)).result().points();
-        return session.appendAll(List.of(measure, new DesignEvent.End(String.valueOf(points))));
+        Session<DesignEvent, DesignSession> latest = withNewTalk(session);
+        int points = latest.after(List.of(measure)).result().points();
+        return latest.appendAll(List.of(measure, new DesignEvent.End(String.valueOf(points))));
     }
 
     /// Starts a repair session with an interview's design and numbers, at the deep dive that it failed.
@@ -228,6 +203,7 @@ record DesignInterviewActions(AppContext app, SerialTaskRunner simulations) {
                 "",
                 over.drawing().isBlank() ? "components: {}\n" : over.drawing(),
                 text(context, "dive"),
+                false,
                 false);
         var repair = session.store().begin(app.newId(), List.of(begin));
         context.redirect(repair.address(), HttpStatus.SEE_OTHER);

@@ -97,7 +97,7 @@ public final class DesignMessageMatcher {
     }
 
     /// Matches by keywords alone, because the model's weights are tuned for questions.
-    private static String reply(String text, DesignSession interviewing) {
+    static String reply(String text, DesignSession interviewing) {
         List<DeepDiveQuestion.Reply> replies = interviewing
                 .discussed()
                 .map(interviewing::fitted)
@@ -147,7 +147,6 @@ public final class DesignMessageMatcher {
     private static List<String> ids(Set<Integer> numbers, List<HiddenRequirement> facts) {
         return numbers.stream()
                 .filter(number -> !StatementSentenceAnswers.isQuote(number))
-                .sorted()
                 .map(number -> facts.get(number).id())
                 .toList();
     }

@@ -11,10 +11,10 @@ import onsite.app.platform.modelclient.StoredRemark;
 import onsite.app.platform.session.Session;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
+import onsite.interviewer.Move;
 import onsite.systemdesign.CalculationStep;
 import onsite.systemdesign.DeepDiveQuestion;
 import onsite.systemdesign.DesignEvent;
-import onsite.systemdesign.DesignEvent.Intent;
 import onsite.systemdesign.DesignPhase;
 import onsite.systemdesign.DesignSession;
 import onsite.systemdesign.Estimate;
@@ -57,26 +57,19 @@ public record DesignRoomView(
         return session.state();
     }
 
-    /// The candidate's message, if that's the last thing they did.
-    private Optional<DesignEvent.Say> justSaid() {
-        return session.events().getLast().event() instanceof DesignEvent.Say message
-                ? Optional.of(message)
-                : Optional.empty();
-    }
-
-    /// Why the model didn't decide about the last message, as a sentence; may be empty.
+    /// Why the model didn't reply just now, as a sentence; empty if it did, or if the page has said so before.
     public String failure() {
-        return justSaid().map(it -> it.turn().failure()).orElse("");
+        long failures = session.events().stream()
+                .filter(each -> each.event() instanceof DesignEvent.Talk talk
+                        && !talk.failure().isEmpty())
+                .count();
+        return failures == 1 && session.events().getLast().event() instanceof DesignEvent.Talk last
+                ? last.failure()
+                : "";
     }
 
-    /// The last message, if it may have been meant the other way: an explanation while people usually ask, or an
-    /// unanswered question while they usually explain.
-    public Optional<DesignEvent.Say> mistakable() {
-        Intent unusual = now().step().compareTo(DesignPhase.DESIGN) < 0 ? Intent.EXPLAIN : Intent.ASK;
-        return justSaid()
-                .filter(it -> it.turn().model().isEmpty()
-                        && it.facts().isEmpty()
-                        && it.intent().equals(Optional.of(unusual)));
+    public boolean offersHint() {
+        return now().transcript().dialogue().pending().move() == Move.OFFER_HINT;
     }
 
     public long usedSeconds() {
@@ -105,7 +98,8 @@ public record DesignRoomView(
         List<DesignSession.Line> lines = now().lines();
         return now().step() == DesignPhase.DESIGN
                 ? lines.stream()
-                        .takeWhile(it -> it.at().isBefore(lines.getLast().at()))
+                        .takeWhile(it ->
+                                it.at().isBefore(now().transcript().latest().at()))
                         .toList()
                 : List.of();
     }

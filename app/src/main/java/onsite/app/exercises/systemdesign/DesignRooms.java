@@ -35,7 +35,7 @@ public final class DesignRooms implements RoomAnswerSource {
     /// An interview as it stands, in plain text.
     ///
     /// @param request for a model's next turn; its conversation ends before the candidate's next message
-    /// @param lines oldest first, such as `Interviewer: Noted. Go on.`
+    /// @param lines oldest first, such as `Interviewer: Would you like a hint?`
     /// @param screen what the candidate sees and can do at the current step
     /// @param round the id of its mock round; empty for a repair
     public record Snapshot(TurnRequest request, List<String> lines, String screen, String round, boolean over) {}

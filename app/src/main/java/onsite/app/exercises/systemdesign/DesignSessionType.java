@@ -86,6 +86,7 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
     @Override
     public void addActions(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
         new DesignInterviewActions(app, simulations).addTo(routes, runner);
+        new DesignMessageRoutes(app, simulations).addTo(routes, runner);
     }
 
     /// A mock round passes `level` as a query parameter.
@@ -122,9 +123,22 @@ record DesignSessionType(AppContext app, Function<Slug, DesignInterview> intervi
             boolean reader = round(user, round)
                     .filter(it -> !it.plan().rules().hasReaders())
                     .isEmpty();
+            boolean converses = round(user, round)
+                    .filter(it -> !it.plan().rules().converses())
+                    .isEmpty();
             List<String> graded = reader ? List.of() : questions;
             var begin = new Begin(
-                    slug, Optional.of(level), numbers, String.valueOf(seed), true, graded, round, "", "", reader);
+                    slug,
+                    Optional.of(level),
+                    numbers,
+                    String.valueOf(seed),
+                    true,
+                    graded,
+                    round,
+                    "",
+                    "",
+                    reader,
+                    converses);
             return hasReadFirst ? List.of(begin, new DesignEvent.Rehearse()) : List.of(begin);
         };
     }

@@ -83,13 +83,14 @@ public record DiagramEditorView(
                 && drawing.filter(it -> it.cost() > now.budget()).isPresent();
     }
 
-    /// The requirements. Meeting them is part of the question, so hints only appear once the design has run.
+    /// The requirements. Meeting them is part of the question, so a hint only appears once the interviewer gives it.
     public List<Requirement> needs() {
-        boolean hints = now.hasRun() || now.isRepair();
+        boolean free = (now.hasRun() && !now.converses()) || now.isRepair();
         List<Requirement> all = new ArrayList<>();
         for (RequestPathRequirement need : now.interview().needs()) {
             boolean met = drawing.filter(it -> !it.unmet().contains(need)).isPresent();
-            all.add(new Requirement(need.says(), met, hints && !met && drawing.isPresent() ? need.hint() : ""));
+            boolean hinted = free || now.transcript().hasHinted(need.hint());
+            all.add(new Requirement(need.says(), met, hinted && !met && drawing.isPresent() ? need.hint() : ""));
         }
         return all;
     }

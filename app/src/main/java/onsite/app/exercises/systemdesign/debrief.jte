@@ -21,6 +21,14 @@
   @if(view.offersFixBeside())<form method="post" action="${view.address()}/fix"><input type="hidden" name="dive" value="${view.fix().get()}"><button>Fix my design</button></form>@endif
   @template.platform.answers.slot(chrome = chrome, subject = view.over().mockRound())
 `, more = @`
+  @if(!view.over().transcript().help().isEmpty())
+  @template.platform.rounds.fold(title = "The help you got", id = "help", open = true, content = @`
+    <div class="lines">
+      @for(var each : view.over().transcript().help())
+      <p><b>${view.label(each)}</b> ${each.words()}</p>
+      @endfor
+    </div>`)
+  @endif
   @if(view.picture().isPresent() && view.fix().isEmpty())@template.platform.rounds.fold(
       title = "Your design",
       content = @`@template.platform.drawing.canvas(canvas = view.picture().get())`)@endif

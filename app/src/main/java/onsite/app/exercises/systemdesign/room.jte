@@ -1,4 +1,3 @@
-@import onsite.systemdesign.DesignEvent
 @import onsite.app.platform.web.PageLayout
 @import onsite.app.platform.web.Icons
 @import onsite.app.exercises.systemdesign.DesignRoomView
@@ -157,37 +156,26 @@
       !{int turn = earlier.size();}
       @for(var line : now.lines().subList(earlier.size(), now.lines().size()))
       !{turn++;}
-      !{String latest = line.equals(now.lines().getLast()) && !line.text().equals(heading) ? "latest" : null;}
-      <div class="${line.candidate() ? "me" : line.model().isEmpty() ? latest : latest == null ? "by-model" : "by-model latest"}"><b>${line.speaker()}</b><div class="prose"><p>${line.text()}</p></div>
-      @if(turn == now.lines().size())
-      @for(String choice : line.choices())
-      <form method="post" action="${view.address()}/say" data-parts="talk-log confirmed" data-focus="say">
-        <input type="hidden" name="text" value="${choice}">
-        <input type="hidden" name="as" value="ask">
-        <button>${choice}</button>
-      </form>
-      @endfor
-      @endif
+      !{String latest = line.equals(now.transcript().latest()) && !line.text().equals(heading) ? "latest" : null;}
+      <div class="${line.candidate() ? "me" : line.model().isEmpty() ? latest : latest == null ? "by-model" : "by-model latest"}" id="${line.candidate() ? "said" : "reply"}-${turn - 1}">
+        <b>${line.speaker()}</b>
+        <div class="prose"><p>${line.text()}</p></div>
       </div>
       @for(var remark : view.remarks())@if(remark.turn() == turn)<div class="by-model"><b>${remark.speaker()}</b><div class="prose"><p>${remark.text()}</p></div></div>@endif@endfor
       @endfor
-      @if(!view.failure().isEmpty())<p class="hint-line">${view.failure()} The interviewer answered without it.</p>@endif
-      @if(view.mistakable().isPresent())
-      !{boolean asked = view.mistakable().get().intent().get() == DesignEvent.Intent.ASK;}
-      <form method="post" action="${view.address()}/say" data-parts="talk-log confirmed asked onward" data-focus="say">
-        <input type="hidden" name="text" value="${view.mistakable().get().text()}">
-        <input type="hidden" name="as" value="${asked ? "explain" : "ask"}">
-        <button class="small">${asked ? "That was an explanation" : "That was a question"}</button>
+      @if(!view.failure().isEmpty())<p class="hint-line">${view.failure()} The interview goes on with the built-in interviewer.</p>@endif
+      @if(now.lines().getLast().candidate())<p class="hint-line" id="listening">The interviewer is listening.</p>@endif
+      @if(view.offersHint())
+      <form method="post" action="${view.address()}/say" data-parts="talk-log needs" data-focus="say">
+        <input type="hidden" name="text" value="Yes, give me a hint.">
+        <button title="Hints cost points">Yes, give me a hint</button>
       </form>
       @endif
     </div>
     <div class="answering">
-      <form method="post" action="${view.address()}/say" class="row" id="saying" data-parts="talk-log confirmed asked onward" data-focus="say">
-        <input type="text" id="say" name="text" maxlength="2000" required placeholder="Say it out loud, then type it" autocomplete="off" aria-label="To the interviewer">
-        <%-- The Enter key presses a form's first button. --%>
-        <button class="unseen" name="as" value="auto" tabindex="-1" aria-hidden="true">Send</button>
-        <button name="as" value="ask" class="${now.step() == DesignPhase.CLARIFY ? "primary" : null}">Ask</button>
-        <button name="as" value="explain">Explain</button>
+      <form method="post" action="${view.address()}/say" class="row" id="saying" data-talk="talk-log confirmed needs asked onward" data-observe="${view.address()}/observe">
+        <textarea id="say" name="text" rows="2" maxlength="5000" required placeholder="Talk to your interviewer" aria-label="Your message"></textarea>
+        <button class="square" aria-label="Send" title="Send (Enter)">${Icons.of("send")}</button>
         @if(view.app().ownModel().name().isPresent())<p class="hint-line while-busy">${view.app().ownModel().name().get()} is thinking.</p>@endif
       </form>
       @if(now.step() == DesignPhase.CLARIFY)

@@ -1,0 +1,108 @@
+package onsite.app.exercises.systemdesign;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.DialogueAct;
+import onsite.localmodels.questions.QuestionMatcher;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.HiddenRequirement;
+
+/// A candidate's message as the built-in interviewer of a design understands it.
+///
+/// @param explains whether it has words about the design
+/// @param facts the ids of those that it asks for
+/// @param answer to its questions; empty if it has none, or nothing prepared fits
+record DesignMessage(CandidateMessage wording, boolean explains, List<String> facts, String answer) {
+    /// A message this short may ask without a question mark, and a longer one says more than "I'm done."
+    private static final int SHORT_WORDS_MAX = 8;
+
+    /// A question about the requirements can be worded like any of these.
+    private static final Set<DialogueAct> MAY_ASK_FACT = Set.of(
+            DialogueAct.QUESTION,
+            DialogueAct.STATEMENT,
+            DialogueAct.ASK_ADVICE,
+            DialogueAct.MAY_PROCEED,
+            DialogueAct.MAY_LOOK_UP,
+            DialogueAct.MAY_USE_LIBRARY,
+            DialogueAct.MAY_CHANGE_INPUT,
+            DialogueAct.RESTATE);
+
+    private static final Pattern SYSTEM_TIME = Pattern.compile("(?i)\\bhave (?:to|before|until) (?!finish|go\\b)");
+    private static final Pattern READY = Pattern.compile(
+            "(?i)\\b(?:should|shall|can|may) (?:i|we) (?:start|begin|move on to) (?:the )?(?:draw|design|estimat|sketch)|\\bi know enough");
+    private static final Pattern DONE = Pattern.compile(
+            "(?i)\\b(?:that.?s (?:my|the) (?:whole |final )?design|(?:design|drawing) is (?:done|finished|ready)|is (?:my|the|this) (?:design|drawing) (?:right|ok|okay|good|correct))\\W*$");
+
+    /// @param as `ask` or `explain` if a script says what the message is
+    static DesignMessage of(QuestionMatcher matcher, DesignSession now, String text, String as, boolean spoken) {
+        if (as.equals("explain")) {
+            return new DesignMessage(CandidateMessage.of(text).as(DialogueAct.STATEMENT), true, List.of(), "");
+        }
+        CandidateMessage wording = classify(now, text, as.equals("ask"));
+        boolean isShort = text.split("\\s+", -1).length <= SHORT_WORDS_MAX;
+        boolean concludes = wording.act() == DialogueAct.DONE || wording.act() == DialogueAct.CHECK_IN;
+        boolean explains = wording.explains() || (!isShort && (concludes || text.contains(". ")));
+        boolean mayBeKeywords = isShort
+                && !spoken
+                && as.isEmpty()
+                && wording.act() == DialogueAct.STATEMENT
+                && !wording.describesPlan();
+        if (!MAY_ASK_FACT.contains(wording.act()) || (wording.inquiries().isEmpty() && !mayBeKeywords)) {
+            return new DesignMessage(wording, explains, List.of(), "");
+        }
+        DesignEvent.Say match = wording.inquiries().isEmpty()
+                ? DesignMessageMatcher.match(matcher, text, now)
+                : DesignMessageMatcher.question(matcher, String.join(" ", wording.inquiries()), now);
+        if (!match.facts().isEmpty()) {
+            return new DesignMessage(wording, explains, match.facts(), answers(now, match.facts()));
+        }
+        if (wording.act() != DialogueAct.QUESTION) {
+            return new DesignMessage(wording, explains, List.of(), "");
+        }
+        // In a deep dive, a question is more often a proposal.
+        if (!match.reply().isEmpty()
+                || match.maybe().isEmpty()
+                || now.discussed().isPresent()) {
+            return new DesignMessage(wording, explains, List.of(), match.reply());
+        }
+        // A guess names the question that it answers, so that it can't mislead.
+        List<String> guess = List.of(match.maybe().getFirst());
+        String question = facts(now, guess).findFirst().orElseThrow().asks().getFirst();
+        return new DesignMessage(wording, explains, guess, "If you mean, “" + question + "” " + answers(now, guess));
+    }
+
+    /// Adds the wordings that only occur in a design interview.
+    private static CandidateMessage classify(DesignSession now, String text, boolean asks) {
+        CandidateMessage message = CandidateMessage.of(text);
+        boolean prepared = now.interview().facts(now.level()).stream()
+                .flatMap(fact -> fact.asks().stream())
+                .anyMatch(text::equalsIgnoreCase);
+        // "How long do we have to keep a link?" isn't about the clock.
+        boolean aboutSystem = message.act() == DialogueAct.ASK_TIME_LEFT
+                && SYSTEM_TIME.matcher(text).find();
+        if (prepared || aboutSystem || (asks && message.act() == DialogueAct.STATEMENT)) {
+            return message.as(DialogueAct.QUESTION);
+        }
+        if (READY.matcher(text).find()) {
+            return message.as(DialogueAct.READY);
+        }
+        return DONE.matcher(text).find() ? message.as(DialogueAct.DONE) : message;
+    }
+
+    static String answers(DesignSession now, List<String> ids) {
+        return facts(now, ids).map(fact -> now.scale().fill(fact.answer())).collect(Collectors.joining(" "));
+    }
+
+    private static Stream<HiddenRequirement> facts(DesignSession now, List<String> ids) {
+        return now.interview().facts(now.level()).stream().filter(fact -> ids.contains(fact.id()));
+    }
+
+    DialogueAct act() {
+        return wording.act();
+    }
+}

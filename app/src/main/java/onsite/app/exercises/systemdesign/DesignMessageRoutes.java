@@ -1,0 +1,85 @@
+package onsite.app.exercises.systemdesign;
+
+import static onsite.app.exercises.systemdesign.DiagramFormEdits.text;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.session.SessionRunner;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.app.platform.web.FormParams;
+import onsite.app.platform.web.HttpErrors;
+import onsite.coach.session.TimedEvent;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Talk;
+import onsite.systemdesign.DesignSession;
+
+/// Routes for talking to the interviewer of a design.
+record DesignMessageRoutes(AppContext app, SerialTaskRunner simulations) {
+    private static final int CHARACTERS_MAX = 5_000;
+
+    void addTo(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
+        runner.post(routes, "/say", this::say);
+        routes.post(runner.path("/observe"), context -> observe(context, runner.load(context)));
+    }
+
+    /// With the field `correct`, the text replaces the latest message.
+    private void say(Context context, Session<DesignEvent, DesignSession> session) {
+        String text = FormParams.text(context, "text", CHARACTERS_MAX);
+        List<DesignEvent> events = new ArrayList<>();
+        if (context.formParam("correct") != null) {
+            checkCorrectable(session, FormParams.field(context, "correct"));
+            events.add(new DesignEvent.Withdraw());
+        }
+        DesignSession now = events.isEmpty() ? session.state() : session.after(events);
+        events.add(new DesignTurn(app, simulations, context, session, now).replyTo(text));
+        // A reply takes seconds, in which the page may save a drawing. That mustn't drop the message.
+        Session<DesignEvent, DesignSession> latest =
+                session.store().get(session.id().text());
+        boolean repeated = latest.state().lines().stream()
+                .skip(session.state().lines().size())
+                .anyMatch(line -> line.candidate() && line.text().equals(text));
+        if (!repeated && !latest.state().isOver()) {
+            latest.appendAll(events);
+        }
+    }
+
+    /// @param line the message's index in the transcript
+    private static void checkCorrectable(Session<DesignEvent, DesignSession> session, String line) {
+        List<DesignSession.Line> lines = session.state().lines();
+        OptionalInt latest = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).candidate())
+                .max();
+        boolean movedOn = session.events().reversed().stream()
+                .map(TimedEvent::event)
+                .takeWhile(event -> !event.isMessage())
+                .anyMatch(event -> event instanceof DesignEvent.Go
+                        || event instanceof DesignEvent.Next
+                        || event instanceof DesignEvent.Run
+                        || event instanceof DesignEvent.Choose);
+        if (movedOn || latest.isEmpty() || !line.equals(String.valueOf(latest.getAsInt()))) {
+            throw HttpErrors.conflict("Too late", "You can only correct your latest message. Send it again instead.");
+        }
+    }
+
+    /// The page calls this now and then, so that the interviewer can speak up. Responds with 204 if it didn't.
+    private void observe(Context context, Session<DesignEvent, DesignSession> session) {
+        Optional<Talk> talk = session.state().isOver()
+                ? Optional.empty()
+                : new DesignTurn(app, simulations, context, session, session.state())
+                        .interject(context.formParam("quiet") != null);
+        if (talk.isPresent()) {
+            session.append(talk.get());
+            context.redirect(session.address(), HttpStatus.SEE_OTHER);
+        } else {
+            context.status(HttpStatus.NO_CONTENT);
+        }
+    }
+}

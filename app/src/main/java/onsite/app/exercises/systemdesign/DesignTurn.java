@@ -1,0 +1,159 @@
+package onsite.app.exercises.systemdesign;
+
+import static onsite.app.exercises.systemdesign.DiagramFormEdits.text;
+
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.modelclient.TurnDecision;
+import onsite.app.platform.session.Session;
+import onsite.app.platform.store.SerialTaskRunner;
+import onsite.app.platform.web.FormParams;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.DialogueAct;
+import onsite.interviewer.Interjections;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.rubrics.Turn;
+import onsite.systemdesign.DesignEvent;
+import onsite.systemdesign.DesignEvent.Speech;
+import onsite.systemdesign.DesignEvent.Talk;
+import onsite.systemdesign.DesignReplies;
+import onsite.systemdesign.DesignSession;
+import onsite.systemdesign.DesignTurns;
+import onsite.systemdesign.DrawingCheck;
+
+/// Has the interviewer of a design take one turn, with a model or by rule. Stores nothing.
+///
+/// @param now the session's state, without a message that's being corrected
+record DesignTurn(
+        AppContext app,
+        SerialTaskRunner simulations,
+        Context context,
+        Session<DesignEvent, DesignSession> session,
+        DesignSession now) {
+    /// After two failures within this time, the built-in interviewer takes over.
+    private static final Duration MODEL_REST = Duration.ofMinutes(15);
+    /// Marks a piece of a spoken answer, which gets its reply once the candidate is quiet.
+    private static final Speech WAITING = Speech.of(Reply.about(Move.LISTEN, "more", ""), "");
+
+    /// Blocks until the simulation and the model have replied.
+    DesignEvent replyTo(String text) {
+        boolean spoken = context.formParam("spoken") != null;
+        DesignMessage message =
+                DesignMessage.of(app.understanding(), now, text, FormParams.field(context, "as"), spoken);
+        DesignReplies replies = replies(message.act());
+        if (spoken && message.act() == DialogueAct.STATEMENT && message.answer().isEmpty()) {
+            return new Talk(text, true, List.of(), "", WAITING, "");
+        }
+        TurnDecision decision = replies.overrulesModel(message.act()) ? TurnDecision.PLAIN : decide(replies, text);
+        Turn turn = decision.turn().orElse(Turn.NONE);
+        if (turn.speech().isPresent()) {
+            List<String> facts = turn.facts().stream()
+                    .filter(id -> !id.equals(DesignTurns.STATEMENT))
+                    .toList();
+            String statement = turn.facts().contains(DesignTurns.STATEMENT)
+                    ? now.interview().problem()
+                    : "";
+            String answer = (statement + " " + DesignMessage.answers(now, facts)).strip();
+            return new Talk(
+                    text,
+                    message.explains(),
+                    facts,
+                    answer,
+                    Speech.of(replies.adopt(turn.speech().get()), decision.model()),
+                    "");
+        }
+        if (!turn.equals(Turn.NONE) && !turn.hint()) {
+            return DesignTurns.event(
+                    now,
+                    text,
+                    message.explains() ? DesignEvent.Intent.EXPLAIN : DesignEvent.Intent.ASK,
+                    turn,
+                    decision.model());
+        }
+        CandidateMessage wording = turn.hint() && message.act() != DialogueAct.ASK_HINT
+                ? message.wording().as(DialogueAct.STUCK)
+                : message.wording();
+        Reply reply = message.answer().isEmpty()
+                ? replies.reply(wording, DesignMessageMatcher.reply(unanswered(text), now))
+                : Reply.of(Move.ANSWER, "");
+        // A model's words stay its own when the rules repeat them.
+        String author = message.act() == DialogueAct.ASK_REPEAT
+                ? now.transcript().latest().model()
+                : "";
+        return new Talk(
+                text,
+                message.explains(),
+                message.facts(),
+                message.answer(),
+                Speech.of(reply, author),
+                decision.failure());
+    }
+
+    /// @param quiet whether the candidate has stopped speaking
+    /// @return empty if there's no reason to speak up
+    Optional<Talk> interject(boolean quiet) {
+        DesignReplies replies = replies(DialogueAct.STATEMENT);
+        boolean waiting = session.events().getLast().event() instanceof Talk talk
+                && talk.speech().equals(WAITING);
+        if (quiet && waiting) {
+            TurnDecision decision = decide(replies, "");
+            String said = unanswered("");
+            Speech speech = decision.turn()
+                    .flatMap(Turn::speech)
+                    .map(own -> Speech.of(replies.adopt(own), decision.model()))
+                    .orElseGet(() -> Speech.of(
+                            replies.reply(
+                                    CandidateMessage.of(said).as(DialogueAct.STATEMENT),
+                                    DesignMessageMatcher.reply(said, now)),
+                            ""));
+            return Optional.of(Talk.unprompted(speech, decision.failure()));
+        }
+        return now.isRepair()
+                ? Optional.empty()
+                : Interjections.clock(now.transcript().dialogue(), replies.left())
+                        .map(reply -> Talk.unprompted(Speech.of(reply, ""), ""));
+    }
+
+    /// The candidate's words since the interviewer last spoke, up to and including the new ones.
+    private String unanswered(String text) {
+        List<String> earlier = now.lines().reversed().stream()
+                .takeWhile(DesignSession.Line::candidate)
+                .map(DesignSession.Line::text)
+                .toList();
+        return (String.join(" ", earlier.reversed()) + " " + text).strip();
+    }
+
+    private DesignReplies replies(DialogueAct act) {
+        Duration left = Duration.ofMinutes(DesignSessionType.minutes(app.user(context), session))
+                .minus(now.used(app.now()));
+        Optional<DrawingCheck> check = DesignReplies.needsCheck(now, act)
+                ? Optional.of(simulations.inTurn(() -> DrawingCheck.of(now)))
+                : Optional.empty();
+        return new DesignReplies(now, left, check);
+    }
+
+    private TurnDecision decide(DesignReplies replies, String text) {
+        if (!FormParams.field(context, "turn").isBlank()) {
+            return TurnDecision.of(
+                    context, app.ownModel(), () -> DesignTurns.withLaterDives(DesignTurns.request(replies, text), now));
+        }
+        return isModelResting()
+                ? TurnDecision.PLAIN
+                : TurnDecision.of(context, app.ownModel(), () -> DesignTurns.request(replies, text));
+    }
+
+    private boolean isModelResting() {
+        Instant since = app.now().minus(MODEL_REST);
+        return session.events().stream()
+                        .filter(each -> each.at().isAfter(since)
+                                && each.event() instanceof Talk talk
+                                && !talk.failure().isEmpty())
+                        .count()
+                >= 2;
+    }
+}

@@ -1,0 +1,102 @@
+package onsite.systemdesign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.Move;
+import onsite.interviewer.Reply;
+import onsite.rubrics.AnswerType;
+import onsite.systemdesign.DesignEvent.Speech;
+import onsite.systemdesign.DesignEvent.Talk;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class DesignRepliesTest {
+    private static final String SMALL = """
+        components:
+          web: {kind: service, machines: 1, calls: [links]}
+          links: {kind: database, machines: 1}
+        """;
+
+    private static String say(Candidate candidate, String text) {
+        CandidateMessage message = CandidateMessage.of(text);
+        DesignSession now = candidate.now();
+        Optional<DrawingCheck> check = Optional.of(now)
+                .filter(it -> DesignReplies.needsCheck(it, message.act()))
+                .map(DrawingCheck::of);
+        Reply reply = new DesignReplies(now, Duration.ofMinutes(20), check).reply(message, "");
+        candidate.does(new Talk(text, message.explains(), List.of(), "", Speech.of(reply, ""), ""));
+        return reply.words();
+    }
+
+    private static Talk nudge() {
+        return new Talk(
+                "Hmm.",
+                false,
+                List.of(),
+                "",
+                new Speech(Move.SPEAK, "", "Look at the reads.", Reply.NUDGE, "tiny"),
+                "");
+    }
+
+    private static Candidate withReference(Candidate candidate) {
+        return candidate
+                .prepares()
+                .draws(ReferenceDesign.of(
+                                candidate.now().interview(), candidate.now().scale())
+                        .text());
+    }
+
+    @Test
+    void doneOverAnOverloadedDrawingNamesThePart() {
+        Candidate candidate =
+                new Candidate("url-shortener").conversing().prepares().draws(SMALL);
+        assertThat(say(candidate, "I'd put the links in one table.")).isEmpty();
+        assertThat(say(candidate, "I think that's it.")).contains("is the bottleneck. What would you change?");
+    }
+
+    @Test
+    void afterAFailedFaultTheFixIsAHintExceptInOlderInterviews() {
+        var failure = new SimulationOutcome(1, 100, 0.5, 9, 99, "db", 200, Map.of(), List.of(), List.of(), 1, 0);
+        var run = new DesignEvent.Run("billing-run", failure, "", Map.of());
+        String fix = "workers of their own";
+        assertThat(withReference(new Candidate("payment-processing")).does(run).heard())
+                .contains(fix);
+
+        Candidate candidate =
+                withReference(new Candidate("payment-processing").conversing()).does(run);
+        assertThat(candidate.heard()).contains("what would you change?").doesNotContain(fix);
+        assertThat(say(candidate, "I'm stuck.")).isEqualTo("Would you like a hint?");
+        assertThat(say(candidate, "Yes, please.")).contains(fix);
+        assertThat(candidate.does(new DesignEvent.Withdraw()).now().transcript().help())
+                .singleElement()
+                .matches(DesignTranscript.Help::counts);
+    }
+
+    @Test
+    @Tag("long")
+    void theFirstNudgeIsFreeAndTheReaderCountsAgain() {
+        Candidate candidate = withReference(new Candidate("url-shortener").conversing());
+        int unaided = candidate.ends().points();
+
+        assertThat(DesignScorecard.of(candidate.does(nudge()).now()).points()).isEqualTo(unaided);
+        assertThat(DesignScorecard.of(candidate.does(nudge()).now()).points()).isEqualTo(unaided - 1);
+        assertThat(DesignAnswers.of(candidate.now()).getLast().type()).isEqualTo(AnswerType.INDEPENDENCE);
+    }
+
+    @Test
+    void aModelSeesNoLaterDeepDive() {
+        DesignSession now = new Candidate("url-shortener")
+                .conversing()
+                .prepares()
+                .draws(SMALL)
+                .now();
+        String request = DesignTurns.request(now, "Hello").text();
+        assertThat(now.interview().deepDives())
+                .allSatisfy(dive -> assertThat(request).doesNotContain(dive.ask(), dive.strong()));
+    }
+}
