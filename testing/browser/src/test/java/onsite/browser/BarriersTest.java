@@ -161,10 +161,14 @@ final class BarriersTest {
         try (Visit visit = stage.visit(look).expectRefusals()) {
             Page page = visit.open("/mocks").page();
             page.locator("button[value=behavioral]").click();
+            page.locator("#notes").fill("I work on pricing.");
+            page.locator("#notes").press("Enter");
+            assertThat(page.locator("#opening")).isVisible();
             page.locator("#notes")
                     .fill("Last May, prices went stale. I gave each a <b>version</b>. Refunds fell by half.");
             page.locator("#send-answer").click();
             assertThat(page.locator("#notes")).isEmpty();
+            assertThat(page.locator("#talk-log .me[id]")).hasCount(2);
             visit.seeNoBarrier("a story round");
             visit.endRound();
             page.locator("button[value=yes]").click();
