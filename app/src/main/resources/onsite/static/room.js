@@ -40,6 +40,10 @@ export async function look(parts = ["talk-log"]) {
 function showPresence(there) {
   const line = document.getElementById("presence");
   if (line) line.hidden = !there;
+  // A friend makes their own introduction, so the round goes straight to its question.
+  if (there && document.querySelector("#notes-help[data-ungraded]")) {
+    fetchPage(location.pathname).then((html) => takeParts(html, ["talk-log", "notes-help", "notes-actions"]), () => {});
+  }
 }
 
 /**
