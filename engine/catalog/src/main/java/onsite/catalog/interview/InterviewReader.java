@@ -33,7 +33,7 @@ final class InterviewReader {
     private static final String QUESTIONS = "questions";
     private static final String YAML = ".yaml";
     private static final List<String> FILES =
-            List.of("frame.yaml", "rubric.yaml", "process.yaml", "day.yaml", QUESTIONS);
+            List.of("frame.yaml", "rubric.yaml", "process.yaml", "day.yaml", QUESTIONS, "briefs");
 
     /// The company tags file, which is in the same folder as the companies but is read elsewhere.
     private static final String TAGS = "tags.yaml";
