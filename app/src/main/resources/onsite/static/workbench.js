@@ -233,7 +233,7 @@ byId("languages").addEventListener("change", (event) => {
 
 // Keys outside the code
 document.addEventListener("keydown", (event) => {
-  if (event.defaultPrevented || (event.key === "Enter" && event.target.closest?.("#talk"))) return;
+  if (event.defaultPrevented) return;
   const command = event.ctrlKey || event.metaKey;
   const pane = { 1: "statement", 2: "editor", 3: "result" }[event.key];
   if (command && event.key === "Enter") event.shiftKey ? start("all") : run();

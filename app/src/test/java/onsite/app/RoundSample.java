@@ -31,7 +31,7 @@ record RoundSample(String slug, Language language, String file, String wrong, Li
                         "solution.py",
                         "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 0]\n",
                         List.of(ApiClient.SOLUTION),
-                        "nums =");
+                        "Walk me through your code with");
             case "levels" -> levels();
             case "integration" -> integration();
             case "squash" -> squash();
@@ -52,16 +52,7 @@ record RoundSample(String slug, Language language, String file, String wrong, Li
                         read("threads/hit-counter/broken/volatile-only.java"),
                         List.of(read("threads/hit-counter/correct/reference.java")),
                         "T1, line");
-            case "lab" ->
-                new RoundSample(
-                        "unique-ids",
-                        Language.PYTHON,
-                        "id_generator.py",
-                        read("labs/unique-ids/stage-1/broken/counts-in-memory.py"),
-                        List.of(
-                                read("labs/unique-ids/stage-1/solution/id_generator.py"),
-                                read("labs/unique-ids/stage-2/solution/id_generator.py")),
-                        "crashes");
+            case "lab" -> lab();
             case "reviews" -> new RoundSample("problems", Language.JAVA, "", "", List.of(), "");
             case "assisted" -> assisted();
             default -> throw new AssertionError("Add a sample for the format " + format);
@@ -91,7 +82,7 @@ record RoundSample(String slug, Language language, String file, String wrong, Li
                 "stockroom",
                 Language.PYTHON,
                 "solution.py",
-                right.replace("-=", "+="),
+                right.replace("< count:", "<= count:"),
                 Collections.nCopies(4, right),
                 "Walk me through your code with");
     }
@@ -141,5 +132,18 @@ record RoundSample(String slug, Language language, String file, String wrong, Li
                 "",
                 List.of(InitialEditorCode.join(exercise.solved(exercise.stages()))),
                 "");
+    }
+
+    private static RoundSample lab() throws IOException {
+        String first = read("labs/unique-ids/stage-1/solution/id_generator.py");
+        String second = read("labs/unique-ids/stage-2/solution/id_generator.py");
+        String wrong = first + "\n    def new_id(self, client):\n        self.world.reply(client, 'same')\n";
+        return new RoundSample(
+                "unique-ids",
+                Language.PYTHON,
+                "id_generator.py",
+                wrong,
+                List.of(first, second),
+                "Walk me through this run.");
     }
 }

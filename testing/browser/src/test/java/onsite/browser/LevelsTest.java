@@ -40,11 +40,11 @@ final class LevelsTest {
                 assertThat(page.locator("#stages [aria-current]")).hasText("Level " + level);
             }
             visit.submit().seeVerdict("Accepted");
-            visit.button("End the round").click();
+            page.locator("#result").getByText("End the round").click();
             visit.button("Strong yes").click();
 
             assertThat(page.locator("#outcome")).hasText("You passed all 4 levels.");
-            assertThat(page.locator("#score")).hasText("20 of 20: Strong yes");
+            assertThat(page.locator("#score")).hasText("20 of 20: Strong yes, for the code alone");
             visit.seeNoBarrier("the debrief");
         }
     }

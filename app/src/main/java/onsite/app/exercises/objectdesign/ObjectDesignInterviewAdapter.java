@@ -10,6 +10,7 @@ import onsite.app.platform.roundformats.EvidenceQuestion;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
 import onsite.interviewer.Agenda;
+import onsite.interviewer.Brief;
 import onsite.objectdesign.ObjectDesign;
 import onsite.rubrics.AnswerType;
 
@@ -37,9 +38,15 @@ final class ObjectDesignInterviewAdapter implements InterviewAdapter<ObjectDesig
     @Override
     public Map<Integer, Question> clarifications(ObjectDesign design, int stage) {
         var questions = new TreeMap<Integer, Question>();
-        for (var each : DesignInterviewNotes.read(design.talk()).guidance(stage).questions()) {
-            questions.put(each.number(), new Question(each.question(), each.answer(), List.of()));
-        }
+        Brief.numbered(DesignInterviewNotes.read(design.talk()).questions()).forEach((number, each) -> {
+            if (each.stage() <= stage) {
+                // The requirements may have changed since.
+                String answer = each.stage() == stage
+                        ? each.answer()
+                        : "That came up in stage %d: “%s” %s".formatted(each.stage(), each.question(), each.answer());
+                questions.put(number, new Question(each.question(), answer, List.of()));
+            }
+        });
         return questions;
     }
 

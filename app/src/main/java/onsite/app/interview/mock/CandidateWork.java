@@ -198,6 +198,7 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
                 String where = judgement
                         .failure()
                         .flatMap(Judgement.Failure::line)
+                        .filter(_ -> code.files().size() == 1)
                         .map(line -> " Look at line " + line + ".")
                         .orElse("");
                 yield new WorkCheck.Fails("That won't run as it is." + where, RoundScorer.reason(judgement), false);
