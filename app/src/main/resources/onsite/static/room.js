@@ -42,7 +42,7 @@ function showPresence(there) {
   if (line) line.hidden = !there;
   // A friend makes their own introduction, so the round goes straight to its question.
   if (there && document.querySelector("#notes-help[data-ungraded]")) {
-    fetchPage(location.pathname).then((html) => takeParts(html, ["talk-log", "notes-help", "notes-actions"]), () => {});
+    look(["talk-log", "notes-help", "notes-actions"]);
   }
 }
 

@@ -183,7 +183,8 @@ class McpTest {
         Round round = behavioral();
         var probe = Map.of("topic", "own", "quote", "each price a version", "ask", "Where did you keep it?");
         assertThat(call("say", Map.of("round", round.id(), "words", STORY, "turn", Map.of("probe", probe))))
-                .isEqualTo("Interviewer: Where did you keep it?");
+                .as("the question, which the story has skipped ahead to, and the probe")
+                .matches("Interviewer: .+\n\nInterviewer: Where did you keep it\\?");
 
         String request = round.end();
         assertThat(call(
@@ -209,6 +210,15 @@ class McpTest {
         round.confirm();
         assertThat(round.end()).startsWith("Yes\nWhat you said holds up.").contains("6 of 7", "Lesson: Name one thing");
         assertThat(api.get("/interview/session/" + round.id()).body()).contains("Read by your assistant.");
+    }
+
+    @Test
+    void anIntroductionIsNotReadAsTheStory() {
+        Round round = behavioral();
+        assertThat(round.say("Sure. I'm a backend engineer at a bakery.")).contains("Let's get started.");
+        round.say(STORY);
+
+        assertThat(round.end()).contains(STORY).doesNotContain("at a bakery");
     }
 
     @Test
