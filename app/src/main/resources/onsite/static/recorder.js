@@ -94,8 +94,13 @@ export async function record(stream, { subject, offset, gate = (block) => [block
 
   microphone.port.onmessage = ({ data: { samples, ended } }) => gate({ began: ended - BLOCK_MILLIS + offset, samples }).forEach(add);
 
+  // Even without sound, the page has to fetch what was said on the previous one.
+  const isSuspended = () => audio.state === "suspended";
+  const polling = setInterval(() => isSuspended() && isLive() && waiting.length === 0 && queue(), BLOCKS * BLOCK_MILLIS);
+
   function close() {
     if (over) return;
+    clearInterval(polling);
     over = true;
     microphone.port.onmessage = null;
     removeEventListener("pagehide", leave);
@@ -113,6 +118,7 @@ export async function record(stream, { subject, offset, gate = (block) => [block
   for (const touch of ["pointerdown", "keydown"]) addEventListener(touch, () => over || audio.resume(), { once: true });
 
   return {
+    isSuspended,
     mark: (mark) => marks.add(mark),
     /** Sends what it has now, and ends the turn. */
     async flush() {

@@ -35,6 +35,7 @@ function tell(text) {
 
 function usualState() {
   if (!isLive()) return "Recording for your debrief.";
+  if (recorder.isSuspended()) return "Click anywhere, so that your browser lets Onsite listen.";
   return hasVoice ? "Just talk. No audio leaves Onsite." : "Just talk. Replies are text only: your browser has no local English voice.";
 }
 

@@ -49,6 +49,7 @@ final class SpeakingTest {
                 silence.connect(microphone);
                 silence.start();
                 window.play = async (wav, gain, loop) => {
+                    await audio.resume();
                     const bytes = Uint8Array.from(atob(wav), (each) => each.charCodeAt(0));
                     const buffer = await audio.decodeAudioData(bytes.buffer);
                     const source = new AudioBufferSourceNode(audio, {buffer, loop});
@@ -156,15 +157,18 @@ final class SpeakingTest {
             assertThat(mine.last()).containsText("dynamic programming", TRANSCRIBED);
             assertThat(mine).hasCount(2);
 
+            visit.editor().click();
+            say(page, "The second example is wrong.");
+            speakFor(page, 1);
             String round = page.url().replaceFirst(".*/", "");
             visit.endRound();
-            assertThat(page.locator(".guesses")).isVisible();
+            page.locator(".guesses").waitFor();
             visit.open("/transcripts/" + round);
-            assertThat(page.locator("#heard")).containsText("dynamic programming", TRANSCRIBED);
+            assertThat(page.locator("#heard")).containsText("second example", TRANSCRIBED);
             var reading = page.request().get(onsite.address() + "/read/round/" + round + "/friend");
             Assertions.assertThat(reading.text())
-                    .contains("dynamic programming")
-                    .doesNotContain(", aloud</b>");
+                    .containsOnlyOnce("dynamic programming for")
+                    .containsOnlyOnce("second example is");
         }
     }
 

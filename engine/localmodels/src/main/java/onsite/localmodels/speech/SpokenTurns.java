@@ -17,6 +17,7 @@ public final class SpokenTurns {
     private static final long CLIP_MAX = 20_000;
     private static final int CLIPS_PER_TURN_MAX = 20;
     private static final long CONTEXT = 5_000; // enough to find the noise floor, or a breath
+    private static final long TAIL = 200; // an ending like "-cates" has almost no pitch
     private static final int BREATH = 200;
 
     private record Turn(TimeRange time, List<Future<List<Utterance>>> clips) {
@@ -66,11 +67,11 @@ public final class SpokenTurns {
             endTurnIfPaused(passage.from());
             long from = passage.from();
             while (passage.to() - from > CLIP_MAX) {
-                clip(new TimeRange(from, breathBefore(from + CLIP_MAX)));
+                clip(new TimeRange(from, breathBefore(from + CLIP_MAX)), 0);
                 from = clippedTo;
             }
             if (heardTo - passage.to() >= CLIP_PAUSE) {
-                clip(new TimeRange(from, passage.to()));
+                clip(new TimeRange(from, passage.to()), TAIL);
             }
         }
         if (unclipped().isEmpty()) {
@@ -120,11 +121,11 @@ public final class SpokenTurns {
         return quietest;
     }
 
-    private void clip(TimeRange time) {
+    private void clip(TimeRange time, long tail) {
         if (clips.isEmpty()) {
             turnFrom = time.from();
         }
-        clips.add(transcriber.transcribe(whisper, recording, time));
+        clips.add(transcriber.transcribe(whisper, recording, new TimeRange(time.from(), time.to() + tail)));
         clippedTo = time.to();
     }
 
@@ -143,7 +144,7 @@ public final class SpokenTurns {
 
     /// Ends the current turn without waiting for a pause.
     public synchronized void flush() {
-        TimeRange.joined(unclipped(), CLIP_PAUSE).forEach(this::clip);
+        TimeRange.joined(unclipped(), CLIP_PAUSE).forEach(passage -> clip(passage, TAIL));
         endTurn();
     }
 
