@@ -165,10 +165,10 @@ final class SpeakingTest {
             page.locator(".guesses").waitFor();
             visit.open("/transcripts/" + round);
             assertThat(page.locator("#heard")).containsText("second example", TRANSCRIBED);
-            var reading = page.request().get(onsite.address() + "/read/round/" + round + "/friend");
-            Assertions.assertThat(reading.text())
-                    .containsOnlyOnce("dynamic programming for")
-                    .containsOnlyOnce("second example is");
+            visit.open("/read/round/" + round + "/friend");
+            Assertions.assertThat(String.join(" ", page.locator(".me .asks").allTextContents()))
+                    .containsOnlyOnce("dynamic programming")
+                    .containsOnlyOnce("second example");
         }
     }
 

@@ -19,7 +19,7 @@ class SpokenTurnsTest {
     void pausesEndTurnsNoiseMakesNoneAndAnIdleWhisperExits() throws Exception {
         byte[] room = new Sounds(18)
                 .fanAndHum()
-                .saying(1, "Can the array contain duplicates?")
+                .saying(1, "I would use dynamic programming for this problem.")
                 .typing(5, 12)
                 .saying(13, "The second example is wrong.")
                 .bytes();
@@ -39,7 +39,7 @@ class SpokenTurnsTest {
             assertThat(turns.finish().sentences()).hasSize(2);
             assertThat(turns.status().turns())
                     .satisfiesExactly(
-                            first -> assertThat(first.text()).contains("duplicates"),
+                            first -> assertThat(first.text()).contains("dynamic programming"),
                             second -> assertThat(second.text()).contains("second example"));
             ProcessHandle.current()
                     .children()
