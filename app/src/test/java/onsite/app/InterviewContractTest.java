@@ -225,9 +225,7 @@ class InterviewContractTest {
             assertThat(api.put(isProblem ? round + "/code" : drafts, inRound(sample.wrong()))
                             .statusCode())
                     .isEqualTo(204);
-            String reply = say(DONE);
-            System.err.println("DBG " + reply);
-            assertThat(reply).contains(sample.challenge());
+            assertThat(say(DONE)).contains(sample.challenge());
         }
 
         private void talkToAModel() throws Exception {
