@@ -65,7 +65,10 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
                 return Reply.of(Move.ANSWER, "").withFacts(List.of(fact.getKey()));
             }
         }
-        return Reply.of(Move.ANSWER, bans().isEmpty() ? permission : "Only within the rules: " + bans());
+        if (Wordings.matches(cue, bans())) {
+            return Reply.of(Move.ANSWER, bans());
+        }
+        return Reply.of(Move.ANSWER, bans().isEmpty() ? permission : permission + " Just keep this in mind: " + bans());
     }
 
     /// The statement's sentences that forbid something; may be empty.

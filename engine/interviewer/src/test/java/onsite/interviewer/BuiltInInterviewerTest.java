@@ -19,7 +19,7 @@ class BuiltInInterviewerTest {
     private static final WorkCheck FAILS = new WorkCheck.Fails("Walk me through `[0]`.", "It returns 1.", true);
 
     private final List<Reply> replies = new ArrayList<>(List.of(Reply.of(Move.OPEN, "Take a look.")));
-    private String statement = "Return the largest value.";
+    private String statement = "Return the largest sum. You can't use the same element twice.";
     private WorkCheck work = new WorkCheck.Untouched();
     private Duration left = Duration.ofMinutes(30);
     private boolean planned;
@@ -66,7 +66,7 @@ class BuiltInInterviewerTest {
             Sorry, could you say that again?           | Take a look.
             """)
     void everyExerciseHasTheseReplies(String message, String reply) {
-        assertThat(say(message).words()).contains(reply);
+        assertThat(say(message).words()).contains(reply).doesNotContain("twice");
     }
 
     @ParameterizedTest
