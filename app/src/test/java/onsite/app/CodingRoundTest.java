@@ -281,7 +281,8 @@ class CodingRoundTest {
     @Test
     void aQuestionCountsIfTheInterviewerCouldGuessWhatItMeans() throws Exception {
         String round = round();
-        assertThat(say(round, "Is it sorted, with duplicates?")).contains("If you mean");
+        assertThat(say(round, "Is it sorted, with duplicates?"))
+                .containsAnyOf("no particular order", "Values can repeat");
 
         assertThat(debrief(round, "no")).contains("You asked about the problem first.");
     }

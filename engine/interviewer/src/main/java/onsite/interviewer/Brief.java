@@ -30,7 +30,7 @@ public record Brief(
         Optional<ComplexityGoal> complexity,
         Agenda agenda) {
     private static final Pattern NEEDS_QUESTION =
-            Pattern.compile("(?:Return|Yes|No[,.]|It|They|That|Then|Either)(?!\\w)");
+            Pattern.compile("(?:Return|Yes|No[,.]|It|They|That|Then|Skip|Mention|Either(?= is| one| way))(?!\\w)");
 
     public Brief {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
@@ -61,8 +61,12 @@ public record Brief(
 
     /// "Return true" could answer anything, so the interviewer repeats the question first.
     private static String answer(Question fact) {
-        boolean needsQuestion = NEEDS_QUESTION.matcher(fact.answer()).lookingAt();
-        return (needsQuestion ? fact.question() + " " : "") + fact.answer().strip();
+        return (needsQuestion(fact) ? fact.question() + " " : "")
+                + fact.answer().strip();
+    }
+
+    static boolean needsQuestion(Question fact) {
+        return NEEDS_QUESTION.matcher(fact.answer()).lookingAt();
     }
 
     /// The statement's paragraphs, each on one line, without headings, tables and code.

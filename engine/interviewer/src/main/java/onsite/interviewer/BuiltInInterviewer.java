@@ -1,6 +1,7 @@
 package onsite.interviewer;
 
 import java.util.List;
+import java.util.Optional;
 import onsite.rubrics.Turn;
 
 /// Replies to a message by rule, without a language model.
@@ -28,7 +29,20 @@ public final class BuiltInInterviewer {
         boolean concludes = message.act() == DialogueAct.READY
                 || message.act() == DialogueAct.CHECK_IN
                 || !message.claim().time().isEmpty();
-        return message.describesPlan() || (message.explains() && (asked || concludes));
+        return message.describesPlan()
+                || (message.explains() && (asked || concludes || (message.isLong() && !dialogue.has(Move.GO_AHEAD))));
+    }
+
+    /// Whether the reply may depend on what the judge finds in the current draft.
+    public static boolean isAboutWork(CandidateMessage message, Dialogue dialogue) {
+        return switch (message.act()) {
+            case DONE, CHECK_WORK, CHECK_IN, STUCK, ASK_HINT, QUESTION -> true;
+            default -> dialogue.pending().move() == Move.OFFER_CHECK || reportsRepair(message, dialogue);
+        };
+    }
+
+    private static boolean reportsRepair(CandidateMessage message, Dialogue dialogue) {
+        return dialogue.has(Move.CHALLENGE) && message.has("repair");
     }
 
     /// Follows the decision of an app that picks facts, but has no words of its own.
@@ -69,7 +83,7 @@ public final class BuiltInInterviewer {
             case DONE, CHECK_WORK -> done();
             case READY -> ready();
             case CHECK_IN -> checkIn();
-            case RESTATE -> now.progress().planned() ? checkIn() : facts.restate();
+            case RESTATE -> now.progress().planned() ? checkIn() : restate();
             case MAY_CHANGE_INPUT -> facts.permit("about-changing", "Yes, you can change the input.");
             case MAY_USE_LIBRARY -> facts.permit("about-library", "The standard library is fine.");
             case ASK_ADVICE -> advise();
@@ -86,6 +100,11 @@ public final class BuiltInInterviewer {
                 || now.pending() == Move.ASK_FINAL_COMPLEXITY;
     }
 
+    private Reply restate() {
+        List<Integer> asked = facts.askedFor(message);
+        return asked.isEmpty() ? facts.restate() : Reply.of(Move.ANSWER, "").withFacts(asked);
+    }
+
     private Reply hint() {
         return now.progress().hasHintsLeft() && !now.progress().solved() ? Reply.of(Move.HINT, "") : offerHint();
     }
@@ -93,7 +112,8 @@ public final class BuiltInInterviewer {
     private Reply offerHint() {
         if (!now.progress().hasHintsLeft() || now.progress().solved()) {
             return Reply.of(
-                    Move.ANSWER, "I'm out of hints. Take the smallest example, and talk me through it by hand.");
+                    Move.ANSWER,
+                    "I don't have a hint for that. Take the smallest example, and talk me through it by hand.");
         }
         return Reply.of(Move.OFFER_HINT, dialogue.vary("Would you like a hint?", "Do you want a hint?"));
     }
@@ -120,12 +140,21 @@ public final class BuiltInInterviewer {
                 "Convince me that your plan works. Which case is most likely to break it, and why doesn't it?";
             case CHALLENGE ->
                 "Take that case, and follow what you wrote step by step. Then compare what happens with what should happen.";
-            case FOLLOW_UP, REVIEW ->
+            case FOLLOW_UP -> rephraseFollowUp().words();
+            case HINT -> "Try my hint on the first example, by hand, and tell me what you notice.";
+            case ASK_ASSUMPTION, GO_AHEAD, ACKNOWLEDGE ->
+                "Sorry, I may have misunderstood you. Tell me where you are, and we'll go from there.";
+            case REVIEW ->
                 "No need to write anything, just talk me through it. "
                         + Wordings.sentences(dialogue.latest().words()).getLast();
             default -> "";
         };
         return words.isEmpty() ? question() : Reply.of(Move.ANSWER, words);
+    }
+
+    /// The facts are about the original exercise.
+    private static Reply rephraseFollowUp() {
+        return Reply.of(Move.ANSWER, "That's up to you. Assume what seems realistic, and tell me what would change.");
     }
 
     /// "That's it" can also end a plan, or an answer.
@@ -152,15 +181,17 @@ public final class BuiltInInterviewer {
         if (now.isPlanning()) {
             return plan.next();
         }
-        // Unfinished code always fails, so only good news is worth telling.
-        if (now.work().get() instanceof WorkCheck.Passes) {
-            return work.review();
+        if (!now.progress().started()) {
+            return Reply.of(
+                    Move.GO_AHEAD, "Let's see it written out. Tell me when you're done, and I'll go through it.");
         }
-        return Reply.of(
-                Move.GO_AHEAD,
-                dialogue.vary(
-                        "Let's see it written out. Tell me when you're done, and I'll go through it.",
-                        "Try it on an example, and tell me when you want me to check it."));
+        // Unfinished code always fails, and a nudge costs, so the interviewer asks first.
+        boolean seemsFinished = dialogue.has(Move.CHALLENGE)
+                || now.pending() == Move.OFFER_CHECK
+                || now.work().get() instanceof WorkCheck.Passes;
+        return seemsFinished
+                ? work.review()
+                : Reply.of(Move.OFFER_CHECK, "I can go through it with you. Is it finished?");
     }
 
     private Reply advise() {
@@ -179,6 +210,7 @@ public final class BuiltInInterviewer {
         boolean yes = message.act() == DialogueAct.YES;
         return switch (dialogue.latest().move()) {
             case OFFER_HINT -> yes ? hint() : declined();
+            case OFFER_CHECK -> yes ? work.review() : declined();
             case ANSWER ->
                 yes
                         ? Reply.SILENCE
@@ -192,24 +224,37 @@ public final class BuiltInInterviewer {
     private Reply question() {
         // People often give an answer or a plan as a question.
         boolean answers = message.describesPlan() || !message.claim().time().isEmpty() || isReviewing();
+        if (now.pending() == Move.FOLLOW_UP) {
+            return message.isShort() ? rephraseFollowUp() : statement();
+        }
         if (answers && facts.askedFor(message).isEmpty()) {
             return checkIn();
         }
-        return facts.answer(message)
-                .orElseGet(() -> Reply.of(
-                        Move.ASK_ASSUMPTION,
-                        dialogue.vary(
-                                "Go by the statement on that. If it doesn't say, what would you assume?",
-                                "If the statement doesn't settle that, tell me what you'd assume.")));
+        Optional<Reply> answer = facts.answer(message);
+        if (answer.isEmpty() && message.text().endsWith("right?") && !message.isShort()) {
+            return checkIn();
+        }
+        return answer.orElseGet(() -> Reply.of(
+                Move.ASK_ASSUMPTION,
+                dialogue.vary(
+                        "Go by the statement on that. If it doesn't say, what would you assume?",
+                        "If the statement doesn't settle that, tell me what you'd assume.")));
     }
 
     private Reply statement() {
         if (message.isTentative() && (message.isShort() || !isReviewing())) {
             return Reply.SILENCE;
         }
+        if (now.isPlanning() && message.retracts()) {
+            return Reply.of(
+                    Move.ASK_APPROACH, dialogue.vary("So what would you do instead?", "What would you change?"));
+        }
         return switch (now.pending()) {
             case ASK_FINAL_COMPLEXITY -> work.checkComplexity(message);
-            case REVIEW, FOLLOW_UP -> work.next().after(dialogue.vary("Okay.", "Thanks.", "All right."));
+            case REVIEW -> work.next().after(dialogue.vary("Okay.", "Thanks.", "All right."));
+            case FOLLOW_UP -> work.next().after(dialogue.vary("We'll compare notes on that afterward.", "Thanks."));
+            case OFFER_CHECK -> message.has("consent") ? work.review() : declined();
+            case OFFER_HINT -> message.has("consent") && message.isShort() ? hint() : remark();
             case ASK_APPROACH, ASK_COMPLEXITY, ASK_FOR_BETTER, PROBE -> plan.next();
             case CHALLENGE -> diagnosis();
             default -> remark();
@@ -217,26 +262,31 @@ public final class BuiltInInterviewer {
     }
 
     private Reply diagnosis() {
-        if (message.has("diagnosis") || message.describesPlan()) {
+        if (!message.has("denial")) {
             return Reply.of(
                     Move.GO_AHEAD,
                     dialogue.vary(
                             "Okay. Make your change, and tell me when you want me to look again.",
                             "Try it, and let's see."));
         }
-        return Reply.of(Move.ACKNOWLEDGE, "And is that what should happen? Run it if you're not sure.");
+        return Reply.of(Move.ACKNOWLEDGE, "Run it, and compare the result with the statement.");
     }
 
     private Reply remark() {
         if (now.progress().solved()) {
             return dialogue.has(Move.CLOSE) ? Reply.SILENCE : work.next();
         }
+        if (reportsRepair(message, dialogue)) {
+            return work.review();
+        }
         if (now.isPlanning() && (isPlan(message, dialogue) || message.text().isBlank())) {
             return plan.next();
         }
-        if (now.pending() == Move.ASK_ASSUMPTION && facts.askedFor(message).isEmpty()) {
+        if (now.pending() == Move.ASK_ASSUMPTION
+                && (message.isShort() || message.has("assumption"))
+                && facts.askedFor(message).isEmpty()) {
             return Reply.of(Move.ACKNOWLEDGE, "Okay. Check that against the statement as you go.");
         }
-        return message.claim().time().isEmpty() ? Reply.SILENCE : plan.doubt().orElse(Reply.SILENCE);
+        return message.claim().time().isEmpty() ? Reply.SILENCE : plan.doubt().orElse(Reply.of(Move.ANSWER, "Okay."));
     }
 }

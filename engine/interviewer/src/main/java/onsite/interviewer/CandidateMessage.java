@@ -16,6 +16,7 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     private static final int WORDS_AFTER_QUESTION_MAX = 25;
 
     private static final int SHORT_WORDS_MAX = 20;
+    private static final int LONG_WORDS_MIN = 55;
 
     /// Acts that only count if the message has nothing else.
     private static final Set<DialogueAct> WHOLE = Set.of(DialogueAct.YES, DialogueAct.NO, DialogueAct.ACKNOWLEDGE);
@@ -55,6 +56,9 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
                 return act;
             }
         }
+        if (asks && Wordings.matches("self-reference", questionsIn(text).getLast())) {
+            return DialogueAct.CHECK_IN;
+        }
         return asks ? DialogueAct.QUESTION : DialogueAct.STATEMENT;
     }
 
@@ -68,8 +72,8 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
         List<String> questions = new ArrayList<>();
         int wordsAfter = 0;
         for (String sentence : sentences.reversed()) {
-            // "It's sorted, right?" is a question by itself, and a filler in a monologue.
-            boolean isTag = Wordings.countWords(text) <= SHORT_WORDS_MAX && sentence.endsWith("right?");
+            // "Right?" is a question at the end of a turn, and a filler within one.
+            boolean isTag = wordsAfter == 0 && sentence.endsWith("right?");
             if (!isQuestion(sentence) && !isTag) {
                 wordsAfter += Wordings.countWords(sentence);
             } else if (wordsAfter <= WORDS_AFTER_QUESTION_MAX) {
@@ -91,7 +95,7 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whether it trails off, so that the candidate is still thinking.
     public boolean isTentative() {
         List<String> sentences = Wordings.sentences(text);
-        return !sentences.isEmpty() && claim.isEmpty() && Wordings.matches("tentative", sentences.getLast());
+        return !sentences.isEmpty() && !sumsUp() && Wordings.matches("tentative", sentences.getLast());
     }
 
     /// Whether it has words about the work, which a reader should see.
@@ -104,6 +108,18 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whether it speaks of the cost of the whole solution.
     public boolean sumsUp() {
         return has("summary");
+    }
+
+    /// Whether it's a whole explanation, after which a listener would react.
+    public boolean isLong() {
+        return Wordings.countWords(text) >= LONG_WORDS_MIN;
+    }
+
+    /// Whether it ends by giving up on the idea that it began with.
+    boolean retracts() {
+        List<String> sentences = Wordings.sentences(text);
+        List<String> closing = sentences.subList(Math.max(0, sentences.size() - CLOSING_SENTENCES), sentences.size());
+        return Wordings.anyMatches("retraction", closing) && !Wordings.anyMatches("plan", closing);
     }
 
     boolean isShort() {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The complexities that a message states, as expressions without the O, such as `n log k`.
@@ -22,7 +23,8 @@ public record ComplexityClaim(String time, String space, String perOperation) {
     private static final Pattern MENTION = Pattern.compile(
             "\\b(?:o ?\\((?<written>(?:[^()]|\\([^()]{0,40}\\)){1,60})\\)"
                     + "|(?:oh? of|big.o(?: of)?|order(?: of)?(?= (?:[nm1]|one|log)\\b)) (?<spoken>" + SPOKEN + ")"
-                    + "|(?<bare>n ?log ?[nk]\\b|n squared|n\\^2|n cubed|log n\\b)"
+                    + "|(?<bare>(?:two|2) to the n\\b|[nm] (?:times|by|plus) [nmk]\\b(?: log [nmk]\\b)?|"
+                    + "n ?log ?[nk]\\b|n squared|n\\^2|n cubed|log n\\b)"
                     + "|(?<word>constant|linear|quadratic|logarithmic|cubic|exponential)\\b(?! (?:scan|search|pass|backoff|factor)))");
     private static final Map<String, String> WORDS = Map.of(
             "constant",
@@ -40,6 +42,7 @@ public record ComplexityClaim(String time, String space, String perOperation) {
 
     private static final Pattern REJECTED =
             Pattern.compile("\\b(?:instead of|than|not|from|versus|vs\\.?|avoids?|beats?)(?: the)? $");
+    private static final Pattern HYPOTHETICAL = Pattern.compile("(?i)\\b(?:could|if (?:i|we) \\w+ed|would be)\\b");
     private static final Pattern LABEL_AFTER = Pattern.compile(
             "^ (?:(?:of|in|for|on|extra|additional|auxiliary|stack|total|both) ){0,2}(time and space|space and time|time|space|memory|both)\\b(?! is|:)");
     private static final Pattern LABEL_BEFORE =
@@ -92,6 +95,14 @@ public record ComplexityClaim(String time, String space, String perOperation) {
             }
         }
         return new ComplexityClaim(time, space, perOperation);
+    }
+
+    /// For finished code, where "I could get it down to O(1)" isn't about what's written.
+    public static ComplexityClaim aboutCode(String message) {
+        ComplexityClaim firm = in(Wordings.sentences(message).stream()
+                .filter(HYPOTHETICAL.asPredicate().negate())
+                .collect(Collectors.joining(" ")));
+        return firm.isEmpty() ? in(message) : firm;
     }
 
     private static String lastLabel(String text) {

@@ -1,5 +1,6 @@
 package onsite.interviewer;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,8 +20,16 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
     private List<Found> find(CandidateMessage message) {
         return message.inquiries().stream()
                 .limit(2 * FACTS_MAX)
-                .flatMap(each -> finder.apply(each).stream())
+                .flatMap(each -> finder.apply(each).filter(found -> found.sure() || sharesWord(each, found)).stream())
                 .toList();
+    }
+
+    /// Something is always the closest fact, even to a question about something else.
+    private boolean sharesWord(String question, Found guess) {
+        InterviewerNotes.Question fact = Objects.requireNonNull(brief.facts().get(guess.number()));
+        return !Collections.disjoint(
+                Wordings.stems(question),
+                Wordings.stems(fact.question() + " " + fact.phrasings() + " " + fact.answer()));
     }
 
     /// The facts that a message certainly asks for.
@@ -33,7 +42,7 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
                 .toList();
     }
 
-    /// A guess names the question that it answers, so that it can't mislead.
+    /// A guess that isn't a full sentence names its question, so that it can't mislead.
     Optional<Reply> answer(CandidateMessage message) {
         List<Found> found = find(message);
         if (found.isEmpty()) {
@@ -51,7 +60,7 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
 
     private String guess(Found found) {
         InterviewerNotes.Question fact = Objects.requireNonNull(brief.facts().get(found.number()));
-        return fact.question().endsWith("?")
+        return fact.question().endsWith("?") && Brief.needsQuestion(fact)
                 ? "If you mean, “" + fact.question() + "” " + fact.answer()
                 : fact.answer();
     }

@@ -22,6 +22,8 @@ public enum Move implements KebabCaseEnum {
     OFFER_HINT,
     /// Gives the next prepared hint.
     HINT,
+    /// Asks whether the work is ready to be checked.
+    OFFER_CHECK,
     /// Waits for the judge.
     READ_WORK,
     /// Points to something that fails.

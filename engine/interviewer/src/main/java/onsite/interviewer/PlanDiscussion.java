@@ -20,7 +20,7 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
             return question.get().after(opening());
         }
         String remark =
-                isSlow() ? "Let's start with that, and come back to the speed." : "Okay, let's see how it holds up.";
+                isSlow() ? "Let's start with that, and come back to the speed." : "We'll see whether that holds up.";
         return Reply.of(Move.GO_AHEAD, agenda.goAhead()).after(remark);
     }
 

@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The patterns of `acts.txt`, and the normal form of the sentences that they apply to.
 final class Wordings {
     private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!])\\s+|\\n+");
-    private static final Pattern FILLER = Pattern.compile("\\b(?:u+[hm]+|erm?|hm+|honestly)\\b|, (?:like|you know),");
+    private static final Pattern FILLER =
+            Pattern.compile("\\b(?:u+[hm]+|erm?|hm+(?!\\W*$)|honestly)\\b|, (?:like|you know),");
     private static final Pattern OPENING = Pattern.compile(
             "^(?:(?:ok|okay|so|and|but|alright|all right|oh|ah|cool|great|also|now|actually|quick question) ){1,6}");
     private static final Map<String, Pattern> PATTERNS = read();
@@ -36,6 +40,14 @@ final class Wordings {
 
     static boolean anyMatches(String name, List<String> sentences) {
         return sentences.stream().anyMatch(each -> matches(name, each));
+    }
+
+    /// The first letters of the words that carry meaning.
+    static Set<String> stems(String text) {
+        return Stream.of(normalize(text).split("[^a-z0-9]+"))
+                .filter(word -> word.length() > 2 && !matches("stop-word", word))
+                .map(word -> word.substring(0, Math.min(4, word.length())))
+                .collect(Collectors.toSet());
     }
 
     static int countWords(String text) {

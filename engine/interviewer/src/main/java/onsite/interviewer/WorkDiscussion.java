@@ -51,10 +51,11 @@ public record WorkDiscussion(Situation now) {
             return Reply.of(Move.REVIEW, "Tell me how it works.");
         }
         if (brief.complexity().isPresent() && !dialogue.has(Move.ASK_FINAL_COMPLEXITY)) {
+            String aboutN = brief.complexity().get().aboutN();
             return Reply.of(
                     Move.ASK_FINAL_COMPLEXITY,
                     "Now that it's written, what's the time and space complexity?"
-                            + brief.complexity().get().aboutN());
+                            + (dialogue.timesSaid(aboutN) == 0 ? aboutN : ""));
         }
         List<String> criteria = now.progress().isLastStage() ? brief.agenda().after() : List.of();
         return brief.agenda()
@@ -77,6 +78,14 @@ public record WorkDiscussion(Situation now) {
 
     /// Reacts to the complexity that the candidate states for finished code.
     Reply checkComplexity(CandidateMessage message) {
+        String again = "And the complexity?";
+        if (message.claim().isEmpty()
+                && message.isShort()
+                && message.act() != DialogueAct.NO
+                && !message.has("unchanged")
+                && now.dialogue().timesSaid(again) == 0) {
+            return Reply.of(Move.ASK_FINAL_COMPLEXITY, again);
+        }
         Optional<Attempt> attempt =
                 now.work().get() instanceof WorkCheck.Passes passes ? passes.attempt() : Optional.empty();
         return now.brief()

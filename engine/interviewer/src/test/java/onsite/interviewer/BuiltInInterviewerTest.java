@@ -89,6 +89,24 @@ class BuiltInInterviewerTest {
     }
 
     @Test
+    void nobodyIsSentToCodeAnIdeaThatTheyHaveJustRefuted() {
+        say("I'd take the first value.");
+        assertThat(say("Because it's the largest. Oh, that doesn't work.").words())
+                .isEqualTo("So what would you do instead?");
+    }
+
+    @Test
+    void aReportedFixIsCheckedAgain() {
+        say("I'd keep the best so far.");
+        work = FAILS;
+        assertThat(say("Does my loop make sense?").move()).isEqualTo(Move.OFFER_CHECK);
+        assertThat(say("It is, yes.").move()).isEqualTo(Move.CHALLENGE);
+        say("It starts at one.");
+        work = new WorkCheck.Passes(Optional.empty());
+        assertThat(say("I changed the start.").words()).startsWith("I don't see a bug.");
+    }
+
+    @Test
     void aBanIsAFact() {
         statement += " Don't use the library's sort.";
         assertThat(say("Can I use a built-in?").words())

@@ -74,6 +74,12 @@ class ComplexityClaimTest {
     }
 
     @Test
+    void aPossibleImprovementIsNoClaimAboutTheCode() {
+        assertThat(ComplexityClaim.aboutCode("Quadratic for both. I could get the memory down to linear."))
+                .isEqualTo(new ComplexityClaim("n^2", "n^2", ""));
+    }
+
+    @Test
     void aSizeThatNamesTheTableIsNeverSpoken() {
         ComplexityGoal goal = goal("n", "kinds of coins times amount");
 

@@ -66,7 +66,9 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
             case READY -> answer(now.step() == DesignPhase.DESIGN ? "Go ahead." : onward());
             case ASK_MEANING -> answer(rephrase());
             case RESTATE -> answer("Here's how I'd put it: " + now.interview().problem());
-            case DONE, CHECK_WORK, CHECK_IN -> checkIn(objection);
+            case DONE, CHECK_WORK -> checkIn(objection);
+            case CHECK_IN ->
+                message.explains() && now.step() == DesignPhase.DESIGN ? questionIdea() : checkIn(objection);
             case ASK_ADVICE, MAY_CHANGE_INPUT, MAY_USE_LIBRARY, MAY_PICK_LANGUAGE -> yourCall();
             case QUESTION ->
                 now.discussed().isPresent()
@@ -78,8 +80,24 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
                                                 "I don't have an answer for that. What would you assume?",
                                                 "Ask it another way, or tell me what you'd assume."));
             case ACKNOWLEDGE -> Reply.SILENCE;
-            case STATEMENT -> trailsOff(message) ? Reply.SILENCE : followUp(objection);
+            case STATEMENT -> trailsOff(message) ? Reply.SILENCE : statement(message, objection);
         };
+    }
+
+    /// Words don't fill in the page, so the interviewer says where an estimate, a plan or a prediction goes.
+    private Reply statement(CandidateMessage message, String objection) {
+        Reply next = followUp(objection);
+        if (!next.words().isEmpty() || awaitsAnswer()) {
+            return next;
+        }
+        String words = switch (now.step()) {
+            case CLARIFY -> message.isLong() ? onward() : "";
+            case DESIGN -> message.isLong() ? "Put that in your drawing, and tell me when you want me to try it." : "";
+            case ESTIMATE, DEEP_DIVE, WRAP_UP -> onward();
+        };
+        boolean isNew =
+                dialogue().replies().stream().noneMatch(each -> each.words().contains(words));
+        return words.isEmpty() || !isNew ? next : answer("Okay. " + words);
     }
 
     /// Whether the candidate's statements answer a question, rather than being thoughts while they work.
@@ -113,6 +131,14 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
                 .next(asked, DesignDiscussion.ASKED_FOR, Optional.empty())
                 .map(probe -> Reply.about(Move.PROBE, scope() + probe.topic(), probe.question()))
                 .orElseGet(() -> Reply.about(Move.CLOSE, scope(), "Okay. " + onward()));
+    }
+
+    /// A drawing that handles the peak says nothing about an idea that was only spoken.
+    private Reply questionIdea() {
+        return answer(dialogue()
+                .vary(
+                        "Convince me. What happens when two requests do that at once, or a step fails halfway?",
+                        "What's the worst case for that?"));
     }
 
     private Reply checkIn(String objection) {

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.platform.modelclient.TurnDecision;
 import onsite.app.platform.roundformats.ClarifyingQuestions;
@@ -19,6 +18,7 @@ import onsite.exercise.ComplexityClass;
 import onsite.interviewer.Brief;
 import onsite.interviewer.BuiltInInterviewer;
 import onsite.interviewer.CandidateMessage;
+import onsite.interviewer.ComplexityClaim;
 import onsite.interviewer.ComplexityGoal;
 import onsite.interviewer.Dialogue;
 import onsite.interviewer.DialogueAct;
@@ -35,15 +35,6 @@ import onsite.rubrics.Turn;
 final class InterviewerTurn {
     /// After this, the interviewer says that it's still reading.
     private static final Duration JUDGE_PATIENCE = Duration.ofSeconds(3);
-
-    /// After these, the reply may depend on the current draft.
-    private static final Set<DialogueAct> ABOUT_WORK = Set.of(
-            DialogueAct.DONE,
-            DialogueAct.CHECK_WORK,
-            DialogueAct.CHECK_IN,
-            DialogueAct.STUCK,
-            DialogueAct.ASK_HINT,
-            DialogueAct.QUESTION);
 
     private static final int PLAN_CHARACTERS_MIN = 150;
 
@@ -89,19 +80,27 @@ final class InterviewerTurn {
         boolean asked = pending == Move.ASK_COMPLEXITY || pending == Move.ASK_FINAL_COMPLEXITY;
         boolean inPassing = dialogue.has(Move.GO_AHEAD) && message.act() == DialogueAct.STATEMENT && !message.sumsUp();
         if (brief.complexity().isEmpty()
-                || (!asked && (inPassing || (message.act() == DialogueAct.QUESTION && !message.describesPlan())))) {
+                || (!asked
+                        && (inPassing
+                                || message.isTentative()
+                                || (message.act() == DialogueAct.QUESTION && !message.describesPlan())))) {
             return Costs.NONE;
         }
         ComplexityGoal goal = brief.complexity().get();
-        return new Costs(
-                goal.readTime(message.claim()).map(ComplexityClass::notation).orElse(""),
-                goal.readSpace(message.claim()));
+        ComplexityClaim claim =
+                pending == Move.ASK_FINAL_COMPLEXITY ? ComplexityClaim.aboutCode(message.text()) : message.claim();
+        return new Costs(goal.readTime(claim).map(ComplexityClass::notation).orElse(""), goal.readSpace(claim));
     }
 
     /// @param plan whether the message describes one
     void replyTo(CandidateMessage message, Costs claimed, boolean plan) {
-        Situation now =
-                situations.after(plan, claimed, ABOUT_WORK.contains(message.act()) ? JUDGE_PATIENCE : Duration.ZERO);
+        Situation now = situations.after(
+                plan,
+                claimed,
+                BuiltInInterviewer.isAboutWork(
+                                message, situations.conversation().dialogue())
+                        ? JUDGE_PATIENCE
+                        : Duration.ZERO);
         var facts = new FactAnswers(brief, this::findFact);
         boolean withFriend = request.mock().hasInterviewer(request.round());
         TurnDecision decision = withFriend
