@@ -62,6 +62,9 @@ public final class BuiltInInterviewer {
     }
 
     public Reply reply() {
+        if (now.pending() == Move.CLOSE && now.progress().solved()) {
+            return Reply.of(Move.ANSWER, SmallTalk.afterClosing(message, dialogue, now.left()));
+        }
         return switch (message.act()) {
             case GREETING,
                     ASK_TIME_LEFT,

@@ -3,6 +3,7 @@ package onsite.interviewer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// One turn of the candidate, typed or spoken, with what its wording tells.
 ///
@@ -17,6 +18,8 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
 
     private static final int SHORT_WORDS_MAX = 20;
     private static final int LONG_WORDS_MIN = 55;
+    private static final Pattern NEXT_QUESTION =
+            Pattern.compile("(?<=,) and (?=(?:how|what|do|does|is|are|can|could)\\b)");
 
     /// Acts that only count if the message has nothing else.
     private static final Set<DialogueAct> WHOLE = Set.of(DialogueAct.YES, DialogueAct.NO, DialogueAct.ACKNOWLEDGE);
@@ -85,7 +88,8 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
 
     /// The sentences that a fact may answer: questions, and stated assumptions.
     public List<String> inquiries() {
-        List<String> found = new ArrayList<>(questionsIn(text));
+        List<String> found = new ArrayList<>();
+        questionsIn(text).forEach(question -> found.addAll(List.of(NEXT_QUESTION.split(question))));
         Wordings.sentences(text).stream()
                 .filter(each -> Wordings.matches("assumption", each) && !found.contains(each))
                 .forEach(found::add);

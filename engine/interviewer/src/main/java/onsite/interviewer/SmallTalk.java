@@ -25,6 +25,19 @@ public final class SmallTalk {
                 });
     }
 
+    /// Once the interviewer has no more questions, the facts of the exercise answer nothing.
+    public static String afterClosing(CandidateMessage message, Dialogue dialogue, Duration left) {
+        if (message.act() == DialogueAct.ASK_TIME_LEFT || message.act() == DialogueAct.ASK_REPEAT) {
+            return reply(message.act(), dialogue, left).orElseThrow();
+        }
+        if (message.text().contains("?")) {
+            return dialogue.vary(
+                    "I have what I need on this one. We'll go over it in the debrief.",
+                    "Let's save that for the debrief.");
+        }
+        return message.has("thanks") ? "Thank you, too." : dialogue.vary("Okay, I've made a note of that.", "Okay.");
+    }
+
     public static String timeLeft(Duration left) {
         if (!left.isPositive()) {
             return "We're out of time, so finish your thought, and let's wrap up.";

@@ -53,6 +53,9 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
     /// @param objection the deep dive's prepared reply to these words; may be empty
     public Reply reply(CandidateMessage message, String objection) {
         DialogueAct act = message.act();
+        if (now.isWrappingUp() && dialogue().has(Move.CLOSE, scope())) {
+            return answer(SmallTalk.afterClosing(message, dialogue(), left));
+        }
         return switch (act) {
             case GREETING, ASK_TIME_LEFT, ASK_MOMENT, ASK_REPEAT, ASK_SCORE, MAY_PROCEED, MAY_LOOK_UP ->
                 answer(SmallTalk.reply(act, dialogue(), left).orElseThrow());
@@ -80,7 +83,7 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
                                                 "I don't have an answer for that. What would you assume?",
                                                 "Ask it another way, or tell me what you'd assume."));
             case ACKNOWLEDGE -> Reply.SILENCE;
-            case STATEMENT -> trailsOff(message) ? Reply.SILENCE : statement(message, objection);
+            case STATEMENT -> message.isTentative() ? Reply.SILENCE : statement(message, objection);
         };
     }
 
@@ -108,11 +111,6 @@ public record DesignReplies(DesignSession now, Duration left, Optional<DrawingCh
                                 .filter(dive ->
                                         dive.event().isEmpty() || now.last(dive).isPresent())
                                 .isPresent());
-    }
-
-    /// "Wait" is a filler elsewhere, but here it's what requests do.
-    private static boolean trailsOff(CandidateMessage message) {
-        return CandidateMessage.of(message.text().replace(" wait", " block")).isTentative();
     }
 
     private Reply followUp(String objection) {

@@ -1,5 +1,6 @@
 package onsite.app.exercises.systemdesign;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -59,7 +60,8 @@ record DesignMessage(CandidateMessage wording, boolean explains, List<String> fa
                 ? DesignMessageMatcher.match(matcher, text, now)
                 : DesignMessageMatcher.question(matcher, String.join(" ", wording.inquiries()), now);
         if (!match.facts().isEmpty()) {
-            return new DesignMessage(wording, explains, match.facts(), answers(now, match.facts()));
+            List<String> asked = withOtherQuestions(matcher, now, wording, match.facts());
+            return new DesignMessage(wording, explains, asked, answers(now, asked));
         }
         if (wording.act() != DialogueAct.QUESTION) {
             return new DesignMessage(wording, explains, List.of(), "");
@@ -74,6 +76,21 @@ record DesignMessage(CandidateMessage wording, boolean explains, List<String> fa
         List<String> guess = List.of(match.maybe().getFirst());
         String question = facts(now, guess).findFirst().orElseThrow().asks().getFirst();
         return new DesignMessage(wording, explains, guess, "If you mean, “" + question + "” " + answers(now, guess));
+    }
+
+    /// Of two questions in one breath, the one without a sure match still gets its likeliest fact.
+    private static List<String> withOtherQuestions(
+            QuestionMatcher matcher, DesignSession now, CandidateMessage wording, List<String> sure) {
+        List<String> facts = new ArrayList<>(sure);
+        if (wording.act() == DialogueAct.QUESTION && wording.inquiries().size() == 2 && sure.size() == 1) {
+            for (String question : wording.inquiries()) {
+                DesignMessageMatcher.question(matcher, question, now).maybe().stream()
+                        .filter(id -> !facts.contains(id))
+                        .findFirst()
+                        .ifPresent(facts::add);
+            }
+        }
+        return facts;
     }
 
     /// Adds the wordings that only occur in a design interview.

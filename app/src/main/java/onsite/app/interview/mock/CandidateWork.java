@@ -195,12 +195,8 @@ record CandidateWork(MockUserContext mock, RoundState round, RoundExerciseState 
                                 : Optional.empty());
             case JUDGE_ERROR -> new WorkCheck.Unknown();
             case COMPILE_ERROR -> {
-                String where = judgement
-                        .failure()
-                        .flatMap(Judgement.Failure::line)
-                        .filter(_ -> code.files().size() == 1)
-                        .map(line -> " Look at line " + line + ".")
-                        .orElse("");
+                Optional<Integer> line = judgement.failure().flatMap(Judgement.Failure::line);
+                String where = line.isPresent() && code.files().size() == 1 ? " Look at line " + line.get() + "." : "";
                 yield new WorkCheck.Fails("That won't run as it is." + where, RoundScorer.reason(judgement), false);
             }
             default ->
