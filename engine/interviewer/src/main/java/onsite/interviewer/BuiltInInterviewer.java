@@ -65,6 +65,12 @@ public final class BuiltInInterviewer {
         if (now.pending() == Move.CLOSE && now.progress().solved()) {
             return Reply.of(Move.ANSWER, SmallTalk.afterClosing(message, dialogue, now.left()));
         }
+        boolean mayRethink = !now.progress().started()
+                && (message.act() == DialogueAct.STATEMENT || message.act() == DialogueAct.QUESTION);
+        if (mayRethink && message.retracts() && facts.askedFor(message).isEmpty()) {
+            return Reply.of(
+                    Move.ASK_APPROACH, dialogue.vary("So what would you do instead?", "What would you change?"));
+        }
         return switch (message.act()) {
             case GREETING,
                     ASK_TIME_LEFT,
@@ -228,13 +234,20 @@ public final class BuiltInInterviewer {
         // People often give an answer or a plan as a question.
         boolean answers = message.describesPlan() || !message.claim().time().isEmpty() || isReviewing();
         if (now.pending() == Move.FOLLOW_UP) {
-            return message.isShort() ? rephraseFollowUp() : statement();
+            return message.describesPlan() || message.isLong() || message.text().endsWith("ight?")
+                    ? statement()
+                    : rephraseFollowUp();
         }
         if (answers && facts.askedFor(message).isEmpty()) {
             return checkIn();
         }
         Optional<Reply> answer = facts.answer(message);
-        if (answer.isEmpty() && message.text().endsWith("right?") && !message.isShort()) {
+        boolean aboutOwnWork =
+                (message.text().endsWith("right?") && !message.isShort()) || reportsRepair(message, dialogue);
+        if (answer.isEmpty() && now.pending() == Move.ASK_TO_SUBMIT) {
+            return Reply.of(Move.ANSWER, "That's your call. Submit it when you're ready.");
+        }
+        if (answer.isEmpty() && aboutOwnWork) {
             return checkIn();
         }
         return answer.orElseGet(() -> Reply.of(
@@ -248,14 +261,14 @@ public final class BuiltInInterviewer {
         if (message.isTentative() && (message.isShort() || !isReviewing())) {
             return Reply.SILENCE;
         }
-        if (now.isPlanning() && message.retracts()) {
-            return Reply.of(
-                    Move.ASK_APPROACH, dialogue.vary("So what would you do instead?", "What would you change?"));
-        }
+
         return switch (now.pending()) {
             case ASK_FINAL_COMPLEXITY -> work.checkComplexity(message);
             case REVIEW -> work.next().after(dialogue.vary("Okay.", "Thanks.", "All right."));
-            case FOLLOW_UP -> work.next().after(dialogue.vary("We'll compare notes on that afterward.", "Thanks."));
+            case FOLLOW_UP ->
+                work.next()
+                        .after(dialogue.vary(
+                                "We'll compare notes on that afterward.", "Check that one in the debrief, too."));
             case OFFER_CHECK -> message.has("consent") ? work.review() : declined();
             case OFFER_HINT -> message.has("consent") && message.isShort() ? hint() : remark();
             case ASK_APPROACH, ASK_COMPLEXITY, ASK_FOR_BETTER, PROBE -> plan.next();

@@ -92,7 +92,6 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
     Reply restate() {
         return Reply.of(
                 Move.ANSWER,
-                "Here's how I'd put it: "
-                        + brief.paragraphs().stream().findFirst().orElse(""));
+                "Here's how I'd put it: " + brief.paragraphs().stream().limit(2).collect(Collectors.joining(" ")));
     }
 }

@@ -19,9 +19,13 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
         if (question.isPresent()) {
             return question.get().after(opening());
         }
-        String remark =
-                isSlow() ? "Let's start with that, and come back to the speed." : "We'll see whether that holds up.";
-        return Reply.of(Move.GO_AHEAD, agenda.goAhead()).after(remark);
+        if (isSlow()) {
+            return Reply.of(Move.GO_AHEAD, agenda.goAhead())
+                    .after("Let's start with that, and come back to the speed.");
+        }
+        // The answer to the probe may have been a counterexample, which the rules can't read.
+        String doubts = dialogue.has(Move.PROBE) ? " If you aren't convinced yourself, rethink it first." : "";
+        return Reply.of(Move.GO_AHEAD, agenda.goAhead() + doubts).after("We'll see whether that holds up.");
     }
 
     private String opening() {
