@@ -63,6 +63,10 @@ public final class DesignTurns {
                 "step",
                 now.step().label()
                         + ". The candidate moves on with a button. The program asks about failures later, so bring up none yourself.");
+        notes.put(
+                "page",
+                "An estimate only counts once they've typed its calculation into its field, so ask them to."
+                        + " To connect two parts of the drawing, they drag from one to the other.");
         if (now.step().compareTo(DesignPhase.DESIGN) >= 0) {
             notes.put(
                     "approach",

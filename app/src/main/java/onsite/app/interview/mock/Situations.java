@@ -77,7 +77,16 @@ final class Situations {
         return new ModelInterviewer(now)
                 .request(
                         number -> !StatementSentenceAnswers.isQuote(number),
-                        HumanFormat.truncate(work.text(), CODE_MAX),
+                        HumanFormat.truncate(work.text(), CODE_MAX) + lastRun(),
                         conversation.exchanges(_ -> true, message));
+    }
+
+    /// So that a model doesn't ask for a run that has just happened.
+    private String lastRun() {
+        return work.item().runs().reversed().stream()
+                .findFirst()
+                .flatMap(run -> work.mock().sessions().scores().judgement(run.id()))
+                .map(judgement -> "\nThe latest run of their own tests: " + judgement.label())
+                .orElse("");
     }
 }
