@@ -142,7 +142,7 @@ class NegotiationPagesTest {
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
                 .contains("You already have $180K. Enter more than that.", "value=\"90K\"")
-                .containsPattern("name=\"amount-base\".*id=\"complaint\"");
+                .containsPattern("(?s)name=\"amount-base\"((?!</p>).)*id=\"complaint\"");
     }
 
     @Test
