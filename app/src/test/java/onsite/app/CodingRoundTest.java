@@ -142,8 +142,7 @@ class CodingRoundTest {
 
         assertThat(debrief(round, "yes"))
                 .contains("You took one hint.", "Your first submission was accepted.")
-                .containsSubsequence(
-                        "The help you got", "First nudge, free", "Walk me through", "Nudge, counted as a hint");
+                .containsSubsequence("The help you got", "Nudge, free", "Walk me through", "Nudge, counted as a hint");
     }
 
     @Test
@@ -181,6 +180,8 @@ class CodingRoundTest {
         String round = round();
         assertThat(say(round, "I'm stuck")).contains("Would you like a hint?");
         assertThat(say(round, "Yes, please.")).contains("which number are you missing");
+        began(api.form(round + "/hint", Map.of("item", "0", "once", "yes")));
+        assertThat(page(round)).doesNotContain("id=\"hint-1\"");
     }
 
     @Test

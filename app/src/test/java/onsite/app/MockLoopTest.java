@@ -353,9 +353,9 @@ class MockLoopTest {
     @Test
     void anAnswerShowsOnlyAfterItsQuestionAndNoGradeBeforeThePrediction() throws Exception {
         String session = interview("remove-duplicates-sorted");
-        assertThat(get(session).body()).doesNotContain("id=\"answer-0\"");
+        assertThat(get(session).body()).doesNotContain("id=\"reply-1\"");
         form(session + "/ask", Map.of("item", "0", "question", "0"));
-        assertThat(get(session).body()).contains("id=\"answer-0\"");
+        assertThat(get(session).body()).contains("id=\"reply-1\"");
         form(session + "/end", Map.of());
         assertThat(get(session).body()).contains("Would they hire you?").doesNotContain(" of 20");
         assertThat(form(session + "/grade", Map.of()).statusCode()).isEqualTo(409);

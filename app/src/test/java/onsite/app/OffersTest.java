@@ -68,7 +68,8 @@ class OffersTest {
         add(Map.of("company", "Half", "base", "100K"));
         add(Map.of("company", "Best", "base", "200K"));
         assertThat(api.get("/offers").body())
-                .containsPattern("Best</dt><dd><progress[^>]* value=\"100\".*Half</dt><dd><progress[^>]* value=\"50\"");
+                .containsPattern(
+                        "(?s)Best</dt>\\s*<dd><progress[^>]* value=\"100\".*Half</dt>\\s*<dd><progress[^>]* value=\"50\"");
 
         add(Map.of("company", "Abroad", "base", "9M", "currency", "JPY"));
         assertThat(api.get("/offers").body()).contains("<dt>Abroad</dt>").doesNotContain("<progress");

@@ -220,10 +220,7 @@ public final class BuiltInInterviewer {
         return switch (dialogue.latest().move()) {
             case OFFER_HINT -> yes ? hint() : declined();
             case OFFER_CHECK -> yes ? work.review() : declined();
-            case ANSWER ->
-                yes
-                        ? Reply.SILENCE
-                        : Reply.of(Move.ASK_ASSUMPTION, "Then ask it another way, or tell me what you'd assume.");
+            case ANSWER -> yes ? Reply.SILENCE : Reply.of(Move.ASK_ASSUMPTION, "Sorry, could you rephrase that?");
             case ASK_FOR_BETTER -> yes ? Reply.of(Move.ANSWER, "Tell me how.") : plan.next();
             case ASK_APPROACH, CHALLENGE -> yes ? Reply.SILENCE : offerHint();
             default -> yes ? Reply.SILENCE : statement();
@@ -253,7 +250,7 @@ public final class BuiltInInterviewer {
         return answer.orElseGet(() -> Reply.of(
                 Move.ASK_ASSUMPTION,
                 dialogue.vary(
-                        "Go by the statement on that. If it doesn't say, what would you assume?",
+                        "See what the problem says. If it doesn't say, what would you assume?",
                         "If the statement doesn't settle that, tell me what you'd assume.")));
     }
 
@@ -268,9 +265,9 @@ public final class BuiltInInterviewer {
             case FOLLOW_UP ->
                 work.next()
                         .after(dialogue.vary(
-                                "We'll compare notes on that afterward.", "Check that one in the debrief, too."));
+                                "We'll compare notes on that afterward.", "We'll come back to that in the debrief."));
             case OFFER_CHECK -> message.has("consent") ? work.review() : declined();
-            case OFFER_HINT -> message.has("consent") && message.isShort() ? hint() : remark();
+            case OFFER_HINT -> message.has("consent") && message.has("eager") ? hint() : remark();
             case ASK_APPROACH, ASK_COMPLEXITY, ASK_FOR_BETTER, PROBE -> plan.next();
             case CHALLENGE -> diagnosis();
             default -> remark();

@@ -16,6 +16,7 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
     /// Whoever talks on for longer after a question doesn't wait for its answer.
     private static final int WORDS_AFTER_QUESTION_MAX = 25;
 
+    private static final int FILLER_WORDS_MAX = 5;
     private static final int SHORT_WORDS_MAX = 20;
     private static final int LONG_WORDS_MIN = 55;
     private static final Pattern NEXT_QUESTION =
@@ -104,6 +105,9 @@ public record CandidateMessage(String text, DialogueAct act, boolean describesPl
 
     /// Whether it has words about the work, which a reader should see.
     public boolean explains() {
+        if (isTentative() && Wordings.countWords(text) <= FILLER_WORDS_MAX) {
+            return describesPlan;
+        }
         return describesPlan
                 || act == DialogueAct.STATEMENT
                 || (act != DialogueAct.QUESTION && act != DialogueAct.RESTATE && !isShort());

@@ -47,6 +47,9 @@ public record ComplexityClaim(String time, String space, String perOperation) {
             "^ (?:(?:of|in|for|on|extra|additional|auxiliary|stack|total|both) ){0,2}(time and space|space and time|time|space|memory|both)\\b(?! is|:)");
     private static final Pattern LABEL_BEFORE =
             Pattern.compile("\\b(time and space|space and time|runtime|time|space|memory|overall|total)\\b");
+    private static final Pattern LABEL_JUST_BEFORE = Pattern.compile("\\b(?:time|space|memory)(?::| is)? $");
+    private static final Pattern NEXT_PASS = Pattern.compile(
+            "\\b(?:and|then|plus) (?:then )?(?:the|a|one) (?:\\w+ )?(?:scan|pass|sweep|loop|merge|rest) (?:is|takes) (?:just |only )?$");
     private static final String STEP =
             "(?:look.?ups?|inserts?|insertions?|pops?|push(?:es)?|access|checks?|each|per|operations?)\\b";
     private static final Pattern STEP_AFTER = Pattern.compile("^(?:[ -]time)? (?:for (?:the )?)?" + STEP);
@@ -71,7 +74,8 @@ public record ComplexityClaim(String time, String space, String perOperation) {
             String before = gap.substring(gap.lastIndexOf(". ") + 1);
             String after = text.substring(mention.end());
             Matcher labelAfter = LABEL_AFTER.matcher(after);
-            boolean hasLabelAfter = labelAfter.find();
+            boolean hasLabelAfter =
+                    labelAfter.find() && !LABEL_JUST_BEFORE.matcher(before).find();
             String label = hasLabelAfter ? labelAfter.group(1) : lastLabel(before);
             previousEnd = mention.end() + (hasLabelAfter ? labelAfter.end() : 0);
             if (REJECTED.matcher(before).find()) {
@@ -81,12 +85,15 @@ public record ComplexityClaim(String time, String space, String perOperation) {
             boolean isReason = timeIsLabeled
                     && label.isEmpty()
                     && !gap.matches("(?s).*\\b(?:but|better|actually|instead|wait|so)\\b.*");
+            boolean followsSort = time.contains("log")
+                    && expression(mention).equals("n")
+                    && NEXT_PASS.matcher(gap).find();
             if (label.equals("space") || label.equals("memory")) {
                 space = expression(mention);
             } else if (STEP_AFTER.matcher(after).find()
                     || STEP_BEFORE.matcher(before).find()) {
                 perOperation = expression(mention);
-            } else if (!isReason) {
+            } else if (!isReason && !followsSort) {
                 time = expression(mention);
                 timeIsLabeled = !label.isEmpty();
                 if (label.equals("both") || label.contains(" and ")) {

@@ -49,7 +49,7 @@ public record FactAnswers(Brief brief, Function<String, Optional<Found>> finder)
             return Optional.empty();
         }
         List<Integer> sure = askedFor(message);
-        String rest = found.size() < message.inquiries().size() ? "Tell me if that leaves anything open." : "";
+        String rest = found.size() < message.inquiries().size() ? "Does that answer it?" : "";
         String words = found.stream()
                 .filter(each -> !sure.contains(each.number()))
                 .findFirst()

@@ -24,13 +24,13 @@ record PlanDiscussion(Situation now, CandidateMessage message) {
                     .after("Let's start with that, and come back to the speed.");
         }
         // The answer to the probe may have been a counterexample, which the rules can't read.
-        String doubts = dialogue.has(Move.PROBE) ? " If you aren't convinced yourself, rethink it first." : "";
+        String doubts = dialogue.has(Move.PROBE) ? " Or, if you have doubts, tell me what you'd change." : "";
         return Reply.of(Move.GO_AHEAD, agenda.goAhead() + doubts).after("We'll see whether that holds up.");
     }
 
     private String opening() {
         return switch (message.act()) {
-            case READY -> now.dialogue().vary("One question before you do.", "Almost.");
+            case READY -> now.dialogue().vary("One question before you do.", "One more thing first.");
             case CHECK_IN -> now.dialogue().vary("Let's check.", "Let's find out.");
             default -> now.dialogue().vary("Okay.", "I see.", "All right.");
         };

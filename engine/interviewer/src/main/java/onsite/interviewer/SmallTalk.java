@@ -35,7 +35,7 @@ public final class SmallTalk {
                     "I have what I need on this one. We'll go over it in the debrief.",
                     "Let's save that for the debrief.");
         }
-        return message.has("thanks") ? "Thank you, too." : "Okay.";
+        return message.has("thanks") ? "Thanks for your time." : "Okay.";
     }
 
     public static String timeLeft(Duration left) {

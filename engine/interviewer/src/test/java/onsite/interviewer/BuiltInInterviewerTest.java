@@ -106,6 +106,21 @@ class BuiltInInterviewerTest {
         assertThat(say("I changed the start.").words()).startsWith("I don't see a bug.");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "I don't think I need a hint.",
+                "I'll tell you if I need a hint.",
+                "Yeah, I'm just thinking.",
+                "I'm done with the helper, now the loop."
+            })
+    void nobodyPaysForHelpThatTheyDidNotAskFor(String message) {
+        say("I'd keep the best so far.");
+        work = FAILS;
+        say("I'm stuck.");
+        assertThat(say(message).move()).isIn(Move.LISTEN, Move.ACKNOWLEDGE);
+    }
+
     @Test
     void aBanIsAFact() {
         statement += " Don't use the library's sort.";

@@ -41,6 +41,8 @@ class ComplexityClaimTest {
             O(n log k)                                                   | n       | numbers            | ""      | ""
             O of amount times the number of coins, and O(amount) space   | n       | coins times amount | n       | amount
             Greedy, so O(n).                                             | n       | coins times amount | ""      | ""
+            Time O(n) space O(1)                                         | n       | numbers            | n       | 1
+            Sorting is O(n log n), and the scan is O(n).                 | n log n | numbers            | n log n | ""
             O(2^n)                                                       | n       | numbers            | 2^n     | ""
             """)
     void readsWhatPeopleSay(String words, String expected, String sizeMeans, String time, String space) {

@@ -168,7 +168,7 @@ public record DesignDebrief(
 
     /// When a piece of help came, and whether it counted.
     public String label(DesignTranscript.Help help) {
-        String nudge = help.counts() ? "Nudge, counted as a hint" : "First nudge, free";
+        String nudge = help.counts() ? "Nudge, counted as a hint" : "Nudge, free";
         return HumanFormat.clock(Duration.between(over.began(), help.at())) + " · "
                 + (help.nudge() && over.converses() ? nudge : "Hint");
     }

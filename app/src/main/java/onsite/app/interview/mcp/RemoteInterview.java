@@ -85,7 +85,8 @@ final class RemoteInterview {
         };
         Map<String, String> fields = new HashMap<>(Map.of("text", words, "turn", turn));
         // An app may predate the introduction of a behavioral round, and begin with the story.
-        if (turn.contains("\"say\"") || INTRODUCTION.matcher(words).lookingAt()) {
+        if (turn.contains("\"say\"")
+                || (!turn.contains("\"probe\"") && INTRODUCTION.matcher(words).lookingAt())) {
             fields.put("talk", "yes");
         }
         post(now, form, fields);
@@ -194,6 +195,9 @@ final class RemoteInterview {
     private void post(RoundBriefing now, String form, Map<String, String> fields) {
         Map<String, String> all = new HashMap<>(fields);
         all.put("item", String.valueOf(now.item()));
+        if (form.equals("/hint")) {
+            all.put("once", "yes");
+        }
         server.post(now.forms() + form, all);
     }
 

@@ -128,8 +128,8 @@ final class CandidateMessageRoutes implements Routes {
 
     /// A sender with the field `talk` also takes part in a behavioral round's introduction and closing.
     ///
-    /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays there
-    /// until the answer is stored, because the round may end while a model thinks.
+    /// With the field `notes`, the text comes from the page's box, whose content is saved as the notes. It stays
+    /// there until the answer is stored, because the round may end while a model thinks.
     private static void answer(RoundExerciseRequest request) {
         var turn = new QuestionTurn(request);
         Context context = request.context();
@@ -163,7 +163,13 @@ final class CandidateMessageRoutes implements Routes {
         }
     }
 
+    /// An app passes on the request for a hint, and then takes the action, too. With the field `once`, that's one hint.
     private static void hint(RoundExerciseRequest request) {
+        RoundExerciseState item = request.item();
+        boolean justGiven = item.hints().stream().anyMatch(hint -> hint.given() && hint.seq() == item.latestSeq());
+        if (justGiven && request.context().formParam("once") != null) {
+            return;
+        }
         int hints = request.brief().hints().size();
         int next = request.brief()
                 .nextHint(request.item()::hasHint)

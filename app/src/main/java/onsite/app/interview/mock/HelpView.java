@@ -25,7 +25,7 @@ public record HelpView(String at, String label, Html words) {
         item.replies().forEach((seq, reply) -> {
             if (reply.help() > 0) {
                 String kind = reply.help() == Reply.NUDGE ? "Nudge" : "Part of the answer";
-                String label = item.countedHelp().contains(seq) ? kind + ", counted as a hint" : "First nudge, free";
+                String label = item.countedHelp().contains(seq) ? kind + ", counted as a hint" : kind + ", free";
                 ConversationLine.stored(seq, reply)
                         .ifPresent(line ->
                                 all.put(seq, new HelpView(HumanFormat.clock(item.at(seq)), label, line.text())));

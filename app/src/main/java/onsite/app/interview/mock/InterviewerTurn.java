@@ -140,9 +140,12 @@ final class InterviewerTurn {
         boolean claims = !claimed.equals(Costs.NONE);
         boolean isFirst =
                 item.approach().isEmpty() && message.explains() && reply.facts().isEmpty();
-        if (isFirst
-                || (!now.progress().solved()
-                        && (claims || reply.spoken().orElseThrow().plan()))) {
+        boolean plan = reply.spoken().orElseThrow().plan();
+        // After a verdict, only a plan for better code is an approach.
+        boolean improves = claims
+                && plan
+                && (message.describesPlan() || now.dialogue().pending().move() != Move.ASK_FINAL_COMPLEXITY);
+        if (isFirst || improves || (!now.progress().solved() && (claims || plan))) {
             request.add(new MockEvent.Approach(
                     item.index(), message.text(), claimed.time(), claimed.space(), false, Optional.of(reply)));
             return;

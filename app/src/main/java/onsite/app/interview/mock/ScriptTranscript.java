@@ -160,7 +160,7 @@ record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work
             case JUDGE_ERROR -> Optional.empty();
             case ACCEPTED -> Optional.of(accepted(judged, before));
             case COMPILE_ERROR ->
-                Optional.of(Reply.of(Move.ACKNOWLEDGE, "That doesn't run yet. Start with the first message."));
+                Optional.of(Reply.of(Move.ACKNOWLEDGE, "That doesn't run yet. Start with the first error."));
             case TIME_LIMIT_EXCEEDED ->
                 Optional.of(Reply.of(Move.CHALLENGE, "That doesn't finish in time. Where does the time go?"));
             default ->

@@ -81,6 +81,12 @@ final class RoundExerciseReplay {
                 seq,
                 Duration.ofMillis(
                         millisByStage.values().stream().mapToLong(each -> each).sum()));
+        if (result != null
+                && (event instanceof MockEvent.Hint
+                        || event instanceof MockEvent.Asked
+                        || event instanceof MockEvent.Approach)) {
+            return; // help that comes after the score must not lower it
+        }
         switch (event) {
             case MockEvent.Stage it -> stage(it.stage(), seq);
             case MockEvent.Asked it -> ask(it, seq);

@@ -1,9 +1,12 @@
 package onsite.app.platform.rounds;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -256,10 +259,14 @@ public record RoundExerciseState(
     /// The sequence numbers of the replies whose help counts like a hint, in order. As in a real interview, the first
     /// nudge is free.
     public List<Integer> countedHelp() {
-        List<Integer> helped = replies.keySet().stream()
-                .filter(seq -> reply(seq).help() > 0)
-                .sorted()
-                .toList();
+        List<Integer> helped = new ArrayList<>();
+        Set<String> said = new HashSet<>();
+        new TreeMap<>(replies).forEach((seq, reply) -> {
+            // A corrected message may get the same help again.
+            if (reply.help() > 0 && said.add(reply.spoken().orElseThrow().words())) {
+                helped.add(seq);
+            }
+        });
         int free = helped.stream()
                 .filter(seq -> reply(seq).help() == Reply.NUDGE)
                 .findFirst()
