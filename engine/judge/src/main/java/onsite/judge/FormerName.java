@@ -12,13 +12,13 @@ import onsite.judge.source.SourceText;
 
 /// Keeps old solutions accepted after a problem's function has been renamed. Such a solution may have a helper with the
 /// new name. If the answers changed too, the name also tells which task a solution was written for.
-final class FormerName {
+public final class FormerName {
     private static final Pattern IDENTIFIER = Pattern.compile("\\w+");
 
     private FormerName() {}
 
     /// The problem under its other name, if that's the submission's entry point.
-    static Problem taskFor(Problem problem, Submission submission) {
+    public static Problem taskFor(Problem problem, Submission submission) {
         if (!(problem.signature() instanceof Signature.Function(Signature.Method current, var answer))) {
             return problem;
         }

@@ -63,7 +63,7 @@ public final class ReferenceSolutionRunner {
     /// Whether a packaged submission is the brute force, which skips the large tests.
     public static boolean isBruteForce(ExampleSubmission submission) {
         return submission.solvesEverything()
-                && submission.file().getFileName().toString().equals(BRUTE_FORCE);
+                && (submission.file().endsWith(BRUTE_FORCE) || submission.file().endsWith("brute_force.py"));
     }
 
     /// Whether a packaged submission is the reference in its language.
@@ -168,7 +168,8 @@ public final class ReferenceSolutionRunner {
                 .findFirst();
     }
 
-    private Program compiled(Problem problem, ExampleSubmission packaged)
+    /// Compiles one of the package's submissions. The caller closes it.
+    public Program compiled(Problem problem, ExampleSubmission packaged)
             throws IOException, InterruptedException, BrokenPackageException {
         Submission submission = read(problem, packaged);
         LanguageSupport support = languages.get(packaged.language());

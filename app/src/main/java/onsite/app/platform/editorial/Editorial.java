@@ -1,7 +1,6 @@
 package onsite.app.platform.editorial;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import onsite.app.platform.web.Html;
 import onsite.app.platform.web.Markdown;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.judge.EditorialCode;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 /// See [DiagramSequence] for diagram blocks.
 public record Editorial(List<Block> blocks) {
     private static final Logger log = LoggerFactory.getLogger(Editorial.class);
-    private static final String ACCEPTED = "submissions/accepted";
 
     public sealed interface Block {
         record Prose(Html html) implements Block {}
@@ -97,8 +96,7 @@ public record Editorial(List<Block> blocks) {
             return new Solution(
                     language.id(),
                     language.label() + variant(file.substring(0, file.lastIndexOf('.'))),
-                    Files.readString(problem.directory().resolve(ACCEPTED).resolve(file))
-                            .strip());
+                    EditorialCode.read(problem, file).strip());
         } catch (IOException e) {
             throw new IllegalArgumentException("There's no " + file + " in submissions/accepted.", e);
         }
@@ -106,7 +104,7 @@ public record Editorial(List<Block> blocks) {
 
     /// `, from both ends` for `FromBothEnds`. Empty for the usual names.
     private static String variant(String name) {
-        return name.equalsIgnoreCase("solution") || name.equals("BruteForce")
+        return name.equalsIgnoreCase("solution") || name.equals("BruteForce") || name.equals("brute_force")
                 ? ""
                 : ", "
                         + name.replace('_', ' ')

@@ -20,7 +20,7 @@ public record TestCase(
         return new TestCase(kind, name, size, input, expected, question, level);
     }
 
-    TestCase withExpected(String answer) {
+    public TestCase withExpected(String answer) {
         return new TestCase(kind, name, size, input, answer, followUp, level);
     }
 

@@ -167,6 +167,8 @@ public final class PackageCheck {
                 }
             }
         }
+        listener.step("editorial");
+        faults.addAll(new EditorialCodeCheck(judge).faults(problem));
         return accepted;
     }
 
