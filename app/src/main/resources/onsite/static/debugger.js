@@ -1,11 +1,13 @@
-// The debugger: records the code in the editor on one input, and moves through its steps. debugger.jte has its parts.
+// The debugger: records the draft or an editorial's solution on one input, and moves through its steps. debugger.jte has its parts.
 import { fetchPage, say, takeParts } from "./page.js";
 import { byId, html } from "./step-dom.js";
 import { makeStepMarks } from "./step-marks.js";
 import { replay } from "./step-replay.js";
+import { exampleInputs, makeSolutionView } from "./step-solution.js";
 import { makeStepView } from "./step-view.js";
 
 /** @import {Step} from "./step-replay.js" */
+/** @import {Solution} from "./step-solution.js" */
 
 /** @typedef {{exercise: any, files: any, open: (name: string) => boolean}} Workbench */
 
@@ -49,7 +51,7 @@ async function fetchRecording(body) {
   const answer = (await response.json().catch(() => null)) ?? {};
   if (answer.title === "No sandbox") takeParts(await fetchPage("/problems"), ["sandbox"]);
   if (!response.ok) throw Object.assign(new Error(answer.detail ?? `Onsite returned status ${response.status}.`), { title: answer.title });
-  if (answer.error) throw new Error(`Your code doesn't run. ${answer.line ? `Line ${answer.line}: ` : ""}${answer.error}`);
+  if (answer.error) throw new Error(`The code doesn't run. ${answer.line ? `Line ${answer.line}: ` : ""}${answer.error}`);
   return answer;
 }
 
@@ -57,13 +59,19 @@ async function fetchRecording(body) {
 export function makeDebugger({ exercise, files, open }) {
   const [panel, bar, host] = ["panel-steps", "step-bar", "step"].map(byId);
   const slider = /** @type {HTMLInputElement} */ (byId("step-slider"));
-  const mark = makeStepMarks(files.view);
+  const markDraft = makeStepMarks(files.view);
+  /** Undefined while the draft is stepped through. @type {Solution | undefined} */
+  let solution;
+  /** @type {ReturnType<typeof makeSolutionView> | undefined} */
+  let solutionView;
+  /** @type {typeof markDraft} */
+  const mark = (step) => (solution ? solutionView?.mark(step) : markDraft(step));
   /** @type {{steps: Step[], source: string, language: string, show: (index: number) => string} | undefined} */
   let run;
   let input = "";
   let at = 0;
   let isRecording = false;
-  const isCurrent = () => run?.source === files.text() && run?.language === files.language();
+  const isCurrent = () => (solution ? run !== undefined : run?.source === files.text() && run?.language === files.language());
 
   /** @type {(words: string, button?: string, isBad?: boolean) => void} */
   function tell(words, button = "", isBad = false) {
@@ -92,6 +100,7 @@ export function makeDebugger({ exercise, files, open }) {
     tell("");
     bar.hidden = false;
     byId("bench").classList.add("stepping");
+    byId("bench").classList.toggle("shows-solution", Boolean(solution));
     go(at);
     panel.focus({ preventScroll: true });
   }
@@ -99,7 +108,7 @@ export function makeDebugger({ exercise, files, open }) {
   function stop() {
     if (bar.hidden) return;
     bar.hidden = true;
-    byId("bench").classList.remove("stepping");
+    byId("bench").classList.remove("stepping", "shows-solution");
     mark(undefined);
   }
 
@@ -110,25 +119,31 @@ export function makeDebugger({ exercise, files, open }) {
     else tell("You've changed the code since this recording.", byId("bench").dataset.steps === "on" ? "Record again" : "");
   }
 
-  /** @param {string} text in the notation of the examples */
-  async function record(text) {
+  /**
+   * @param {string} text in the notation of the examples
+   * @param {Solution} [chosen] instead of the draft
+   */
+  async function record(text, chosen) {
     if (isRecording) return;
     isRecording = true;
     input = text;
-    const [source, language] = [files.text(), files.language()];
+    const { source, language } = chosen ?? { source: files.text(), language: files.language() };
     stop();
+    solution = chosen;
+    if (solution) solutionView ??= makeSolutionView((example) => record(example, solution));
+    solutionView?.load(solution, text);
     run = undefined;
     host.replaceChildren();
-    tell("Recording your code…");
+    tell(solution ? "Recording the solution…" : "Recording your code…");
     say("Recording");
     for (const id of ["tab-steps", "show-steps"]) byId(id).hidden = false;
     open("steps");
     panel.focus();
     try {
-      const recording = await fetchRecording({ problem: exercise.id, language, ...files.body(), inputs: text });
+      const recording = await fetchRecording({ problem: exercise.id, language, ...(solution ? { source } : files.body()), inputs: text });
       const steps = replay(recording);
       if (!steps.length) throw new Error("The run ended before it reached a line of your code.");
-      run = { steps, source, language, show: makeStepView(host, { recording, steps, source, language }) };
+      run = { steps, source, language, show: makeStepView(host, { recording, steps, source, language, isOwn: !solution }) };
       at = 0;
       if (isCurrent()) resume();
       else pause();
@@ -145,11 +160,12 @@ export function makeDebugger({ exercise, files, open }) {
   /** @param {string | undefined} name */
   const move = (name) => run && name && go(MOVES[name](run.steps, at));
 
-  byId("step-again").addEventListener("click", () => (isCurrent() ? resume() : record(input)));
+  byId("step-again").addEventListener("click", () => (isCurrent() ? resume() : record(input, solution)));
   byId("step-edit").addEventListener("click", () => {
     pause();
     open("editor");
-    files.goTo({ line: run?.steps[at].line, column: Infinity });
+    if (solution) files.focus();
+    else files.goTo({ line: run?.steps[at].line, column: Infinity });
   });
   slider.addEventListener("input", () => go(slider.valueAsNumber));
   bar.addEventListener("click", ({ target }) => move(/** @type {Element} */ (target).closest("[data-move]")?.getAttribute("data-move") ?? undefined));
@@ -163,7 +179,7 @@ export function makeDebugger({ exercise, files, open }) {
     event.preventDefault();
     move(name);
   });
-  files.view.dom.addEventListener("click", (/** @type {MouseEvent} */ { target }) => {
+  byId("pane-editor").addEventListener("click", (/** @type {MouseEvent} */ { target }) => {
     const line = Number(/** @type {Element} */ (target).closest(".cm-lineNumbers .cm-gutterElement")?.textContent);
     if (bar.hidden || !run || !line) return;
     const visits = [...run.steps.keys()].filter((i) => run?.steps[i].line === line);
@@ -180,6 +196,8 @@ export function makeDebugger({ exercise, files, open }) {
 
   return {
     record,
+    /** Starts with the first example. @param {Solution} chosen */
+    recordSolution: (chosen) => record(exampleInputs()[0], chosen),
     /** To be called when the code or its language may have changed. */
     check: () => run && (bar.hidden || !isCurrent()) && pause(),
   };

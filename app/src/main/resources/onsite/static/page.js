@@ -265,6 +265,13 @@ export function tabs(list, onChoose = () => {}) {
   };
 }
 
+// Only a page with pictures loads the code that draws them. If that fails, the text has the same data.
+customElements.define("example-pictures", class extends HTMLElement {
+  connectedCallback() {
+    import("./pictures.js").then(({ attachPictures }) => attachPictures(this), () => {});
+  }
+});
+
 // Some folds are only folds on a phone.
 const wide = matchMedia("(min-width: 760px)");
 function fitFolds() {

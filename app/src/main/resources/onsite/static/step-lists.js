@@ -49,19 +49,23 @@ function route(from, to, half, below) {
   const out = [[from.x + half, from.y], [right, from.y]];
   if (!to.hasNotes && to.row === from.row - 1 && to.x > from.x) return [...out, [to.x, from.y], [to.x, to.y + HALF_HEIGHT + 1]];
   if (!to.hasNotes && to.row === from.row) return [...out, [right, lane], [to.x, lane], [to.x, to.y + HALF_HEIGHT + 1]];
-  return [...out, [right, lane], [left, lane], [left, to.y], [to.x - half - 1, to.y]];
+  // An arrow back up keeps clear of the one that leads down to its row.
+  const [x, y] = to.row < from.row ? [left - 2, to.y + 10] : [left + 3, to.y];
+  return [...out, [right, lane], [x, lane], [x, y], [to.x - half - 1, y]];
 }
 
 /**
  * @param {Scene} scene
  * @param {number} room in pixels
+ * @param {number} headroom how many pointers fit above the first row before it moves
  */
-export function drawLists(scene, room) {
+export function drawLists(scene, room, headroom = 2) {
   const { nodes, follow } = nodesOf(scene, "chain");
   if (!nodes.length) return undefined;
   const next = (/** @type {HeapObject} */ node) => follow(node, "next");
   const label = (/** @type {HeapObject} */ node) => shortened(scene.label(node), 12);
-  const half = Math.max(19, (Math.max(...nodes.map((node) => label(node).length)) * CHARACTER) / 2 + 5);
+  const hasRandom = nodes.some((node) => node.fields.has("random"));
+  const half = (hasRandom ? 6 : 0) + Math.max(19, (Math.max(...nodes.map((node) => label(node).length)) * CHARACTER) / 2 + 5);
   const pitch = 2 * half + GAP;
   const columns = Math.max(2, Math.floor((room - MARGIN - END) / pitch));
   const chains = chainsOf(nodes, next);
@@ -79,7 +83,7 @@ export function drawLists(scene, room) {
   let height = 0;
   const belows = rows.map((row, index) => {
     const below = 12 + LINE * Math.max(...row.map((node, i) => notesOf(node, row[i - 1]).length));
-    const y = height + 8 + LINE * Math.max(index ? 0 : 2, ...row.map((node) => scene.pointersAt(node).length)) + HALF_HEIGHT;
+    const y = height + 8 + LINE * Math.max(index ? 0 : headroom, ...row.map((node) => scene.pointersAt(node).length)) + HALF_HEIGHT;
     row.forEach((node, i) => places.set(node, { x: MARGIN + half + i * pitch, y, row: index, hasNotes: notesOf(node, row[i - 1]).length > 0 }));
     height = y + HALF_HEIGHT + below + 4;
     return below;
@@ -109,7 +113,10 @@ export function drawLists(scene, room) {
   );
   const spoken = chains.map((chain) => {
     const target = next(chain[chain.length - 1]);
-    return chain.map((node) => spokenNode(scene, node)).join(", ") + (target ? `, then ${chain.includes(target) ? "back to" : "joins"} ${label(target)}` : "");
+    const said = chain.map((node, i) => [spokenNode(scene, node), ...notesOf(node, chain[i - 1]).map((note) => `with ${note.name} to ${label(note.target)}`)].join(" "));
+    if (!target) return said.join(", ");
+    const index = Math.max(...chains.map((each) => each.indexOf(target)));
+    return `${said.join(", ")}, then ${chain.includes(target) ? "back to" : "joins the other list at"} ${label(target)} (index ${index})`;
   });
   const hasCycle = chains.some((chain) => chain.some((node) => node === next(chain[chain.length - 1])));
   const width = MARGIN + END + pitch * Math.max(...rows.map((row) => row.length));

@@ -40,16 +40,17 @@ function layOut({ nodes, follow }) {
 /**
  * @param {Scene} scene
  * @param {number} room in pixels
+ * @param {number} margin for the pointers, on each side
  */
-export function drawTrees(scene, room) {
+export function drawTrees(scene, room, margin = MARGIN) {
   const trees = nodesOf(scene, "tree");
   if (!trees.nodes.length) return undefined;
   const { places, columns } = layOut(trees);
   const label = (/** @type {HeapObject} */ node) => shortened(scene.label(node), 11);
   const halfOf = (/** @type {HeapObject} */ node) => Math.max(RADIUS, (label(node).length * CHARACTER) / 2 + 5);
   // Two nodes of one level are at least two columns apart.
-  const pitch = Math.max(Math.max(...trees.nodes.map(halfOf)) + 2, Math.min(46, (room - 2 * MARGIN) / Math.max(1, columns - 1)));
-  const pointOf = (/** @type {Place} */ { column, depth }) => [MARGIN + column * pitch, RADIUS + 12 + depth * LEVEL];
+  const pitch = Math.max(Math.max(...trees.nodes.map(halfOf)) + 2, Math.min(46, (room - 2 * margin) / Math.max(1, columns - 1)));
+  const pointOf = (/** @type {Place} */ { column, depth }) => [margin + column * pitch, RADIUS + 12 + depth * LEVEL];
 
   const links = [...places].flatMap(([node, place]) =>
     SIDES.flatMap((side) => {
@@ -78,10 +79,17 @@ export function drawTrees(scene, room) {
     const side = { x: x + way * (halfOf(node) + 5), "data-side": way < 0 ? "left" : "right" };
     return scene.pointersAt(node).map((pointer, k, all) => pointerText(pointer, { ...side, y: y - 4 + (k - (all.length - 1) / 2) * LINE }));
   });
-  const spoken = [...places].map(([node, { parent, side }]) => `${spokenNode(scene, node)} is ${parent ? `${side} of ${label(parent)}` : "a root"}`);
+  /** @type {(node: HeapObject) => string} */
+  function pathTo(node) {
+    const { parent, side } = /** @type {Place} */ (places.get(node));
+    return parent ? `${pathTo(parent)} ${side}` : "root";
+  }
+  /** Tells equal values apart. @type {(node: HeapObject) => string} */
+  const identify = (node) => (trees.nodes.some((other) => other !== node && label(other) === label(node)) ? `the ${label(node)} at ${pathTo(node)}` : label(node));
+  const spoken = [...places].map(([node, { parent, side }]) => `${spokenNode(scene, node)} is ${parent ? `the ${side} child of ${identify(parent)}` : "the root"}`);
   const children = trees.nodes.flatMap((node) => SIDES.flatMap((side) => trees.follow(node, side) ?? []));
   const isTangled = children.length > [...places.values()].filter(({ parent }) => parent).length;
   const height = 2 * RADIUS + 36 + LEVEL * Math.max(...[...places.values()].map(({ depth }) => depth));
   const caption = isTangled ? "Tree with a cycle or a shared node" : "Tree";
-  return nodeFigure(caption, spoken.join(". "), 2 * MARGIN + (columns - 1) * pitch, height, [...links, ...shapes, ...pointers]);
+  return nodeFigure(caption, spoken.join(". "), 2 * margin + (columns - 1) * pitch, height, [...links, ...shapes, ...pointers]);
 }

@@ -1,4 +1,5 @@
 // Fills the Steps tab with one step: its sentence, its pictures, the call stack, the output, and the ending.
+import { drawDeclared } from "./pictures.js";
 import { drawCollection } from "./step-collections.js";
 import { classes, html, patchChildren } from "./step-dom.js";
 import { guessIndexes } from "./step-indexes.js";
@@ -61,11 +62,14 @@ function keepingScroll(host, draw) {
 
 /**
  * @param {HTMLElement} host
- * @param {{recording: any, steps: Step[], source: string, language: string}} run
+ * @param {{recording: any, steps: Step[], source: string, language: string, isOwn: boolean}} run `isOwn` unless the code is from the editorial
  * @returns {(index: number) => string} shows a step, and returns it in words
  */
-export function makeStepView(host, { recording, steps, source, language }) {
+export function makeStepView(host, { recording, steps, source, language, isOwn }) {
   const code = { language, lines: source.split("\n"), indexes: guessIndexes(source, language) };
+  const measureRoom = () => (host.clientWidth || innerWidth - PICTURE_PADDING) - PICTURE_PADDING;
+  const inputPictures = recording.pictures ? drawDeclared(recording.pictures, measureRoom()) : undefined;
+  const answerName = isOwn ? "Yours" : "Returned";
   let showsAllCalls = false;
 
   /** A deep stack is only drawn on request. @param {Scene} scene */
@@ -96,7 +100,7 @@ export function makeStepView(host, { recording, steps, source, language }) {
     const scene = makeScene(step, steps[index - 1], code);
     const { place, sentences } = describe(scene);
     const [first, ...others] = sentences;
-    const room = (host.clientWidth || innerWidth - PICTURE_PADDING) - PICTURE_PADDING;
+    const room = measureRoom();
     const pictures = [drawTrees(scene, room), drawLists(scene, room), ...scene.subjects.map((subject) => drawCollection(scene, subject))].filter(Boolean);
     const isLast = index === steps.length - 1;
     const cut = isLast ? CUTS.get(recording.cut) : undefined;
@@ -112,15 +116,16 @@ export function makeStepView(host, { recording, steps, source, language }) {
       ),
       html("p", { class: "next-line" }, html("span", {}, `${step.event === "line" ? "Next: line" : "Line"} ${step.line}`), html("code", {}, code.lines[step.line - 1]?.trim())),
       cut && html("p", { class: "notice warn" }, cut),
-      isLast && html("div", { class: "outcome" }, fact("Expected", recording.expected), fact("Yours", recording.answer)),
+      isLast && html("div", { class: "outcome" }, fact("Expected", recording.expected), fact(answerName, recording.answer)),
       pictures.length > 0 && html("div", { class: "pictures" }, ...pictures),
       drawStack(scene),
       drawPrinted(index),
       html("div", { class: "values given" }, fact("Input", recording.input)),
+      inputPictures?.cloneNode(true),
       html("p", { class: "hint-line keys" }, "Step with the arrow keys, or click a line number to jump to its next step."),
     );
     keepingScroll(host, () => patchChildren(host, content));
-    const answers = isLast && typeof recording.answer === "string" ? `Expected ${String(recording.expected).slice(0, 200)}. Yours: ${recording.answer.slice(0, 200)}` : "";
+    const answers = isLast && typeof recording.answer === "string" ? `Expected ${String(recording.expected).slice(0, 200)}. ${answerName}: ${recording.answer.slice(0, 200)}` : "";
     return [`${place}: ${spoken(first)}`, ...others.map(spoken), cut, answers].filter(Boolean).join(". ");
   };
 }

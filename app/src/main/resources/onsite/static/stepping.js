@@ -12,20 +12,32 @@ export function makeStepping(workbench, onTrouble) {
   /** @type {ReturnType<import("./debugger.js").makeDebugger> | undefined} */
   let loaded;
 
+  async function load() {
+    const module = await import("./debugger.js").catch(() => onTrouble("Onsite can't load the debugger. Reload the page and try again."));
+    if (!module) return undefined;
+    await module.styled;
+    return (loaded ??= module.makeDebugger(workbench));
+  }
+
   /** @param {HTMLElement | null} holder of the input's text */
   async function record(holder) {
     if (!holder) return;
     const input = holder instanceof HTMLTextAreaElement ? holder.value : (holder.textContent ?? "");
-    const module = await import("./debugger.js").catch(() => onTrouble("Onsite can't load the debugger. Reload the page and try again."));
-    if (!module) return;
-    await module.styled;
-    await (loaded ??= module.makeDebugger(workbench)).record(input);
+    await (await load())?.record(input);
+  }
+
+  /** @param {HTMLElement} button beside an editorial's code */
+  async function recordSolution({ dataset: { stepSolution = "", language = "", label = "" } }) {
+    const source = document.getElementById(stepSolution)?.textContent ?? "";
+    await (await load())?.recordSolution({ source, language, label });
   }
 
   if (languages) offerSteps();
   document.addEventListener("click", ({ target }) => {
     const id = target instanceof Element && target.closest("[data-step]")?.getAttribute("data-step");
     if (id) record(document.getElementById(id));
+    const button = target instanceof Element && target.closest("[data-step-solution]");
+    if (languages && button instanceof HTMLElement) recordSolution(button);
   });
 
   return {

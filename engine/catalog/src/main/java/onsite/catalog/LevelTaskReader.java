@@ -150,6 +150,7 @@ public record LevelTaskReader(UntrustedFolder folder, Path shown, PackageReader 
                     UNMEASURED,
                     statement,
                     examples,
+                    List.of(),
                     new InterviewerNotes(level.clarifications(), level.hints(), List.of(), List.of()),
                     editorial,
                     folder.path(),

@@ -137,10 +137,15 @@ final class PackageReader {
                 file.complexity(),
                 statement.orElseThrow(),
                 examples,
+                facts.get().pictures(),
                 interview.orElseThrow(),
                 editorial.orElseThrow(),
                 dir,
-                version(problemText.orElseThrow() + codeOf(drivers), examples, tests.orElseThrow(), submissions)));
+                version(
+                        PicturesFieldParser.removeFrom(problemText.orElseThrow()) + codeOf(drivers),
+                        examples,
+                        tests.orElseThrow(),
+                        submissions)));
     }
 
     private static String codeOf(Map<Language, Driver> drivers) {

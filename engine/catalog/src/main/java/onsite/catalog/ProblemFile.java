@@ -13,6 +13,7 @@ import onsite.exercise.Category;
 import onsite.exercise.Complexity;
 import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
+import onsite.exercise.Picture;
 import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 
@@ -38,10 +39,11 @@ record ProblemFile(
         Optional<YamlValue> letters,
         Optional<YamlValue> checker,
         Complexity complexity,
-        Optional<LimitsParser> limits) {
+        Optional<LimitsParser> limits,
+        Optional<YamlValue> pictures) {
 
-    /// The file with its validated signature and checker.
-    record Facts(ProblemFile file, Signature signature, AnswerCheckerType checker) {}
+    /// The file with its validated signature, checker and pictures.
+    record Facts(ProblemFile file, Signature signature, AnswerCheckerType checker, List<Picture> pictures) {}
 
     /// Empty if an essential field is invalid.
     static Optional<Facts> read(String text, ErrorSink mistakes) {
@@ -70,7 +72,8 @@ record ProblemFile(
         Optional<AnswerCheckerType> checked = checker.isEmpty()
                 ? Optional.of(new AnswerCheckerType.Exact())
                 : checker.flatMap(value -> CheckerFieldParser.read(value, signature));
-        return signature.flatMap(s -> checked.map(c -> new Facts(this, s, c)));
+        return signature.flatMap(
+                s -> checked.map(c -> new Facts(this, s, c, new PicturesFieldParser(s).read(pictures))));
     }
 
     private static ComplexityClass growth(String text) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param drivers empty for most problems
 /// @param levels if it's one level of a task, the methods that each level adds, including later ones; otherwise empty
 /// @param statement Markdown, including its examples
+/// @param pictures in the order of the parameters, then the answer
 /// @param directory of its package
 /// @param version a hash of the files that verdicts depend on
 public record Problem(
@@ -32,6 +33,7 @@ public record Problem(
         Complexity complexity,
         String statement,
         List<Example> examples,
+        List<Picture> pictures,
         InterviewerNotes interview,
         String editorial,
         Path directory,
@@ -44,6 +46,7 @@ public record Problem(
         drivers = Map.copyOf(drivers);
         levels = levels.stream().map(List::copyOf).toList();
         examples = List.copyOf(examples);
+        pictures = List.copyOf(pictures);
     }
 
     public ExerciseId id() {
@@ -72,6 +75,7 @@ public record Problem(
                 complexity,
                 statement,
                 examples,
+                pictures,
                 interview,
                 editorial,
                 directory,

@@ -125,6 +125,7 @@ final class Fixture {
                 problem.complexity(),
                 problem.statement(),
                 problem.examples(),
+                problem.pictures(),
                 problem.interview(),
                 problem.editorial(),
                 problem.directory(),

@@ -105,6 +105,7 @@ class ProblemWarmupTest {
                 known.complexity(),
                 known.statement(),
                 known.examples(),
+                known.pictures(),
                 known.interview(),
                 known.editorial(),
                 known.directory(),

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
+import onsite.app.platform.submissions.ExamplePictures;
 import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.web.HttpErrors;
@@ -23,6 +24,7 @@ import onsite.runner.sandbox.HostFailure;
 
 /// The route that `debugger.js` asks for a recording. It takes the body of a run with one custom input, and stores
 /// nothing. It adds `input` and `expected` to the recording, and writes both and the `answer` like the examples.
+/// It also adds the `pictures` of the input.
 public record DebuggerRoutes(AppContext app, SharedProgramRunner shared, SideTaskQueue queue) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
@@ -60,6 +62,7 @@ public record DebuggerRoutes(AppContext app, SharedProgramRunner shared, SideTas
                 .ifPresent(it -> json.put("answer", InputNotation.showAnswer(problem.signature(), input, it.asText())));
         String expected = shared.judge().expected(problem, input);
         json.put("expected", InputNotation.showAnswer(problem.signature(), input, expected));
+        json.put("pictures", ExamplePictures.ofInput(problem, input));
         return json.put("input", InputNotation.showInput(problem.signature(), input));
     }
 }

@@ -84,6 +84,7 @@ public record TestResultsFigure(List<CaseResult> results, boolean submitted) imp
                 input.replaceFirst("…\\z", ""),
                 !input.endsWith("…"),
                 pair.map(HighlightedDiff.Pair::expected),
-                Optional.of(pair.map(HighlightedDiff.Pair::actual).orElseGet(() -> HighlightedDiff.plain(output))));
+                Optional.of(pair.map(HighlightedDiff.Pair::actual).orElseGet(() -> HighlightedDiff.plain(output))),
+                "");
     }
 }

@@ -1,6 +1,7 @@
 @import onsite.app.platform.editorial.Editorial
 @param Editorial editorial
 @param String language
+@param boolean hasDebugger = false
 @for(var block : editorial.blocks())
 @if(block instanceof Editorial.Block.Prose prose)
 <div class="prose">${prose.html()}</div>
@@ -8,9 +9,9 @@
 @template.platform.drawing.drawing(drawing = drawn.drawing())
 @elseif(block instanceof Editorial.Block.Solutions solutions)
 @if(solutions.best())
-@template.platform.editorial.solutions(solutions = solutions, language = language)
+@template.platform.editorial.solutions(solutions = solutions, language = language, hasDebugger = hasDebugger)
 @else
-<details class="more"><summary>Show the code</summary>@template.platform.editorial.solutions(solutions = solutions, language = language)</details>
+<details class="more"><summary>Show the code</summary>@template.platform.editorial.solutions(solutions = solutions, language = language, hasDebugger = hasDebugger)</details>
 @endif
 @endif
 @endfor

@@ -22,7 +22,9 @@ public record ProblemStatement(List<Block> blocks) {
         /// @param id of the element that holds the input's text
         /// @param input in the same notation as custom input
         /// @param answer empty for a class, whose calls show their results beside them
-        record Sample(int number, String id, String input, String shown, String answer, Html explanation)
+        /// @param pictures from [ExamplePictures]
+        record Sample(
+                int number, String id, String input, String shown, String answer, Html explanation, String pictures)
                 implements Block {}
     }
 
@@ -83,6 +85,7 @@ public record ProblemStatement(List<Block> blocks) {
                 input,
                 calls ? answer : input,
                 calls ? "" : answer,
-                Markdown.render(example.explanation()));
+                Markdown.render(example.explanation()),
+                ExamplePictures.ofExample(problem, example));
     }
 }

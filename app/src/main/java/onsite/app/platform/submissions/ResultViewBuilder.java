@@ -60,7 +60,7 @@ public record ResultViewBuilder(
 
     /// @param problem empty when it is no longer in the catalog; values are then shown as stored
     public SubmissionResultView view(StoredSubmission stored, Optional<Problem> problem) {
-        Optional<Signature> signature = problem.map(Problem::signature);
+
         Optional<Judgement> judged = stored.judgement();
         boolean all = stored.scope() instanceof TestScope.All;
         List<CaseResult> cases = judged.map(Judgement::cases).orElse(List.of());
@@ -97,8 +97,8 @@ public record ResultViewBuilder(
                 message,
                 failure.flatMap(Failure::firstLine),
                 judged.map(Judgement::diagnostics).map(CompilerMessageView::of).orElse(List.of()),
-                all && failure.isPresent() ? evidence(failure.get(), signature) : List.of(),
-                samples.stream().map(each -> sampleCase(each, cases, signature)).toList(),
+                all && failure.isPresent() ? evidence(failure.get(), problem) : List.of(),
+                samples.stream().map(each -> sampleCase(each, cases, problem)).toList(),
                 all ? ComplexityClaimView.of(stored) : Optional.empty(),
                 growth,
                 memory,
@@ -170,7 +170,7 @@ public record ResultViewBuilder(
         return facts;
     }
 
-    private static List<SubmissionResultView.Evidence> evidence(Failure failure, Optional<Signature> signature) {
+    private static List<SubmissionResultView.Evidence> evidence(Failure failure, Optional<Problem> problem) {
         List<SubmissionResultView.Evidence> evidence = new ArrayList<>();
         failure.smallest()
                 .filter(smallest -> !smallest.input().isEmpty())
@@ -180,7 +180,7 @@ public record ResultViewBuilder(
                         smallest.input(),
                         Optional.of(smallest.expected()),
                         smallest.answer(),
-                        signature)));
+                        problem)));
         failure.input()
                 .ifPresent(input -> evidence.add(shown(
                         "failing-input",
@@ -188,12 +188,12 @@ public record ResultViewBuilder(
                         input,
                         failure.expected(),
                         failure.actual(),
-                        signature)));
+                        problem)));
         return evidence;
     }
 
     private static SubmissionResultView.Case sampleCase(
-            CaseResult test, List<CaseResult> all, Optional<Signature> signature) {
+            CaseResult test, List<CaseResult> all, Optional<Problem> problem) {
         boolean firstFailure = all.stream()
                 .filter(other -> other.verdict() != Verdict.ACCEPTED)
                 .findFirst()
@@ -206,7 +206,7 @@ public record ResultViewBuilder(
                         input,
                         test.expected(),
                         test.actual(),
-                        signature));
+                        problem));
         return new SubmissionResultView.Case(
                 test.name(),
                 VerdictBadge.of(test.verdict()),
@@ -223,7 +223,10 @@ public record ResultViewBuilder(
             String input,
             Optional<String> expected,
             Optional<String> actual,
-            Optional<Signature> signature) {
+            Optional<Problem> problem) {
+        Optional<Signature> signature = problem.map(Problem::signature);
+        String pictures = problem.map(it -> ExamplePictures.ofResult(it, input, expected, actual))
+                .orElse("");
         Optional<String> wanted = expected.map(value -> answer(input, value, signature));
         Optional<String> came = actual.map(value -> DisplaySanitizer.of(answer(input, value, signature)));
         boolean whole = whole(input);
@@ -231,10 +234,16 @@ public record ResultViewBuilder(
         if (wanted.isPresent() && came.isPresent()) {
             HighlightedDiff.Pair pair = HighlightedDiff.Pair.of(wanted.get(), came.get());
             return new SubmissionResultView.Evidence(
-                    id, title, inputText, whole, Optional.of(pair.expected()), Optional.of(pair.actual()));
+                    id, title, inputText, whole, Optional.of(pair.expected()), Optional.of(pair.actual()), pictures);
         }
         return new SubmissionResultView.Evidence(
-                id, title, inputText, whole, wanted.map(HighlightedDiff::plain), came.map(HighlightedDiff::plain));
+                id,
+                title,
+                inputText,
+                whole,
+                wanted.map(HighlightedDiff::plain),
+                came.map(HighlightedDiff::plain),
+                pictures);
     }
 
     /// Whether the input is complete: truncated JSON doesn't parse.

@@ -55,13 +55,15 @@ public record SubmissionResultView(
     /// @param id of the element that holds the input's text
     /// @param title such as `Smallest failing input`
     /// @param whole false if the input was too long to store, and `input` is truncated
+    /// @param pictures from [ExamplePictures]
     public record Evidence(
             String id,
             String title,
             String input,
             boolean whole,
             Optional<HighlightedDiff> expected,
-            Optional<HighlightedDiff> actual) {}
+            Optional<HighlightedDiff> actual,
+            String pictures) {}
 
     /// The result of one sample or custom input.
     public record Case(

@@ -11,6 +11,7 @@
       <dt>${sample.answer().isEmpty() ? "Calls" : "Input"}</dt><dd><pre>${sample.shown()}</pre></dd>
       @if(!sample.answer().isEmpty())<dt>Answer</dt><dd><pre>${sample.answer()}</pre></dd>@endif
     </dl>
+    @template.platform.submissions.pictures(json = sample.pictures())
     @if(usable)<pre id="${sample.id()}" hidden>${sample.input()}</pre>@endif
     <div class="prose">${sample.explanation()}</div>
   </section>

@@ -22,3 +22,4 @@
 @if(evidence.whole())
 <button type="button" class="small" data-take="${evidence.id()}" aria-label="Use as input: ${evidence.title()}" title="Copy this input to the Your input tab">${Icons.of("play")}Use as input</button>
 @endif
+@template.platform.submissions.pictures(json = evidence.pictures())

@@ -101,11 +101,18 @@ public final class Assets {
             "outline.js",
             "marks.js",
             "checks.js",
+            "pictures.js",
+            "picture-graphs.js",
+            "picture-scenes.js",
+            "step-solution.js",
             "stepping.js",
             "debugger.js",
             "step-buttons.js",
             "step-collections.js",
             "step-dom.js",
+            "step-graph-layout.js",
+            "step-graphs.js",
+            "step-charts.js",
             "step-indexes.js",
             "step-lists.js",
             "step-marks.js",
@@ -154,7 +161,8 @@ public final class Assets {
             "model-offer.js",
             "heard.js",
             "rehearse.js");
-    private static final List<String> FILES = Stream.of(STYLES, SCRIPTS, List.of("debugger.css", "mark.svg"))
+    private static final List<String> FILES = Stream.of(
+                    STYLES, SCRIPTS, List.of("debugger.css", "pictures.css", "mark.svg"))
             .flatMap(List::stream)
             .toList();
     private static final Map<String, String> TYPES = Map.of(

@@ -57,6 +57,7 @@ public final class Judgements {
                 new Complexity(ComplexityClass.LINEAR, ComplexityClass.LINEAR, "", Optional.empty()),
                 "",
                 List.of(),
+                List.of(),
                 new InterviewerNotes(List.of(), List.of(), List.of(), List.of()),
                 "",
                 Path.of("two-sum"),
