@@ -6,3 +6,6 @@ aliases: [LeetCode 542, distance transform, multi-source bfs, distance to the ne
 signature: "updateMatrix(mat: int[][]) -> int[][]"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  mat: {shape: grid, shade: 0}
+  answer: {shape: grid, shade: 0}

@@ -6,3 +6,5 @@ aliases: [All-Pairs Shortest Paths, floyd-warshall, floyd, apsp, transitive clos
 signature: "allPairsLatency(regions: int, links: int[][], queries: int[][]) -> int[]"
 checker: exact
 complexity: {time: n^3, space: n^2, n: regions}
+pictures:
+  links: {shape: edges, directed: true, row: from to weight, nodes: regions}

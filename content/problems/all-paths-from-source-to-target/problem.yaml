@@ -7,3 +7,5 @@ signature: "allPathsSourceTarget(graph: int[][]) -> list<list<int>>"
 checker: unordered
 complexity: {time: 2^n, space: n, n: nodes}
 limits: {python_skips: 0}
+pictures:
+  graph: {shape: adjacency-list, directed: true}

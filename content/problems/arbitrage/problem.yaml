@@ -7,3 +7,5 @@ signature: "arbitrage(rates: double[][]) -> boolean"
 checker: exact
 complexity: {time: n^3, space: n^2, n: currencies}
 limits: {python_skips: 0}
+pictures:
+  rates: {shape: grid}

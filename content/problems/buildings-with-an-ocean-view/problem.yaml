@@ -7,3 +7,5 @@ signature: "findBuildings(heights: int[]) -> int[]"
 checker: exact
 complexity: {time: n, space: n, n: buildings}
 limits: {python_skips: 0}
+pictures:
+  heights: {shape: heights}

@@ -7,3 +7,5 @@ signature: "canFinish(numCourses: int, prerequisites: int[][]) -> boolean"
 checker: exact
 complexity: {time: n, space: n, n: courses plus prerequisites}
 limits: {python_skips: 0}
+pictures:
+  prerequisites: {shape: edges, directed: true, row: to from, nodes: numCourses, note: arrows lead from a required course to the one that needs it}

@@ -7,3 +7,5 @@ signature: "findCheapestPrice(n: int, flights: int[][], src: int, dst: int, k: i
 checker: exact
 complexity: {time: n, space: n, n: flights}
 limits: {python_skips: 0}
+pictures:
+  flights: {shape: edges, directed: true, row: from to weight, nodes: n, marks: src dst}

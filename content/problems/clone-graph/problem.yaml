@@ -8,3 +8,6 @@ answer: copy of node
 checker: any-valid
 complexity: {time: n, space: n, n: edges}
 limits: {python_skips: 0}
+pictures:
+  node: {shape: adjacency-list, directed: false}
+  answer: {shape: adjacency-list, directed: false}

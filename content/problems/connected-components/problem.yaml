@@ -8,3 +8,5 @@ signature: "countComponents(n: int, edges: int[][]) -> int"
 knownAs: connectedComponents
 checker: exact
 complexity: {time: n, space: n, n: nodes plus edges}
+pictures:
+  edges: {shape: edges, directed: false, row: from to, nodes: n}

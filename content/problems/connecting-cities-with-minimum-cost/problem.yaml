@@ -6,3 +6,5 @@ aliases: [LeetCode 1135, mst, kruskal, prim]
 signature: "minimumCost(n: int, connections: int[][]) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: cities plus connections}
+pictures:
+  connections: {shape: edges, directed: false, row: from to weight, nodes: n, first: 1}

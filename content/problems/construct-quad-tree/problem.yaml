@@ -7,3 +7,5 @@ signature: "construct(grid: int[][]) -> string"
 checker: exact
 complexity: {time: n^2, space: n^2, n: rows}
 limits: {python_skips: 0}
+pictures:
+  grid: {shape: grid, shade: 1}

@@ -7,3 +7,5 @@ signature: "maxArea(height: int[]) -> long"
 knownAs: containerMostWater
 checker: exact
 complexity: {time: n, space: "1"}
+pictures:
+  height: {shape: heights, walls: true}

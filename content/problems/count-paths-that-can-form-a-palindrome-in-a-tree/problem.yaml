@@ -7,3 +7,5 @@ signature: "countPalindromePaths(parent: list<int>, s: string) -> long"
 checker: exact
 complexity: {time: n, space: n, n: nodes}
 limits: {python_skips: 0, cpu: {min: 2s}}
+pictures:
+  parent: {shape: parents, weights: s}

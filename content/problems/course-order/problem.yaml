@@ -8,3 +8,5 @@ knownAs: courseOrder
 checker: any-valid
 complexity: {time: n, space: n, n: courses plus prerequisites}
 limits: {python_skips: 0}
+pictures:
+  prerequisites: {shape: edges, directed: true, row: to from, nodes: numCourses, note: arrows lead from a required course to the one that needs it}

@@ -8,3 +8,5 @@ signature: "criticalLinks(servers: int, links: int[][]) -> int[]"
 checker: exact
 complexity: {time: n, space: n, n: servers plus links}
 limits: {python_skips: 0}
+pictures:
+  links: {shape: edges, directed: false, row: from to, nodes: servers}

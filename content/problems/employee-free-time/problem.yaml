@@ -7,3 +7,6 @@ signature: "employeeFreeTime(schedule: int[][][]) -> int[][]"
 checker: exact
 complexity: {time: n log n, space: n, n: intervals}
 limits: {python_skips: 0}
+pictures:
+  schedule: {shape: intervals, ends: half-open, each: true}
+  answer: {shape: intervals, ends: half-open}

@@ -7,3 +7,5 @@ signature: "maxStudents(seats: string[]) -> int"
 knownAs: mostStudents
 checker: exact
 complexity: {time: n, space: "1", n: "rows, of at most eight seats"}
+pictures:
+  seats: {shape: grid, shade: "#"}

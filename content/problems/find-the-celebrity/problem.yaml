@@ -7,3 +7,5 @@ signature: "findCelebrity(graph: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: "1", n: people}
 limits: {python_skips: 0}
+pictures:
+  graph: {shape: adjacency-matrix, note: an arrow from a to b means that a knows b}

@@ -8,3 +8,6 @@ answer: board
 checker: exact
 complexity: {time: n, space: "1", n: cells}
 limits: {python_skips: 0}
+pictures:
+  board: {shape: grid, shade: 1}
+  answer: {shape: grid, shade: 1}

@@ -6,3 +6,5 @@ aliases: [LeetCode 261, is tree, connected and acyclic, cycle detection, dsu, df
 signature: "validTree(n: int, edges: int[][]) -> boolean"
 checker: exact
 complexity: {time: n, space: n, n: nodes}
+pictures:
+  edges: {shape: edges, directed: false, row: from to, nodes: n}

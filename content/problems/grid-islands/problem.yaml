@@ -8,3 +8,5 @@ knownAs: countIslands
 letters: {"#": "1", ".": "0"}
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  grid: {shape: grid, shade: "#"}

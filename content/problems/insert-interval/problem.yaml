@@ -8,3 +8,7 @@ knownAs: insertInterval
 checker: exact
 complexity: {time: n, space: n}
 limits: {python_skips: 0}
+pictures:
+  intervals: {shape: intervals, ends: closed}
+  newInterval: {shape: intervals, ends: closed}
+  answer: {shape: intervals, ends: closed}

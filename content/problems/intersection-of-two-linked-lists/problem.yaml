@@ -7,3 +7,5 @@ signature: "getIntersectionNode(onlyA: int[], onlyB: int[], shared: int[]) -> in
 checker: exact
 complexity: {time: n, space: "1", n: nodes}
 limits: {python_skips: 0, followUpWithout: [extra-memory]}
+pictures:
+  shared: {shape: joined-lists, headA: onlyA, headB: onlyB}

@@ -7,3 +7,7 @@ signature: "intervalIntersection(firstList: int[][], secondList: int[][]) -> int
 checker: exact
 complexity: {time: n, space: n, n: intervals in each list}
 limits: {python_skips: 0}
+pictures:
+  firstList: {shape: intervals, ends: closed}
+  secondList: {shape: intervals, ends: closed}
+  answer: {shape: intervals, ends: closed}

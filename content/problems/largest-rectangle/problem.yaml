@@ -7,3 +7,5 @@ signature: "largestRectangleArea(heights: int[]) -> long"
 knownAs: largestRectangle
 checker: exact
 complexity: {time: n, space: n, n: bars}
+pictures:
+  heights: {shape: heights}

@@ -7,3 +7,5 @@ signature: "leftMostColumnWithOne(mat: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: "1", n: rows and columns}
 limits: {python_skips: 0}
+pictures:
+  mat: {shape: grid, shade: 1}

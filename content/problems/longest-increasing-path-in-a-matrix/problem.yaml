@@ -6,3 +6,5 @@ aliases: [LeetCode 329, longest path in a dag, memoization, dfs]
 signature: "longestIncreasingPath(matrix: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  matrix: {shape: grid}

@@ -8,3 +8,5 @@ given: parent-node
 checker: exact
 complexity: {time: n, space: "1", n: nodes}
 limits: {python_skips: 0}
+pictures:
+  root: {shape: tree, marks: p q}

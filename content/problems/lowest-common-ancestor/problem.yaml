@@ -8,3 +8,5 @@ signature: "lowestCommonAncestor(root: TreeNode, p: int, q: int) -> int"
 checker: exact
 complexity: {time: n, space: n, n: nodes}
 limits: {python_skips: 0}
+pictures:
+  root: {shape: tree, marks: p q}

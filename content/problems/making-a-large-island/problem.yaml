@@ -6,3 +6,5 @@ aliases: [LeetCode 827, largest island, flip one cell, component labeling, dfs]
 signature: "largestIsland(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  grid: {shape: grid, shade: 1}

@@ -6,3 +6,5 @@ aliases: [LeetCode 695, largest island, largest component, flood fill, dfs, bfs]
 signature: "maxAreaOfIsland(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  grid: {shape: grid, shade: 1}

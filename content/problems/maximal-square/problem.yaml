@@ -7,3 +7,5 @@ signature: "maximalSquare(matrix: string[]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
 limits: {python_skips: 0}
+pictures:
+  matrix: {shape: grid, shade: 1}

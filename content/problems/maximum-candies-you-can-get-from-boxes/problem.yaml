@@ -7,3 +7,5 @@ signature: "maxCandies(status: int[], candies: int[], keys: int[][], containedBo
 checker: exact
 complexity: {time: n, space: n, usual: n^2, n: boxes and keys}
 limits: {python_skips: 0}
+pictures:
+  containedBoxes: {shape: adjacency-list, directed: true, labels: candies, note: with each box's candies}

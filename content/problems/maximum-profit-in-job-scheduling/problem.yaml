@@ -6,3 +6,5 @@ aliases: [LeetCode 1235, weighted interval scheduling, dp]
 signature: "jobScheduling(startTime: int[], endTime: int[], profit: int[]) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: jobs}
+pictures:
+  startTime: {shape: intervals, ends: half-open, until: endTime, labels: profit, note: with each job's profit}

@@ -6,3 +6,5 @@ aliases: [LeetCode 253, minimum meeting rooms, sweep line, minimum platforms, ov
 signature: "minMeetingRooms(intervals: int[][]) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: meetings}
+pictures:
+  intervals: {shape: intervals, ends: half-open}

@@ -7,3 +7,5 @@ signature: "canAttendMeetings(intervals: int[][]) -> boolean"
 checker: exact
 complexity: {time: n log n, space: n, n: meetings}
 limits: {python_skips: 0}
+pictures:
+  intervals: {shape: intervals, ends: half-open}

@@ -7,3 +7,6 @@ signature: "merge(intervals: int[][]) -> int[][]"
 knownAs: mergeIntervals
 checker: unordered
 complexity: {time: n log n, space: n}
+pictures:
+  intervals: {shape: intervals, ends: closed}
+  answer: {shape: intervals, ends: closed}

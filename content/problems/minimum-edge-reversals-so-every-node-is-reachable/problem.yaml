@@ -7,3 +7,5 @@ signature: "minEdgeReversals(n: int, edges: int[][]) -> int[]"
 checker: exact
 complexity: {time: n, space: n, n: nodes}
 limits: {cpu: {min: 3s}}
+pictures:
+  edges: {shape: edges, directed: true, row: from to, nodes: n}

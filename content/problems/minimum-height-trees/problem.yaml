@@ -6,3 +6,5 @@ aliases: [LeetCode 310, center of a tree, peel leaves, mht]
 signature: "findMinHeightTrees(n: int, edges: int[][]) -> list<int>"
 checker: unordered
 complexity: {time: n, space: n}
+pictures:
+  edges: {shape: edges, directed: false, row: from to, nodes: n}

@@ -6,3 +6,5 @@ aliases: [LeetCode 1851, offline queries, sweep line, smallest interval for each
 signature: "minInterval(intervals: int[][], queries: int[]) -> int[]"
 checker: exact
 complexity: {time: n log n, space: n, n: intervals plus queries}
+pictures:
+  intervals: {shape: intervals, ends: closed}

@@ -6,3 +6,5 @@ aliases: [LeetCode 452, find min arrow shots, interval stabbing, earliest end]
 signature: "findMinArrowShots(points: int[][]) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: balloons}
+pictures:
+  points: {shape: intervals, ends: closed}

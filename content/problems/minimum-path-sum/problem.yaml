@@ -6,3 +6,5 @@ aliases: [LeetCode 64, cheapest grid path, min cost path, dp]
 signature: "minPathSum(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  grid: {shape: grid}

@@ -8,3 +8,5 @@ followUpTo: min-cost-to-connect-all-points
 signature: "spanningWeight(nodes: int, edges: int[][]) -> long"
 checker: exact
 complexity: {time: n log n, space: n, n: nodes plus edges}
+pictures:
+  edges: {shape: edges, directed: false, row: from to weight, nodes: nodes}

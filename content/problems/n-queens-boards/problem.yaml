@@ -7,3 +7,5 @@ signature: "solveNQueens(n: int) -> list<list<string>>"
 checker: unordered
 complexity: {time: 2^n, space: 2^n, n: rows}
 limits: {python_skips: 0}
+pictures:
+  answer: {shape: grid, shade: Q, each: true}

@@ -8,3 +8,5 @@ followUpTo: n-queens-boards
 signature: "nQueens(n: int, blocked: int[][]) -> int"
 checker: exact
 complexity: {time: 2^n, space: n, n: rows}
+pictures:
+  blocked: {shape: cells, rows: n, columns: n}

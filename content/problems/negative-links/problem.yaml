@@ -7,3 +7,5 @@ signature: "negativeLinks(nodes: int, links: int[][], source: int) -> long[][]"
 checker: exact
 complexity: {time: n^2, space: n, n: nodes plus links}
 limits: {python_skips: 0}
+pictures:
+  links: {shape: edges, directed: true, row: from to weight, nodes: nodes, marks: source}

@@ -6,3 +6,5 @@ aliases: [LeetCode 743, dijkstra, signal, priority queue]
 signature: "networkDelayTime(times: int[][], n: int, k: int) -> int"
 checker: exact
 complexity: {time: n log n, space: n, usual: n^2, n: nodes plus links}
+pictures:
+  times: {shape: edges, directed: true, row: from to weight, nodes: n, first: 1, marks: k}

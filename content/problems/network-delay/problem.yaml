@@ -7,3 +7,5 @@ similarTo: [LeetCode 743]
 signature: "networkDelay(nodes: int, links: int[][], source: int) -> long"
 checker: exact
 complexity: {time: n log n, space: n, usual: n^2, n: nodes plus links}
+pictures:
+  links: {shape: edges, directed: true, row: from to weight, nodes: nodes, marks: source}

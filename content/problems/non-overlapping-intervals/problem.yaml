@@ -6,3 +6,5 @@ aliases: [LeetCode 435, erase overlap intervals, activity selection, interval sc
 signature: "eraseOverlapIntervals(intervals: int[][]) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: intervals}
+pictures:
+  intervals: {shape: intervals, ends: half-open}

@@ -7,3 +7,5 @@ signature: "numIslands2(m: int, n: int, positions: int[][]) -> list<int>"
 checker: exact
 complexity: {time: n, space: n, n: cells and positions}
 limits: {python_skips: 0}
+pictures:
+  positions: {shape: cells, rows: m, columns: n, note: after the last step}

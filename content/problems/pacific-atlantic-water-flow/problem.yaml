@@ -6,3 +6,5 @@ aliases: [LeetCode 417, watershed, continental divide, flood fill, dfs, bfs]
 signature: "pacificAtlantic(heights: int[][]) -> list<list<int>>"
 checker: unordered
 complexity: {time: n, space: n, n: cells}
+pictures:
+  heights: {shape: grid}

@@ -6,3 +6,5 @@ aliases: [LeetCode 256, three colors, house coloring, dp]
 signature: "minCost(costs: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: "1", n: houses}
+pictures:
+  costs: {shape: grid}

@@ -6,3 +6,5 @@ aliases: [LeetCode 2050, critical path, longest path in a dag, build time]
 signature: "minimumTime(n: int, relations: int[][], time: int[]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: courses plus relations}
+pictures:
+  relations: {shape: edges, directed: true, row: from to, nodes: n, first: 1, labels: time, note: with each course's time}

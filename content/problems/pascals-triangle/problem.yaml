@@ -7,3 +7,5 @@ signature: "generate(numRows: int) -> list<list<int>>"
 checker: exact
 complexity: {time: n^2, space: n^2, n: rows}
 limits: {python_skips: 0}
+pictures:
+  answer: {shape: grid}

@@ -7,3 +7,6 @@ signature: "pourWater(heights: int[], volume: int, k: int) -> int[]"
 checker: exact
 complexity: {time: n, space: n, n: columns plus drops, usual: n^2}
 limits: {python_skips: 0}
+pictures:
+  heights: {shape: heights, marks: k}
+  answer: {shape: heights}

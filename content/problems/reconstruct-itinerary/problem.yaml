@@ -7,3 +7,5 @@ signature: "findItinerary(tickets: list<list<string>>) -> list<string>"
 checker: exact
 complexity: {time: n log n, space: n, n: tickets}
 limits: {python_skips: 0}
+pictures:
+  tickets: {shape: edges, directed: true, row: from to}

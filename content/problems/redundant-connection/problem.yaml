@@ -8,3 +8,5 @@ knownAs: redundantConnection
 checker: exact
 complexity: {time: n, space: n, n: edges}
 limits: {python_skips: 0}
+pictures:
+  edges: {shape: edges, directed: false, row: from to}

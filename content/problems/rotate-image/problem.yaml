@@ -8,3 +8,6 @@ answer: matrix
 checker: exact
 complexity: {time: n, space: "1", n: pixels}
 limits: {python_skips: 0, without: [extra-memory]}
+pictures:
+  matrix: {shape: grid}
+  answer: {shape: grid}

@@ -6,3 +6,5 @@ aliases: [LeetCode 994, rotten oranges, multi-source bfs, grid]
 signature: "orangesRotting(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, usual: n^2, n: cells}
+pictures:
+  grid: {shape: grid, shade: 2}

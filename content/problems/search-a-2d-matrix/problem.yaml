@@ -7,3 +7,5 @@ signature: "searchMatrix(matrix: int[][], target: int) -> boolean"
 checker: exact
 complexity: {time: log n, space: "1", n: values in the matrix}
 limits: {python_skips: 0}
+pictures:
+  matrix: {shape: grid}

@@ -8,3 +8,6 @@ answer: matrix
 checker: exact
 complexity: {time: n, space: "1", n: elements}
 limits: {python_skips: 0}
+pictures:
+  matrix: {shape: grid, shade: 0}
+  answer: {shape: grid, shade: 0}

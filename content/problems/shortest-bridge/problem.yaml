@@ -6,3 +6,5 @@ aliases: [LeetCode 934, connect two islands, multi-source bfs, flood fill]
 signature: "shortestBridge(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells, usual: n^2}
+pictures:
+  grid: {shape: grid, shade: 1}

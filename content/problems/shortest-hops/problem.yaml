@@ -8,3 +8,5 @@ signature: "shortestHops(mesh: string[]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cores}
 limits: {python_skips: 0}
+pictures:
+  mesh: {shape: grid, shade: "#"}

@@ -7,3 +7,5 @@ signature: "shortestPathBinaryMatrix(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
 limits: {python_skips: 0}
+pictures:
+  grid: {shape: grid, shade: 1}

@@ -7,3 +7,5 @@ signature: "shortestPathLength(graph: int[][]) -> int"
 knownAs: shortestWalk
 checker: exact
 complexity: {time: 2^n, space: 2^n, n: nodes}
+pictures:
+  graph: {shape: adjacency-list, directed: false}

@@ -6,3 +6,5 @@ aliases: ["Dijkstra's Shortest Path", dijkstra, sssp, path reconstruction, prior
 signature: "shortestRoute(nodes: int, edges: int[][], source: int, target: int) -> int[]"
 checker: any-valid
 complexity: {time: n log n, space: n, n: nodes plus edges}
+pictures:
+  edges: {shape: edges, directed: true, row: from to weight, nodes: nodes, marks: source target}

@@ -6,3 +6,5 @@ aliases: [LeetCode 773, 8 puzzle, 15 puzzle, state space search, tiles]
 signature: "slidingPuzzle(board: int[][]) -> int"
 checker: exact
 complexity: {time: "1", space: "1"}
+pictures:
+  board: {shape: grid, shade: 0}

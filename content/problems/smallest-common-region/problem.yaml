@@ -7,3 +7,5 @@ signature: "findSmallestRegion(regions: list<list<string>>, region1: string, reg
 checker: exact
 complexity: {time: n, space: n, n: lists}
 limits: {python_skips: 0}
+pictures:
+  regions: {shape: edges, directed: true, row: from targets, marks: region1 region2}

@@ -6,3 +6,5 @@ aliases: [LeetCode 909, chutes and ladders, fewest dice rolls, bfs]
 signature: "snakesAndLadders(board: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: squares}
+pictures:
+  board: {shape: grid}

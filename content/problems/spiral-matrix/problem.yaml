@@ -6,3 +6,5 @@ aliases: [LeetCode 54, spiral order, clockwise, layers, simulation]
 signature: "spiralOrder(matrix: int[][]) -> list<int>"
 checker: exact
 complexity: {time: n, space: "1", n: elements}
+pictures:
+  matrix: {shape: grid}

@@ -7,3 +7,5 @@ similarTo: [LeetCode 994]
 signature: "minutesToSpread(grid: string[]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  grid: {shape: grid, shade: X}

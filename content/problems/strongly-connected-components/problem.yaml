@@ -7,3 +7,5 @@ signature: "cyclicGroups(services: int, calls: int[][]) -> int[][]"
 checker: exact
 complexity: {time: n, space: n, n: services plus calls}
 limits: {python_skips: 0}
+pictures:
+  calls: {shape: edges, directed: true, row: from to, nodes: services}

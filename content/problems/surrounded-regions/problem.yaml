@@ -6,3 +6,6 @@ aliases: [LeetCode 130, capture regions, enclosed regions, flood fill, dfs, bfs]
 signature: "captureRegions(board: string[]) -> string[]"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  board: {shape: grid, shade: O}
+  answer: {shape: grid, shade: O}

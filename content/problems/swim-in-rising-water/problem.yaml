@@ -6,3 +6,5 @@ aliases: [LeetCode 778, minimax path, bottleneck path, dijkstra]
 signature: "swimInWater(grid: int[][]) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: cells}
+pictures:
+  grid: {shape: grid}

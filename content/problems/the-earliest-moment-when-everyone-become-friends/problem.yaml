@@ -7,3 +7,5 @@ signature: "earliestAcq(logs: int[][], n: int) -> int"
 checker: exact
 complexity: {time: n log n, space: n, n: people plus logs}
 limits: {python_skips: 0}
+pictures:
+  logs: {shape: edges, directed: false, row: weight from to, nodes: n, note: with timestamps}

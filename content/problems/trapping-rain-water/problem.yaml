@@ -7,3 +7,5 @@ signature: "trap(height: int[]) -> long"
 knownAs: trappedWater
 checker: exact
 complexity: {time: n, space: "1", n: columns}
+pictures:
+  height: {shape: heights}

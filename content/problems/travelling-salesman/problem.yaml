@@ -6,3 +6,5 @@ aliases: [Travelling Salesman Problem, tsp, traveling salesman, held-karp, hamil
 signature: "shortestTour(dist: int[][]) -> int"
 checker: exact
 complexity: {time: 2^n, space: 2^n, n: cities}
+pictures:
+  dist: {shape: grid}

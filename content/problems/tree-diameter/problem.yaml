@@ -7,3 +7,5 @@ signature: "treeDiameter(edges: int[][]) -> int"
 knownAs: diameter
 checker: exact
 complexity: {time: n, space: n, n: nodes}
+pictures:
+  edges: {shape: edges, directed: false, row: from to}

@@ -6,3 +6,5 @@ aliases: [LeetCode 120, minimum total, pyramid path sum, dp]
 signature: "minimumTotal(triangle: list<list<int>>) -> int"
 checker: exact
 complexity: {time: n^2, space: n, n: rows}
+pictures:
+  triangle: {shape: grid}

@@ -6,3 +6,5 @@ aliases: [LeetCode 63, grid paths with obstacles, robot, dp]
 signature: "uniquePathsWithObstacles(obstacleGrid: int[][]) -> int"
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  obstacleGrid: {shape: grid, shade: 1}

@@ -6,3 +6,5 @@ aliases: [LeetCode 36, sudoku board, 3x3 boxes]
 signature: "isValidSudoku(board: string[]) -> boolean"
 checker: exact
 complexity: {time: "1", space: "1"}
+pictures:
+  board: {shape: grid}

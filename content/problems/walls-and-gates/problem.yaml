@@ -8,3 +8,6 @@ knownAs: islandsAndTreasure
 answer: rooms
 checker: exact
 complexity: {time: n, space: n, n: cells}
+pictures:
+  rooms: {shape: grid, shade: -1}
+  answer: {shape: grid, shade: -1}

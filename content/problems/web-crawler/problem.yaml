@@ -7,3 +7,5 @@ signature: "crawl(urls: string[], edges: int[][], startUrl: string) -> list<stri
 checker: unordered
 complexity: {time: n, space: n, n: pages and links}
 limits: {python_skips: 0}
+pictures:
+  edges: {shape: edges, directed: true, row: from to, nodes: urls, note: "node i is urls[i]"}

@@ -7,3 +7,5 @@ signature: "findWords(board: string[], words: string[]) -> list<string>"
 checker: unordered
 complexity: {time: n, space: n, n: cells plus letters in all words}
 limits: {python_skips: 0}
+pictures:
+  board: {shape: grid}

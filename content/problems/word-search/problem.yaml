@@ -7,3 +7,5 @@ signature: "exist(board: string[], word: string) -> boolean"
 knownAs: wordSearch
 checker: exact
 complexity: {time: 2^n, space: n, n: letters of the word}
+pictures:
+  board: {shape: grid}

@@ -35,12 +35,14 @@ function nextWhere(steps, at, test) {
   return found < 0 ? Infinity : found;
 }
 
-/** @type {Promise<unknown>} */
-export const styled = new Promise((done) => {
-  const link = html("link", { rel: "stylesheet", href: new URL("debugger.css", import.meta.url).href });
+/** @type {(file: string) => Promise<unknown>} */
+const loadStyle = (file) => new Promise((done) => {
+  const link = html("link", { rel: "stylesheet", href: new URL(file, import.meta.url).href });
   link.onload = link.onerror = done;
   document.head.append(link);
 });
+
+export const styled = Promise.all(["debugger.css", "pictures.css"].map(loadStyle));
 
 /** Fails with a sentence that can be shown. @param {object} body */
 async function fetchRecording(body) {

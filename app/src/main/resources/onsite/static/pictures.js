@@ -107,12 +107,20 @@ export function drawDeclared(json, room) {
   return drawPictures({ input, figures: figures.filter(({ shape }) => !(shape in RECORDED_SHAPES)) }, room);
 }
 
+/** @type {Promise<CSSStyleSheet | undefined> | undefined} */
+let sharedSheet;
+
+async function loadSheet() {
+  const response = await fetch(new URL("pictures.css", import.meta.url));
+  return response.ok ? new CSSStyleSheet().replace(await response.text()) : undefined;
+}
+
 /**
  * Draws an <example-pictures> once it's visible. Its shadow tree leaves the page's HTML as it was served, so a
  * refresh can still tell which parts changed.
  * @param {HTMLElement} host
  */
-export function attachPictures(host) {
+export async function attachPictures(host) {
   if (host.shadowRoot) return;
   const shadow = host.attachShadow({ mode: "open" });
   let drawnWidth = 0;
@@ -127,8 +135,9 @@ export function attachPictures(host) {
       if (viewport.scrollWidth > viewport.clientWidth) Object.assign(viewport, { tabIndex: 0, role: "group", ariaLabel: "Scrollable diagram" });
     }
   }
-  const style = html("link", { rel: "stylesheet", href: new URL("pictures.css", import.meta.url).href });
+  const sheet = await (sharedSheet ??= loadSheet().catch(() => undefined));
+  if (!sheet) return;
+  shadow.adoptedStyleSheets = [sheet];
   // Drawing changes the height, which an observer mustn't do in its own frame.
-  style.addEventListener("load", () => new ResizeObserver(() => requestAnimationFrame(fit)).observe(host), { once: true });
-  shadow.append(style);
+  new ResizeObserver(() => requestAnimationFrame(fit)).observe(host);
 }
