@@ -94,6 +94,18 @@ class ObjectDesignTest {
     }
 
     @Test
+    @Order(10)
+    void hintsAreWordedForTheLanguageInTheEditor() throws Exception {
+        api.form(PAGE + "/hints/0?stage=1", Map.of());
+        api.form(PAGE + "/hints/1?stage=1", Map.of());
+
+        assertThat(api.get(PAGE + "?stage=1&language=go").body())
+                .contains("Which type should know", "/hints/2?stage=1&amp;language=go")
+                .doesNotContain("Which class should know", "an enum instead of subclasses");
+        assertThat(api.get(PAGE + "?stage=1&language=java").body()).contains("Which class should know");
+    }
+
+    @Test
     @Order(3)
     void aFailureIsToldAsAStory() throws Exception {
         DesignStage.Wrong wrong = stage(1).wrong().getFirst();

@@ -55,7 +55,8 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
                         .range("minutes", 10, 90)
                         .read(folder.read("design.yaml"), About.class);
                 List<DesignStage> stages = stages();
-                if (about.flatMap(About::refactoring).isPresent()
+                boolean refactoring = about.flatMap(About::refactoring).isPresent();
+                if (refactoring
                         && stages.stream().anyMatch(stage -> stage.tangled().isEmpty())) {
                     diagnostics.add(shown, 0, "a refactoring starts with the code in tangled/stage-1");
                 }
@@ -65,12 +66,10 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
                 var editions = new EnumMap<>(Map.of(Language.JAVA, java));
                 for (Language language : List.of(Language.PYTHON, Language.GO)) {
                     if (folder.has(language.id())) {
-                        editions.put(language, translated(java, language));
+                        editions.put(language, translated(java, language, refactoring));
                     }
                 }
-                if (about.flatMap(About::refactoring).isPresent() && editions.size() > 1) {
-                    diagnostics.add(shown, 0, "a refactoring can only be in Java");
-                }
+
                 return diagnostics.all().size() > before
                         ? Optional.empty()
                         : about.map(it -> new ObjectDesign(
@@ -129,7 +128,10 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
         }
 
         /// The folder of a language is laid out like that of the design, but only has code.
-        private Edition translated(Edition java, Language language) throws UnreadableFileException {
+        ///
+        /// @param refactoring whether the first tangled solution is the starter of every stage
+        private Edition translated(Edition java, Language language, boolean refactoring)
+                throws UnreadableFileException {
             UntrustedFolder root = folder.folder(language.id());
             Path where = shown.resolve(language.id());
             LanguageSpecificWording wording = LanguageSpecificWording.read(
@@ -148,16 +150,23 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
                 String name = "stage-" + original.number();
                 UntrustedFolder files = root.folder(name);
                 given.putAll(files.readAll("given"));
-                starter.putAll(files.readAll("starter"));
                 reference.putAll(files.readAll("solution"));
                 if (root.has("tangled")) {
                     tangled.putAll(root.folder("tangled").readAll(name));
+                }
+                if (!refactoring) {
+                    starter.putAll(files.readAll("starter"));
+                } else if (original.number() == 1) {
+                    starter.putAll(tangled);
                 }
                 if (play.isEmpty() || files.has(StageCompiler.play(language))) {
                     play = files.read(StageCompiler.play(language));
                 }
                 if (starter.isEmpty() || tangled.isEmpty()) {
-                    diagnostics.add(where, 0, "write stage-1/starter and tangled/stage-1");
+                    diagnostics.add(
+                            where,
+                            0,
+                            refactoring ? "write tangled/stage-1" : "write stage-1/starter and tangled/stage-1");
                     break;
                 }
                 stages.add(new DesignStage(

@@ -32,7 +32,7 @@ public record ObjectDesignCheck(StageScenarioRunner check, ExecutionSlot slot, C
             if (depth == CheckDepth.SOLUTIONS) {
                 continue;
             }
-            if (stage.translation().isPresent()) {
+            if (stage.translation().isPresent() && design.refactoring().isEmpty()) {
                 starting(stage, stage.translation().get().starter(), where, complaints);
             }
             if (!stage.tangled().isEmpty()) {

@@ -18,7 +18,7 @@ import onsite.runner.language.StdioProgram;
 final class StageCompiler {
 
     private static final Pattern JAVA_PACKAGE = Pattern.compile("(?m)^[ \\t]*package [\\w.]+[ \\t]*;");
-    private static final Pattern GO_PACKAGE = Pattern.compile("(?m)^package \\w+");
+    static final Pattern GO_PACKAGE = Pattern.compile("(?m)^package \\w+");
     private static final Pattern GO_MAIN = Pattern.compile("(?m)^func main\\(");
 
     private StageCompiler() {}
@@ -36,11 +36,15 @@ final class StageCompiler {
         return List.of(play(language), acts(language));
     }
 
+    static boolean isIgnored(Language language, String file) {
+        return language == Language.GO && file.endsWith("_test.go");
+    }
+
     static Compilation<StdioProgram> build(ExecutionSlot slot, DesignStage stage, Map<String, String> files)
             throws IOException, InterruptedException {
         Language language = stage.language();
         SortedMap<String, String> all = new TreeMap<>(files);
-        all.keySet().removeIf(name -> language == Language.GO && name.endsWith("_test.go"));
+        all.keySet().removeIf(name -> isIgnored(language, name));
         all.replaceAll((_, text) -> fitted(language, text));
         all.putAll(stage.given());
         all.put(play(language), stage.play());

@@ -5,13 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
@@ -40,9 +38,6 @@ import onsite.runner.sandbox.HostFailure;
 public record StageGrader(
         ObjectDesign design, DesignStage stage, StageScenarioRunner check, Supplier<ProgramRunner> programRunner)
         implements Grader {
-    private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
-    private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
-
     @Override
     public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
@@ -117,20 +112,14 @@ public record StageGrader(
     /// Whether a refactoring exercise still has its starting code, which already passes the first stage.
     private boolean isUnchanged(Submission submission) {
         return design.refactoring().isPresent()
-                && code(submission.files())
-                        .equals(code(design.stages().getFirst().tangled()));
+                && structure(submission.files())
+                        .equals(structure(design.stages().getFirst().tangled()));
     }
 
-    /// Normalizes code for comparison: strips comments and whitespace, and numbers the identifiers, because
-    /// renaming doesn't change the structure.
-    private String code(Map<String, String> files) {
+    private String structure(Map<String, String> files) {
         var own = new TreeMap<>(files);
         own.keySet().removeAll(stage.given().keySet());
-        String code = COMMENT.matcher(String.join("\n", own.values())).replaceAll("");
-        var numbers = new HashMap<String, String>();
-        return NAME.matcher(code)
-                .replaceAll(name -> numbers.computeIfAbsent(name.group(), _ -> "#" + numbers.size()))
-                .replaceAll("\\s", "");
+        return CodeStructure.of(stage.language(), own);
     }
 
     private Judgement unchanged(Submission submission) {

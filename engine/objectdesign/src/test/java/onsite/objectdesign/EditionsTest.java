@@ -53,10 +53,11 @@ class EditionsTest {
     void hintsOnlyUseNamesThatExistInTheirLanguage() {
         translated().forEach(design -> {
             DesignStage last = design.stages().getLast();
+            var starter = last.translation().orElseThrow().starter().values();
             assertThat(namesInCode(design.talk()))
                     .as("%s in %s", design.name(), last.language())
-                    .isSubsetOf(
-                            names(last.given().values() + " " + last.reference().values() + " KeyError else Payment"));
+                    .isSubsetOf(names(last.given().values() + " "
+                            + last.reference().values() + " " + starter + " KeyError else Payment"));
         });
     }
 

@@ -187,7 +187,19 @@ class OtherLanguagesTest {
 
     @Test
     void aDesignInJavaOnlySaysSo() throws Exception {
-        assertThat(grade(design("parcel-rates"), Language.PYTHON, Map.of("a.py", "x = 1"))
+        var javaOnly = new ObjectDesign(
+                LOT.slug(),
+                LOT.name(),
+                LOT.aliases(),
+                LOT.difficulty(),
+                LOT.refactoring(),
+                LOT.minutes(),
+                LOT.stages(),
+                LOT.legend(),
+                LOT.talk(),
+                Map.of(Language.JAVA, new ObjectDesign.Edition(LOT.stages(), LOT.talk())));
+
+        assertThat(grade(javaOnly, Language.PYTHON, Map.of("a.py", "x = 1"))
                         .failure()
                         .orElseThrow()
                         .message())

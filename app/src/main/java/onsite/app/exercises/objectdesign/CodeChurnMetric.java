@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import onsite.codebase.diff.CodeDiff;
 
 /// Measures how much existing code a new requirement changed.
@@ -19,6 +20,9 @@ public record CodeChurnMetric(List<File> files, int lines, int fresh) {
 
     /// Higher, because small classes with the same interface look alike anyway.
     private static final int CHANGED_COPY_MIN = 8;
+
+    /// Includes Go's package clause, and the lines of its import blocks.
+    private static final Pattern IMPORT = Pattern.compile("(from \\S+ )?import .*|package \\w+|\"[\\w/]+\"");
 
     /// @param change `changed`, `new` or `deleted`
     public record File(String name, String change, CodeDiff diff) {}
@@ -89,7 +93,7 @@ public record CodeChurnMetric(List<File> files, int lines, int fresh) {
     private static List<String> telling(String text) {
         return text.lines()
                 .map(String::strip)
-                .filter(line -> line.length() > 2 && !line.startsWith("import "))
+                .filter(line -> line.length() > 2 && !IMPORT.matcher(line).matches())
                 .toList();
     }
 }

@@ -30,7 +30,8 @@ final class DesignStarterFiles {
         if (stage.translation().isPresent()) {
             return stage.translation().get().starter();
         }
-        return design.refactoring().isPresent() ? stage.tangled() : skeletons(stage);
+        // A later tangled solution would already pass its stage.
+        return design.refactoring().isPresent() ? design.stages().getFirst().tangled() : skeletons(stage);
     }
 
     private static SortedMap<String, String> skeletons(DesignStage stage) {

@@ -71,6 +71,11 @@ final class ObjectDesignEditorAdapter implements EditorAdapter<ObjectDesign> {
     }
 
     @Override
+    public Optional<StageHints> guidance(ObjectDesign design, int stage, Language language) {
+        return guidance(design.in(language).orElse(design), stage);
+    }
+
+    @Override
     public Report report(ObjectDesign design, GradedSubmission graded) {
         return new DesignReport(design, graded).build();
     }

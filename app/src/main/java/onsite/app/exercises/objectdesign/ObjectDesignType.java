@@ -46,8 +46,8 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
 
     private static final String INTERVIEWS = "Design interviews";
     private static final String JAVA_ONLY = " (Java only)";
-    private static final String SOLID = "SOLID principles" + JAVA_ONLY;
-    private static final String PATTERNS = "Design patterns" + JAVA_ONLY;
+    private static final String SOLID = "SOLID principles";
+    private static final String PATTERNS = "Design patterns";
 
     /// Caches random scenarios.
     private final StageScenarioRunner check = new StageScenarioRunner();

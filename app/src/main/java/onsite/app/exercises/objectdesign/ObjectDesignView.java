@@ -58,11 +58,16 @@ public record ObjectDesignView(EditorRequest<ObjectDesign> request, DesignStage 
     /// The points that a strong candidate makes. Like the [#followUps], they give away later stages, so they're
     /// empty until the design is solved.
     public Optional<Html> strong() {
-        return onceSolved(DesignInterviewNotes.read(request.exercise().talk()).strong());
+        return onceSolved(notes().strong());
     }
 
     public Optional<Html> followUps() {
-        return onceSolved(DesignInterviewNotes.read(request.exercise().talk()).followUps());
+        return onceSolved(notes().followUps());
+    }
+
+    private DesignInterviewNotes notes() {
+        return DesignInterviewNotes.read(
+                request.exercise().in(stage.language()).orElseThrow().talk());
     }
 
     private Optional<Html> onceSolved(String markdown) {

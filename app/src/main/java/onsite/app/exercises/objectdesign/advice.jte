@@ -11,7 +11,7 @@
 <div class="prose"><ol>
   @if(view.request().exercise().refactoring().isPresent())
   <li>Read the code. If a rule isn't clear, <a href="#interview">ask the interviewer</a>.</li>
-  <li>Change one thing at a time, such as moving some lines into a class of their own.</li>
+  <li>Change one thing at a time, such as moving some lines into a ${view.noun()} of their own.</li>
   <li>Submit to check that the code still behaves the same.</li>
   @else
   <li><a href="#interview">Ask the interviewer</a> what the requirements leave open.</li>

@@ -50,6 +50,11 @@ public interface EditorAdapter<E> {
         return Optional.empty();
     }
 
+    /// Override it if the wording depends on the language. Questions and hints must keep their numbers.
+    default Optional<StageHints> guidance(E exercise, int stage, Language language) {
+        return guidance(exercise, stage);
+    }
+
     /// Describes the result of a run or a submission, for both the page and the terminal.
     default Report report(E exercise, GradedSubmission graded) {
         return Report.of(graded.judgement());

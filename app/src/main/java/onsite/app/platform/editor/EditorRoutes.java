@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
@@ -123,7 +124,8 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
                 attempt.address(stage, ""),
                 request.solved(),
                 task.statement(request),
-                guidance(request).map(guidance -> guidance.view(revealed, action -> attempt.address(stage, action))),
+                guidance(request)
+                        .map(guidance -> guidance.view(revealed, guidanceAddresses(request, listed.languages()))),
                 solution(request, revealed),
                 code,
                 result,
@@ -132,7 +134,19 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     }
 
     private Optional<StageHints> guidance(EditorRequest<E> request) {
-        return task.guidance(request.exercise(), request.stage());
+        return task.guidance(request.exercise(), request.stage(), request.language());
+    }
+
+    /// The addresses of the Interview tab's forms. They name the language if the wording depends on it.
+    private UnaryOperator<String> guidanceAddresses(EditorRequest<E> request, List<Language> languages) {
+        long wordings = languages.stream()
+                .map(language -> task.guidance(request.exercise(), request.stage(), language))
+                .distinct()
+                .count();
+        StagedAttempt attempt = request.attempt();
+        return wordings > 1
+                ? action -> attempt.address(request.stage(), action, request.language())
+                : action -> attempt.address(request.stage(), action);
     }
 
     private boolean isLocked(EditorRequest<E> request) {

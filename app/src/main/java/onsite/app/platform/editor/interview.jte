@@ -1,7 +1,7 @@
 @import onsite.app.platform.web.Icons
 @import onsite.app.platform.editor.InterviewTabView
 @param InterviewTabView view
-<div id="interview-panel" class="aids reading">
+<div id="interview-panel" class="aids reading" data-fresh>
   @if(!view.clarifications().isEmpty())
   <section aria-labelledby="clarify-title">
     <h2 id="clarify-title">Clarifying questions</h2>

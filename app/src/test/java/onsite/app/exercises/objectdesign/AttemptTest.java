@@ -117,6 +117,17 @@ class AttemptTest {
     }
 
     @Test
+    void switchingLanguagesDoesNotSolveTheSecondStageOfARefactoring() {
+        ObjectDesign rates = Objects.requireNonNull(ALL.get(new Slug("parcel-rates")));
+
+        for (Language language : List.of(Language.JAVA, Language.PYTHON, Language.GO)) {
+            DesignStage first = rates.in(language).orElseThrow().stages().getFirst();
+            assertThat(new ObjectDesignEditorAdapter().starter(rates, 2, language))
+                    .contains(InitialEditorCode.join(first.tangled()));
+        }
+    }
+
+    @Test
     void aNewAttemptKeepsTheOldCodeAsAVersion() {
         var editor = new DraftKey.OfExercise(TASKS.getFirst().id(), Language.JAVA);
         store.journal().drafts().save(editor, Text.of("old"), Origin.UNKNOWN, 0, List.of(), NOON);

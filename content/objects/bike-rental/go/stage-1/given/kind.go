@@ -1,0 +1,8 @@
+package main
+
+type Kind int
+
+const (
+	KindBike Kind = iota
+	KindKayak
+)

@@ -1,0 +1,9 @@
+package main
+
+type Kind int
+
+const (
+	KindBike Kind = iota
+	KindKayak
+	KindTandem
+)

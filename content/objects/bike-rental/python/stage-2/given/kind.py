@@ -1,0 +1,7 @@
+from enum import Enum, auto
+
+
+class Kind(Enum):
+    BIKE = auto()
+    KAYAK = auto()
+    TANDEM = auto()

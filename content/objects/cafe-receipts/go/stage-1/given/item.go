@@ -1,0 +1,7 @@
+package main
+
+type Item struct {
+	Name  string
+	Count int
+	Cents int // the price of one
+}

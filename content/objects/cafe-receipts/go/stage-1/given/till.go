@@ -1,0 +1,6 @@
+package main
+
+type Till interface {
+	// Receipt returns the lines of the receipt, separated by "\n".
+	Receipt(items []Item) string
+}

@@ -1,0 +1,9 @@
+package main
+
+// Mode decides which song plays first.
+type Mode int
+
+const (
+	ModeFirstCome Mode = iota
+	ModePopular
+)

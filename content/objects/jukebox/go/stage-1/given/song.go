@@ -1,0 +1,7 @@
+package main
+
+type Song struct {
+	Name    string
+	Seconds int
+	Votes   int
+}

@@ -1,0 +1,6 @@
+package main
+
+type Customer struct {
+	Name  string
+	Email string
+}

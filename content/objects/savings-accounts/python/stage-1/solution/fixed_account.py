@@ -1,0 +1,6 @@
+from account import Account
+
+
+class FixedAccount(Account):
+    def available(self) -> int:
+        return 0

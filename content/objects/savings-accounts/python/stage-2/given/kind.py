@@ -1,0 +1,9 @@
+from enum import Enum, auto
+
+
+class Kind(Enum):
+    """What kind of account somebody opens."""
+
+    CHECKING = auto()
+    FIXED = auto()
+    CHILD = auto()

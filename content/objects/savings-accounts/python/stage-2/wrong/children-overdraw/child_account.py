@@ -1,0 +1,8 @@
+from account import Account
+
+LIMIT = 20
+
+
+class ChildAccount(Account):
+    def available(self) -> int:
+        return LIMIT

@@ -1,0 +1,10 @@
+package main
+
+// Kind is what a device is.
+type Kind int
+
+const (
+	KindLamp Kind = iota
+	KindHeater
+	KindLock
+)

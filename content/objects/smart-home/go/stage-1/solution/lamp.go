@@ -1,0 +1,20 @@
+package main
+
+type Lamp struct {
+	on bool
+}
+
+func (l *Lamp) TurnOn() {
+	l.on = true
+}
+
+func (l *Lamp) TurnOff() {
+	l.on = false
+}
+
+func (l *Lamp) State() string {
+	if l.on {
+		return "on"
+	}
+	return "off"
+}

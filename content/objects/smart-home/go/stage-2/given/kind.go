@@ -1,0 +1,11 @@
+package main
+
+// Kind is what a device is.
+type Kind int
+
+const (
+	KindLamp Kind = iota
+	KindHeater
+	KindLock
+	KindBlind
+)

@@ -1,0 +1,26 @@
+package main
+
+type Lock struct {
+	closed bool
+}
+
+func (l *Lock) TurnOn() {}
+
+func (l *Lock) TurnOff() {}
+
+func (l *Lock) HeatTo(degrees int) {}
+
+func (l *Lock) Open() {
+	l.closed = false
+}
+
+func (l *Lock) Close() {
+	l.closed = true
+}
+
+func (l *Lock) State() string {
+	if l.closed {
+		return "closed"
+	}
+	return "open"
+}

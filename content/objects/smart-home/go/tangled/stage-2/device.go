@@ -1,0 +1,12 @@
+package main
+
+type Device interface {
+	TurnOn()
+	TurnOff()
+	HeatTo(degrees int)
+	Open()
+	Close()
+	Raise()
+	Lower()
+	State() string
+}

@@ -1,0 +1,5 @@
+from typing import Protocol
+
+
+class Device(Protocol):
+    def state(self) -> str: ...

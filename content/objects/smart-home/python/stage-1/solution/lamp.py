@@ -1,0 +1,15 @@
+from device import Device
+
+
+class Lamp(Device):
+    def __init__(self) -> None:
+        self._on = False
+
+    def turn_on(self) -> None:
+        self._on = True
+
+    def turn_off(self) -> None:
+        self._on = False
+
+    def state(self) -> str:
+        return "on" if self._on else "off"
