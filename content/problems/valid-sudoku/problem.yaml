@@ -7,4 +7,4 @@ signature: "isValidSudoku(board: string[]) -> boolean"
 checker: exact
 complexity: {time: "1", space: "1"}
 pictures:
-  board: {shape: grid}
+  board: {shape: grid, sudoku: true}

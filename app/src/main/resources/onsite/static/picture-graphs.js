@@ -12,20 +12,20 @@ function drawNamed(names, named, directed, { room, marksAt, labelAt }) {
   return edges.some(({ from, to }) => from < 0 || to < 0) ? undefined : drawGraph({ nodes, edges, directed }, room);
 }
 
-/** @type {(figure: Figure, input: Context["input"]) => NamedEdge[] | undefined} */
-function edgesOf({ value, options }, input) {
+/** @type {(figure: Figure) => NamedEdge[] | undefined} */
+function edgesOf({ value, options }) {
   const rows = /** @type {unknown[][]} */ (value);
   if (options.row === "from targets") return rows.flatMap(([from, ...targets]) => targets.map((to) => ({ from, to })));
   const columns = options.row.split(" ");
   if (rows.some((row) => row.length !== columns.length)) return undefined;
   const [from, to, weight] = ["from", "to", "weight"].map((name) => columns.indexOf(name));
-  return rows.map((row, i) => ({ from: row[from], to: row[to], weight: row[weight] ?? input[options.weights]?.[i] }));
+  return rows.map((row) => ({ from: row[from], to: row[to], weight: row[weight] }));
 }
 
 /** @type {Draw} */
 export function edgeList(figure, context) {
   const { nodes, first = 0, directed } = figure.options;
-  const edges = edgesOf(figure, context.input);
+  const edges = edgesOf(figure);
   const count = context.input[nodes]?.length ?? context.input[nodes];
   if (!edges || count > GRAPH_NODES_MAX) return undefined;
   const names = nodes ? Array.from({ length: count }, (_, i) => i + Number(first)) : [...new Set(edges.flatMap(({ from, to }) => [from, to]))];

@@ -85,7 +85,11 @@ function drawRows(rows, shade) {
 }
 
 /** @type {Draw} */
-export const grid = ({ value, options }) => drawRows([...value].map((row) => [...row]), options.shade);
+export function grid({ value, options }) {
+  const figure = drawRows([...value].map((row) => [...row]), options.shade);
+  figure?.classList.toggle("sudoku", options.sudoku === "true");
+  return figure;
+}
 
 /** @type {Draw} */
 export function cells({ value, options }, { input }) {

@@ -76,7 +76,7 @@ function entitle(drawn, { name, shape, options }) {
 /** @type {(figure: Figure, data: PictureData, room: number) => HTMLElement | undefined} */
 function drawFigure(figure, { input, figures }, room) {
   const { name, shape, value, options } = figure;
-  if (value === null || (value.length === 0 && !DRAWN_WHEN_EMPTY.includes(shape))) return html("figure", {}, captionOf(name, "empty"));
+  if (value === null || (value.length === 0 && !DRAWN_WHEN_EMPTY.includes(shape))) return html("figure", { "data-shape": shape }, captionOf(name, "empty"));
   const drawn = SHAPES[shape](figure, {
     input,
     room,
@@ -87,6 +87,7 @@ function drawFigure(figure, { input, figures }, room) {
   });
   if (!drawn) return undefined;
   entitle(drawn, figure);
+  drawn.dataset.shape = shape;
   const image = drawn.querySelector("svg");
   const width = Number(image?.getAttribute("width"));
   if (width <= room * OVERSIZE) image?.setAttribute("viewBox", `0 0 ${width} ${image.getAttribute("height")}`);

@@ -111,7 +111,7 @@ function placeLabels(nodes, points, traces, half) {
 
 /** @param {Graph} graph */
 function spokenGraph({ nodes, edges, directed }) {
-  const names = nodes.map((node) => (tagOf(node) ? `${node.name} (${tagOf(node)})` : node.name));
+  const names = nodes.map(({ name, marks, note }) => [name, ...marks.map((mark) => `(${mark})`), note && `labeled ${note}`].filter(Boolean).join(" "));
   const links = edges.map(({ from, to, weight }) => `${nodes[from].name} ${directed ? "to" : "and"} ${nodes[to].name}${weight ? `, labeled ${weight}` : ""}`);
   return `Nodes: ${names.join(", ")}. ${links.length ? `Edges: ${links.join("; ")}` : "No edges"}`;
 }
@@ -140,11 +140,15 @@ export function drawGraph(graph, room) {
     const outline = svg("rect", { x: x - half, y: y - RADIUS, width: 2 * half, height: 2 * RADIUS, rx: RADIUS });
     return svg("g", { class: classes({ node: true, current: nodes[i].marks.length }) }, outline, svg("text", { x, y }, nodes[i].name));
   });
-  const texts = labels.map(({ x, y, text, kind }) => svg("text", { x, y, class: kind }, text));
+  // Without a box, the line before a weight would look like a minus sign.
+  const texts = labels.flatMap(({ x, y, text, kind }) => [
+    kind === "weight" && svg("rect", { class: "weight-box", x: x - halfWidth(text) - 4, y: y - 8, width: 2 * halfWidth(text) + 8, height: 16, rx: 3 }),
+    svg("text", { x, y, class: kind }, text),
+  ]);
 
   /** @type {(middle: Point, dx: number, dy: number) => Point[]} */
   const corners = ({ x, y }, dx, dy) => [{ x: x - dx, y: y - dy }, { x: x + dx, y: y + dy }];
-  const extent = [...traces.values(), ...points.map((point) => corners(point, half, RADIUS)), ...labels.map((label) => corners(label, halfWidth(label.text), 8))].flat();
+  const extent = [...traces.values(), ...points.map((point) => corners(point, half, RADIUS)), ...labels.map((label) => corners(label, halfWidth(label.text) + 4, 8))].flat();
   const [xs, ys] = [extent.map(({ x }) => x), extent.map(({ y }) => y)];
   const [left, top] = [Math.min(...xs) - 4, Math.min(...ys) - 4];
   const whole = svg("g", { transform: `translate(${-left} ${-top})` }, ...lines, ...shapes, ...texts);

@@ -116,7 +116,8 @@ export function drawLists(scene, room, headroom = 2) {
     const said = chain.map((node, i) => [spokenNode(scene, node), ...notesOf(node, chain[i - 1]).map((note) => `with ${note.name} to ${label(note.target)}`)].join(" "));
     if (!target) return said.join(", ");
     const index = Math.max(...chains.map((each) => each.indexOf(target)));
-    return `${said.join(", ")}, then ${chain.includes(target) ? "back to" : "joins the other list at"} ${label(target)} (index ${index})`;
+    const ending = chain.includes(target) ? `back to ${label(target)} (index ${index})` : `joins another list at ${label(target)} (index ${index} of that list)`;
+    return `${said.join(", ")}, then ${ending}`;
   });
   const hasCycle = chains.some((chain) => chain.some((node) => node === next(chain[chain.length - 1])));
   const width = MARGIN + END + pitch * Math.max(...rows.map((row) => row.length));

@@ -96,9 +96,9 @@ final class PicturesFieldParser {
             case LIST -> Rule.of("ListNode", "", "");
             case RANDOM_LIST -> Rule.of("RandomNode", "", "");
             case JOINED_LISTS -> Rule.of("int[]", "headA headB", "");
-            case GRID -> Rule.of("int[][] double[][] string[] string[][]", "", "shade");
+            case GRID -> Rule.of("int[][] double[][] string[] string[][]", "", "shade sudoku");
             case CELLS -> Rule.of("int[][]", "rows columns", "");
-            case EDGES -> Rule.of("int[][] string[][]", "directed row", "nodes first weights labels marks");
+            case EDGES -> Rule.of("int[][] string[][]", "directed row", "nodes first labels marks");
             case ADJACENCY_LIST -> Rule.of("int[][] GraphNode", "directed", "labels marks");
             case ADJACENCY_MATRIX -> Rule.of("int[][]", "", "");
             case PARENTS -> Rule.of("int[]", "", "weights");
@@ -143,7 +143,7 @@ final class PicturesFieldParser {
 
     private void check(String key, String text, YamlValue option) {
         switch (key) {
-            case "directed", "each", "walls" -> requireChoice(option, text, List.of("true", "false"));
+            case "directed", "each", "walls", "sudoku" -> requireChoice(option, text, List.of("true", "false"));
             case "first" -> requireChoice(option, text, List.of("0", "1"));
             case "ends" -> requireChoice(option, text, List.of("closed", "half-open"));
             case "row" -> requireChoice(option, text, ROWS);
