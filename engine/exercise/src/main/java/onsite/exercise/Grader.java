@@ -30,6 +30,13 @@ public interface Grader {
         return Optional.empty();
     }
 
+    /// Describes the known mistakes that this code behaves like. Each completes "Your code behaves like one that".
+    ///
+    /// @throws Exception if Onsite itself failed, or is shutting down
+    default List<String> mistakes(Submission code) throws Exception {
+        return List.of();
+    }
+
     /// Whether a custom input is free text for the program's standard input.
     default boolean takesStandardInput() {
         return false;

@@ -26,6 +26,7 @@ import onsite.judge.explain.MemoryMeter;
 import onsite.judge.explain.ReducedSizeInputs;
 import onsite.judge.explain.TimeComplexityMeter;
 import onsite.judge.explain.TimedOutComplexityMeter;
+import onsite.judge.mistakes.MistakeMatcher;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimitCalibrator;
 import onsite.judge.tests.TestCaseCache;
@@ -270,6 +271,10 @@ public final class Judge implements AutoCloseable {
             AnswerChecker checker,
             LanguageSupport java,
             FunctionSubmissionRunner runner) {}
+
+    public MistakeMatcher mistakes() {
+        return new MistakeMatcher(programRunner, this);
+    }
 
     public Components components() {
         return components;

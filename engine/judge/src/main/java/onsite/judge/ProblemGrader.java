@@ -12,6 +12,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.judge.mistakes.KnownMistake;
+import onsite.judge.tests.BrokenPackageException;
 
 /// Judges submissions for one coding problem.
 ///
@@ -37,5 +39,12 @@ public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements G
     public Optional<List<CompilerMessage>> compileErrors(Submission draft, String owner)
             throws IOException, InterruptedException {
         return Optional.of(judge.get().compileErrors(problem, draft, owner));
+    }
+
+    @Override
+    public List<String> mistakes(Submission code) throws IOException, InterruptedException, BrokenPackageException {
+        return judge.get().mistakes().match(problem, code).stream()
+                .map(KnownMistake::description)
+                .toList();
     }
 }

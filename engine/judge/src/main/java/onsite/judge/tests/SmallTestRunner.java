@@ -16,7 +16,7 @@ import onsite.runner.run.RunLog;
 public record SmallTestRunner(FunctionSubmissionRunner runner) {
     private static final Duration CPU_PER_TEST = Duration.ofMillis(300);
     private static final Duration WALL_PER_PROCESS = Duration.ofSeconds(4);
-    private static final int PROCESSES_MAX = 4;
+    private static final int PROCESSES_MAX = 3;
 
     /// The outcome of each test. It's empty if the test ended the process, or if too many before it did.
     public List<Optional<RunLog.Outcome>> run(Problem problem, Program program, List<TestCase> tests)

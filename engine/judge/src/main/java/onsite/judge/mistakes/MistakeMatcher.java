@@ -1,0 +1,133 @@
+package onsite.judge.mistakes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.exercise.AnswerCheckerType;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.judge.FormerName;
+import onsite.judge.Judge;
+import onsite.judge.ReferenceSolutionRunner;
+import onsite.judge.tests.BrokenPackageException;
+import onsite.judge.tests.SmallTestRunner;
+import onsite.judge.tests.TestCase;
+import onsite.judge.tests.TestSuiteProcess;
+import onsite.runner.ProgramRunner;
+import onsite.runner.language.Compilation;
+import onsite.runner.language.Program;
+import onsite.runner.run.RunLog;
+
+/// Finds the wrong submissions that a candidate's code behaves like. Their results are cached with the tests.
+/// Thread-safe.
+public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
+    private static final int CHARACTERS_MAX = 1_000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// Waits for a free slot. Leaves out the wrong submissions whose language isn't installed.
+    ///
+    /// @return several if the tests can't tell them apart
+    public List<KnownMistake> match(Problem problem, Submission code)
+            throws IOException, InterruptedException, BrokenPackageException {
+        try (var _ = programRunner.acquire(JudgingListener.NONE)) {
+            List<TestCase> tests = smallTests(problem);
+            Behavior candidate = observe(problem, code, tests);
+            var matches = new ArrayList<KnownMistake>();
+            for (KnownMistake mistake : KnownMistake.of(problem)) {
+                boolean canRun =
+                        judge.toolchain(mistake.submission().language()).isPresent();
+                if (canRun && candidate.matches(cached(problem, mistake, tests))) {
+                    matches.add(mistake);
+                }
+            }
+            return matches;
+        }
+    }
+
+    /// Shortest first, so that slow code finishes as many as it can.
+    List<TestCase> smallTests(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        return judge.components().tests().of(problem).stream()
+                .filter(test -> test.countsForVerdict() && !test.isSized() && test.kind() != TestCase.Kind.EXTREME)
+                .filter(test -> test.input().length() + test.expected().length() <= CHARACTERS_MAX)
+                .sorted(Comparator.comparingInt(test -> test.input().length()))
+                .toList();
+    }
+
+    private Behavior cached(Problem problem, KnownMistake mistake, List<TestCase> tests)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Submission code = ReferenceSolutionRunner.read(problem, mistake.submission());
+        String key = "results on " + tests.size() + " tests of " + code.files();
+        List<TestCase> answered = judge.components().tests().stored(problem, key, () -> {
+            List<String> results = observe(problem, code, tests).results();
+            return IntStream.range(0, tests.size())
+                    .mapToObj(i -> tests.get(i).withExpected(results.get(i)))
+                    .toList();
+        });
+        return new Behavior(answered.stream().map(TestCase::expected).toList());
+    }
+
+    Behavior observe(Problem problem, Submission code, List<TestCase> tests)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Problem task = FormerName.taskFor(problem, code);
+        Compilation<Program> compilation = programRunner
+                .support(code.language())
+                .compile(ReferenceSolutionRunner.compilable(task, code), task.signature());
+        if (!(compilation instanceof Compilation.Done<Program>(Program program))) {
+            return new Behavior(Collections.nCopies(tests.size(), Behavior.UNFINISHED));
+        }
+        List<Optional<RunLog.Outcome>> outcomes;
+        try (program) {
+            outcomes = new SmallTestRunner(judge.components().runner()).run(task, program, tests);
+        }
+        return new Behavior(results(task, tests, outcomes));
+    }
+
+    private List<String> results(Problem problem, List<TestCase> tests, List<Optional<RunLog.Outcome>> outcomes)
+            throws IOException, InterruptedException, BrokenPackageException {
+        var results = new ArrayList<String>();
+        var positions = new ArrayList<Integer>();
+        var differing = new ArrayList<TestSuiteProcess.Answered>();
+        for (int i = 0; i < tests.size(); i++) {
+            TestCase test = tests.get(i);
+            if (outcomes.get(i).isEmpty()) {
+                results.add(Behavior.UNFINISHED);
+            } else if (outcomes.get(i).get() instanceof RunLog.Answered answer) {
+                results.add(Behavior.RIGHT);
+                if (!answer.json().equals(test.expected())) {
+                    positions.add(i);
+                    differing.add(new TestSuiteProcess.Answered(test.input(), test.expected(), answer.json()));
+                }
+            } else {
+                results.add(Behavior.CRASHED);
+            }
+        }
+        for (int wrong : judge.components().checker().wrongAmong(problem, differing).stream()
+                .toArray()) {
+            results.set(positions.get(wrong), hash(problem, differing.get(wrong).actual()));
+        }
+        return results;
+    }
+
+    private static String hash(Problem problem, String answer) throws IOException {
+        boolean ignoresOrder = problem.checker() instanceof AnswerCheckerType.Unordered
+                || problem.checker() instanceof AnswerCheckerType.AnyValid;
+        return Integer.toHexString((ignoresOrder ? sorted(JSON.readTree(answer)) : answer).hashCode());
+    }
+
+    private static String sorted(JsonNode answer) {
+        return answer.isArray()
+                ? answer.valueStream()
+                        .map(MistakeMatcher::sorted)
+                        .sorted()
+                        .toList()
+                        .toString()
+                : answer.toString();
+    }
+}
