@@ -46,6 +46,8 @@ import onsite.app.interview.reading.ReadingPages;
 import onsite.app.interview.reading.ReadingService;
 import onsite.app.interview.speech.AudioBuffers;
 import onsite.app.interview.speech.SpeakingPages;
+import onsite.app.interview.tutor.TutorJudge;
+import onsite.app.interview.tutor.TutorRoutes;
 import onsite.app.platform.command.CommandContext;
 import onsite.app.platform.completion.LibraryRoutes;
 import onsite.app.platform.context.AppContext;
@@ -239,6 +241,7 @@ record RouteTableFactory(
                 new MockPages(mocks),
                 new InterviewerPages(mocks),
                 new ReadingPages(readings),
+                new TutorRoutes(app, context.features(), new TutorJudge(submissions, shared, mocks.drafts())),
                 new BriefingRoutes(mocks, readings),
                 new NegotiationPages(app),
                 new CounterOfferPages(app),

@@ -12,6 +12,7 @@ import { makeStepping } from "./stepping.js";
 import { colorAll } from "./highlight.js";
 import { tickClocks } from "./live.js";
 import { joinRound } from "./room.js";
+import { makeTutor } from "./tutor.js";
 import "./story.js";
 
 const UNDO_MILLIS = 20_000;
@@ -55,12 +56,15 @@ async function refresh() {
 
 if (exercise.round) tickClocks();
 
+const showTutor = byId("panel-tutor") && makeTutor({ address: exercise.address, language: () => language, save: () => drafts.flush() });
+
 // Panes and tabs. A phone shows one pane at a time.
 makePanes(byId("bench"));
 const nameOf = (tab) => tab.id.slice(tab.id.indexOf("-") + 1);
 const showAbout = tabs(byId("about-tabs"), (tab) => {
   readdress((url) => (url.hash = ["statement", "steps"].includes(nameOf(tab)) ? "" : nameOf(tab)));
   byId("panel-statement").parentElement.scrollTop = 0;
+  if (nameOf(tab) === "tutor") showTutor();
   // Reading the solution counts against a mock round that starts soon after.
   const reread = nameOf(tab) === "solution" && byId("solution-text")?.dataset.reread;
   if (reread && !document.hidden) fetch(reread, { method: "POST", keepalive: true }).catch(() => {});

@@ -81,7 +81,7 @@ class PermissionsTest {
             new Row("Read `/metrics`", "GET /metrics"),
             new Row(
                     "Change the server's setup, start a system, connect an assistant, or open the local network",
-                    "\\w+ (/setup/.*|/systems/\\{slug}/.*|/api/v1/(judgements|commands|briefings/.*)|/together/\\{id}/network)"
+                    "\\w+ (/setup/.*|/systems/\\{slug}/.*|/api/v1/(judgements|commands|(briefings|tutor)/.*)|/together/\\{id}/network)"
                             + "|POST /systems/.*"));
 
     private record Answer(int status, String body) {

@@ -125,7 +125,7 @@ public record ComplexityGoal(
     }
 
     /// For a model.
-    String describe() {
+    public String describe() {
         return time.words(time.total()) + " time and O(" + spaceFactor.orElse(space.notation()) + ") space."
                 + HumanFormat.aboutN(sizeMeans);
     }

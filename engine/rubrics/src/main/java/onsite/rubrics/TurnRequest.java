@@ -78,6 +78,10 @@ public record TurnRequest(
     }
 
     public String text() {
+        return Resources.prompt("turn.md", Map.of("round", json()));
+    }
+
+    String json() {
         ObjectNode round = Resources.JSON.createObjectNode().put("statement", statement);
         round.set("facts", Resources.JSON.valueToTree(facts));
         round.set("topics", Resources.JSON.valueToTree(topics));
@@ -89,7 +93,7 @@ public record TurnRequest(
         }
         int first = Math.max(0, conversation.size() - EXCHANGES_MAX);
         round.set("conversation", Resources.JSON.valueToTree(conversation.subList(first, conversation.size())));
-        return Resources.prompt("turn.md", Map.of("round", round.toPrettyString()));
+        return round.toPrettyString();
     }
 
     /// Drops unknown ids, and whatever rests on words that the candidate didn't say.

@@ -1,5 +1,6 @@
 package onsite.app.exercises.coding;
 
+import io.javalin.http.Context;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.SequencedSet;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.editor.EditorRoutes;
 import onsite.app.platform.practice.ExercisesOfType;
 import onsite.app.platform.practice.LazyContent;
@@ -73,7 +75,18 @@ public final class CodingProblemsFeature implements Feature {
     }
 
     @Override
+    public Optional<PracticeCode> practiceCode(AppContext app, Context request, ExerciseInfo exercise) {
+        return exercise.id().is(ExerciseId.PROBLEM)
+                ? Optional.of(editor(app).practiceCode(request, exercise))
+                : Optional.empty();
+    }
+
+    @Override
     public Routes pages(AppContext app) {
+        return editor(app);
+    }
+
+    private static EditorRoutes<Problem> editor(AppContext app) {
         return new EditorRoutes<>(
                 app,
                 ExerciseId.PROBLEM,

@@ -22,14 +22,15 @@ import onsite.exercise.interview.Level;
 import onsite.rubrics.TurnRequest;
 
 /// The tools and the prompt of `onsite mcp`.
-record InterviewTools(RoundFormats formats, RemoteInterview interview, ToolCalls calls, RandomGenerator random) {
+record InterviewTools(
+        RoundFormats formats, RemoteInterview interview, RemoteTutor tutor, ToolCalls calls, RandomGenerator random) {
     static final String RULES = """
             You hold a practice interview with Onsite. The person you're talking to is the candidate. Show them each \
             question, and pass on every line that begins with "Interviewer" word for word. Pass each of their messages \
             to `say` exactly as they wrote it, without improving it. Speak as the interviewer only through `turn`, \
             so that Onsite can count your help, and never show the private notes, a solution or a grade. When the \
             interviewer has no more questions, or the candidate wants to go on, use the action next_question, and \
-            after the last question, end_round.""";
+            after the last question, end_round. For help with an exercise outside a round, use `tutor`.""";
 
     private static final List<String> ACTIONS = List.of(
             "next_question",
@@ -52,7 +53,15 @@ record InterviewTools(RoundFormats formats, RemoteInterview interview, ToolCalls
 
     List<SyncToolSpecification> tools() {
         return List.of(
-                startTool(), sayTool(), actTool(), runTool(), endTool(), readingTool(), followUpsTool(), resultTool());
+                startTool(),
+                sayTool(),
+                actTool(),
+                runTool(),
+                endTool(),
+                readingTool(),
+                followUpsTool(),
+                resultTool(),
+                tutorTool());
     }
 
     private SyncToolSpecification startTool() {
@@ -158,6 +167,22 @@ record InterviewTools(RoundFormats formats, RemoteInterview interview, ToolCalls
                 properties,
                 List.of("round", "replies"),
                 it -> interview.answerFollowUps(it.text("round"), it.texts("replies")));
+    }
+
+    private SyncToolSpecification tutorTool() {
+        Map<String, Object> properties = Map.ofEntries(
+                Map.entry(
+                        "exercise",
+                        text("Its address in Onsite, or its id, such as two-sum, lab:like-counter or lesson:hashing.")),
+                Map.entry("words", text("The candidate's question, unchanged.")),
+                Map.entry("turn", text("Your reply as a JSON object. Leave it out in the first call.")));
+        return tool(
+                "tutor",
+                "Helps with an exercise or a lesson outside a round. Without turn, it returns the candidate's "
+                        + "code, the judge's evidence and your instructions. With turn, it checks your reply.",
+                properties,
+                List.of("exercise", "words"),
+                it -> tutor.ask(it.text("exercise"), it.text("words"), it.text("turn")));
     }
 
     private String start(ToolArguments given) {

@@ -21,9 +21,11 @@ public record McpCommand(CommandContext context, InputStream in) implements Runn
             context.err()
                     .println("An app starts this command for you; Setup has the lines to paste. Press Ctrl+C to stop.");
         }
+        var onsite = new LocalServer(context.home());
         var tools = new InterviewTools(
                 Feature.formats(context.features()),
-                new RemoteInterview(new LocalServer(context.home())),
+                new RemoteInterview(onsite),
+                new RemoteTutor(onsite),
                 new ToolCalls(ToolCalls.PATIENCE),
                 new SecureRandom());
         var input = new WatchedInput(in);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import onsite.app.platform.store.PersonId;
 import onsite.app.platform.store.SessionId;
 import onsite.app.platform.submissions.SubmissionEvent;
 import onsite.app.platform.submissions.SubmissionService;
@@ -14,14 +15,15 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
-/// Judges drafts for the interviewer. It stores nothing, and judges one draft of a round at a time. Thread-safe.
+/// Judges drafts for the interviewer and the tutor. It stores nothing, and judges one draft of a conversation at a
+/// time. Thread-safe.
 public final class DraftJudge {
-    private static final int ROUNDS_MAX = 200;
+    private static final int CONVERSATIONS_MAX = 200;
 
     private final SubmissionService submissions;
 
-    /// The latest draft of each round, oldest first.
-    private final SequencedMap<SessionId, Trial> trials = new LinkedHashMap<>();
+    /// The latest draft of each conversation, by its round or its person, oldest first.
+    private final SequencedMap<Record, Trial> trials = new LinkedHashMap<>();
 
     /// One draft's way through the judge.
     static final class Trial {
@@ -75,9 +77,15 @@ public final class DraftJudge {
         return Optional.ofNullable(trials.get(round)).filter(trial -> trial.isAbout(draft));
     }
 
+    /// Judges a draft outside a round. Empty if that fails, or takes too long.
+    public Optional<Judgement> await(PersonId person, Submission draft, Duration patience) {
+        Trial trial = start(person, draft);
+        return trial.isAbout(draft) && trial.await(patience) ? trial.judgement() : Optional.empty();
+    }
+
     /// Starts judging a draft, unless that has happened. Returns an earlier draft's trial while that's still running.
-    synchronized Trial start(SessionId round, Submission draft) {
-        Trial earlier = trials.get(round);
+    synchronized Trial start(Record conversation, Submission draft) {
+        Trial earlier = trials.get(conversation);
         if (earlier != null) {
             if (earlier.isAbout(draft) || !earlier.await(Duration.ZERO)) {
                 return earlier;
@@ -92,8 +100,8 @@ public final class DraftJudge {
             trial.usable.countDown();
             return trial;
         }
-        trials.putLast(round, trial);
-        if (trials.size() > ROUNDS_MAX) {
+        trials.putLast(conversation, trial);
+        if (trials.size() > CONVERSATIONS_MAX) {
             trials.pollFirstEntry();
         }
         return trial;

@@ -35,6 +35,7 @@ import onsite.app.platform.web.FormattedTime;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.RequestGuard;
 import onsite.app.platform.web.Templates;
+import onsite.app.platform.web.TutorLink;
 import onsite.catalog.Decks;
 import onsite.catalog.ProblemCatalog;
 import onsite.catalog.interview.InterviewContent;
@@ -170,6 +171,9 @@ public record AppContext(
                     .flatMap(exercise -> user.notebook().panel(exercise.id()))
                     .ifPresent(panel -> panel.showOn(context));
         }
+        if (section == Section.PRACTICE || section == Section.MOCK) {
+            offerTutor(context);
+        }
         templates.show(
                 context,
                 template,
@@ -177,6 +181,18 @@ public record AppContext(
                 section,
                 view,
                 () -> PracticeArea.tabs(practice.of(people.apply(context)).exercises()));
+    }
+
+    /// The tutor is also on the pages below an exercise's own, such as a debrief.
+    private void offerTutor(Context context) {
+        Optional<ExerciseId> id = ExerciseRegistry.idAt(context.path().replaceFirst("^(/[^/]+/[^/]+)/.*", "$1"));
+        if (id.isEmpty()) {
+            return;
+        }
+        UserContext user = user(context);
+        if (user.exercises().find(id.get()).isPresent() && !user.withholdsAnswer(id.get())) {
+            new TutorLink(id.get()).showOn(context);
+        }
     }
 
     /// The interviewer beside an exercise. If there is one, the page may use the microphone.

@@ -1,5 +1,6 @@
 package onsite.app.platform.context;
 
+import io.javalin.http.Context;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import onsite.app.platform.submissions.SharedProgramRunner;
 import onsite.app.platform.web.Routes;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 
@@ -90,6 +92,13 @@ public interface Feature {
 
     /// Empty unless a round's exercise is of this type, and has its own editor or page.
     default Optional<Workspace> workspace(AppContext app, UserContext user, RoundState round, RoundExerciseState item) {
+        return Optional.empty();
+    }
+
+    /// Empty unless the exercise is of this type, and is solved in the shared editor.
+    ///
+    /// @param request may name the `stage` and the `language` in its query
+    default Optional<PracticeCode> practiceCode(AppContext app, Context request, ExerciseInfo exercise) {
         return Optional.empty();
     }
 }

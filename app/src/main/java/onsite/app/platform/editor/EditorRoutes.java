@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.practice.ExerciseRegistry;
@@ -19,6 +20,7 @@ import onsite.app.platform.rounds.RoundState;
 import onsite.app.platform.store.HintLog;
 import onsite.app.platform.store.HintLog.Help;
 import onsite.app.platform.store.StoredSubmission;
+import onsite.app.platform.submissions.SideTaskQueue;
 import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.Html;
 import onsite.app.platform.web.HttpErrorException;
@@ -29,6 +31,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
+import onsite.exercise.Submission;
 
 /// The editor's routes for one exercise type: stages, clarifying questions, hints, the solution and submissions.
 ///
@@ -44,7 +47,11 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
     public void addTo(RoutesConfig routes) {
         routes.get(path(), this::show);
         routes.post(path() + "/clarifications/{index}", this::ask);
-        routes.post(path() + "/hints/{index}", this::hint);
+        var comparing = new SideTaskQueue("mistakes");
+        routes.post(path() + "/hints/{index}", context -> hint(context, comparing));
+        if (kind.equals(ExerciseId.PROBLEM)) {
+            routes.post(path() + "/mistake", context -> findMistake(context, comparing));
+        }
         routes.post(path() + "/" + task.revealPath(), this::reveal);
         routes.post(path() + "/reread", this::reread);
         task.forms().forEach(form -> routes.post(path() + "/" + form, this::show));
@@ -100,6 +107,18 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         return new EditorWorkspace<>(this, user, round, item);
     }
 
+    /// The code in the query's language, or else the code that the candidate worked on last.
+    public PracticeCode practiceCode(Context context, ExerciseInfo listed) {
+        return practiceCode(request(context, app.user(context), listed), listed.languages());
+    }
+
+    private PracticeCode practiceCode(EditorRequest<E> request, List<Language> languages) {
+        var drafts = new StageDrafts<>(task, request.exercise(), request.attempt(), request.stage());
+        Optional<PracticeCode> latest =
+                requestedLanguage(request.context()).isEmpty() ? drafts.mostRecent(languages) : Optional.empty();
+        return latest.orElseGet(() -> drafts.inEditor(request.language()));
+    }
+
     private void show(Context context) {
         UserContext user = app.user(context);
         show(context, user, listed(user, context));
@@ -125,7 +144,10 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
                 request.solved(),
                 task.statement(request),
                 guidance(request)
-                        .map(guidance -> guidance.view(revealed, guidanceAddresses(request, listed.languages()))),
+                        .map(guidance -> guidance.view(
+                                revealed,
+                                MistakeHints.of(request).map(MistakeHints::shown),
+                                guidanceAddresses(request, listed.languages()))),
                 solution(request, revealed),
                 code,
                 result,
@@ -177,8 +199,9 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
         redirect(request, "#interview");
     }
 
-    /// Reveals the next hint. Idempotent, so a double click is harmless.
-    private void hint(Context context) {
+    /// Reveals the next hint. Idempotent, so a double click is harmless. With the field `mistake`, which the page
+    /// sends, a hint about the candidate's own code comes first.
+    private void hint(Context context, SideTaskQueue comparing) throws InterruptedException {
         EditorRequest<E> request = request(context);
         StageHints guidance = guidance(request).orElseGet(() -> new StageHints(List.of(), List.of()));
         List<Integer> numbers =
@@ -190,8 +213,29 @@ public record EditorRoutes<E>(AppContext app, String kind, EditorAdapter<E> task
                     "Too early",
                     "Hints come one at a time. Open the previous one first.");
         }
-        record(request, Help.HINT, numbers.get(position));
+        if (context.formParam("mistake") == null || !nameMistake(request, comparing)) {
+            record(request, Help.HINT, numbers.get(position));
+        }
         redirect(request, "#interview");
+    }
+
+    /// For a candidate who has used every prepared hint.
+    private void findMistake(Context context, SideTaskQueue comparing) throws InterruptedException {
+        EditorRequest<E> request = request(context);
+        if (!nameMistake(request, comparing)) {
+            throw HttpErrors.unprocessable(
+                    "No match", "Onsite didn't recognize a new mistake in your code. Try the tutor.");
+        }
+        redirect(request, "#interview");
+    }
+
+    private boolean nameMistake(EditorRequest<E> request, SideTaskQueue comparing) throws InterruptedException {
+        Optional<MistakeHints> hints = MistakeHints.of(request);
+        if (hints.isEmpty()) {
+            return false;
+        }
+        Optional<Submission> code = practiceCode(request, Language.PROGRAMMING).ownCode();
+        return code.isPresent() && hints.get().give(code.get(), comparing);
     }
 
     /// The position in `numbers` of the `index` path parameter.

@@ -3,12 +3,8 @@ package onsite.app.platform.editor;
 import io.javalin.http.Context;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.UserContext;
@@ -21,7 +17,6 @@ import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
-import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
@@ -87,45 +82,15 @@ final class EditorWorkspace<E> implements Workspace.InEditor {
                 .map(StoredSubmission::submission)
                 .filter(each -> each.exercise().equals(id))
                 .findFirst()
-                .or(() -> draft.flatMap(this::submission));
+                .or(() -> draft.flatMap(drafts()::submission));
     }
 
-    /// The most recent one that differs from its starter code.
     private Optional<Draft> draft() {
-        return listed.languages().stream()
-                .flatMap(language -> user.journal().drafts().find(attempt.editor(stage(), language)).stream())
-                .filter(draft -> !isStarter(draft))
-                .max(Comparator.comparing(Draft::at));
+        return drafts().latest(listed.languages());
     }
 
-    /// The editor indents starter code as the candidate likes it. In a given program, indentation may be the fix.
-    private boolean isStarter(Draft draft) {
-        String typed = draft.text().source();
-        String starter = starter(draft.editor().language());
-        return layout() instanceof EditorView.Files.Project
-                ? typed.equals(starter)
-                : typed.replaceAll("\\s", "").equals(starter.replaceAll("\\s", ""));
-    }
-
-    private String starter(Language language) {
-        return attempt.starter(routes.task(), exercise, stage(), language);
-    }
-
-    private EditorView.Files layout() {
-        return routes.task().files(exercise, stage());
-    }
-
-    private Optional<Submission> submission(Draft draft) {
-        Language language = draft.editor().language();
-        String text = draft.text().source();
-        SortedMap<String, String> files = layout() instanceof EditorView.Files.One(var names)
-                ? new TreeMap<>(Map.of(names.getOrDefault(language.id(), language.fileName()), text))
-                : InitialEditorCode.files(text);
-        try {
-            return Optional.of(new Submission(attempt.id(stage()), language, files, Optional.empty()));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty(); // blank, for example
-        }
+    private StageDrafts<E> drafts() {
+        return new StageDrafts<>(routes.task(), exercise, attempt, stage());
     }
 
     /// Until they edit a new stage, their code is what they last submitted.
@@ -140,11 +105,11 @@ final class EditorWorkspace<E> implements Workspace.InEditor {
     }
 
     private String textOf(Submission code) {
-        return switch (layout()) {
+        return switch (drafts().layout()) {
             case EditorView.Files.One _ -> String.join("\n", code.files().values());
             case EditorView.Files.Several _ -> InitialEditorCode.join(code.files());
             case EditorView.Files.Project _ ->
-                ChangedLines.between(InitialEditorCode.files(starter(code.language())), code.files());
+                ChangedLines.between(InitialEditorCode.files(drafts().starter(code.language())), code.files());
         };
     }
 

@@ -8,12 +8,16 @@ import onsite.app.platform.web.Html;
 ///
 /// @param hints the revealed hints, in order
 /// @param nextHint the POST URL that reveals one more; empty after the last
+/// @param mistakes the hints about the candidate's own code
+/// @param findMistake the POST URL that looks for one more
 /// @param mock the URL of a mock round on this exercise
 public record InterviewTabView(
         List<Question> clarifications,
         List<Html> hints,
         int hintsTotal,
         Optional<String> nextHint,
+        List<Html> mistakes,
+        Optional<String> findMistake,
         List<FollowUp> followUps,
         Optional<String> mock) {
 
@@ -26,6 +30,7 @@ public record InterviewTabView(
     public InterviewTabView {
         clarifications = List.copyOf(clarifications);
         hints = List.copyOf(hints);
+        mistakes = List.copyOf(mistakes);
         followUps = List.copyOf(followUps);
     }
 }

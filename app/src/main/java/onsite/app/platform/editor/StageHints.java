@@ -46,8 +46,9 @@ public record StageHints(
                 .count();
     }
 
+    /// @param mistakes see [MistakeHints#shown]; empty if Onsite can't name any here
     /// @param address maps an action such as `hints/0` to its form's URL
-    InterviewTabView view(Revealed revealed, UnaryOperator<String> address) {
+    InterviewTabView view(Revealed revealed, Optional<List<String>> mistakes, UnaryOperator<String> address) {
         int shown = shown(revealed);
         List<InterviewTabView.Question> questionViews = new ArrayList<>();
         for (var each : questions) {
@@ -63,6 +64,14 @@ public record StageHints(
                 .toList();
         Optional<String> nextHint =
                 hints.stream().skip(shown).findFirst().map(next -> address.apply("hints/" + next.number()));
-        return new InterviewTabView(questionViews, shownHints, hints.size(), nextHint, followUps, mock);
+        return new InterviewTabView(
+                questionViews,
+                shownHints,
+                hints.size(),
+                nextHint,
+                mistakes.orElse(List.of()).stream().map(Markdown::render).toList(),
+                mistakes.isPresent() ? Optional.of(address.apply("mistake")) : Optional.empty(),
+                followUps,
+                mock);
     }
 }

@@ -10,6 +10,7 @@
 !{var editor = view.editor(); var code = editor.code(); boolean several = !(code.files() instanceof EditorView.Files.One); boolean project = code.files() instanceof EditorView.Files.Project;}
 !{boolean hasSteps = editor.id().is(ExerciseId.PROBLEM) && view.round().isEmpty();}
 !{var panel = view.panel(); boolean hasHints = editor.interview().isPresent() && panel.isEmpty();}
+!{var tutor = chrome.tutor();}
 !{gg.jte.Content roundHead = @`${panel.get().head()}`;}
 @template.platform.web.layout(chrome = chrome, script = "workbench.js", bench = true, top = panel.isPresent() ? roundHead : null, content = @`
 <script type="application/json" id="code">${view.json()}</script>
@@ -22,6 +23,7 @@
   @template.platform.editor.tab(row = "show", id = "statement", label = "Problem", controls = "pane-statement", first = true)
   @if(hasHints)@template.platform.editor.tab(row = "show", id = "interview", label = "Interview", controls = "pane-statement")@endif
   @if(panel.isPresent())@template.platform.editor.tab(row = "show", id = "talk", label = "Interviewer", controls = "talk")@endif
+  @if(tutor.isPresent())@template.platform.editor.tab(row = "show", id = "tutor", label = "Tutor", controls = "pane-statement")@endif
   @template.platform.editor.tab(row = "show", id = "solution", label = "Solution", controls = "pane-statement")
   @if(hasSteps)@template.platform.editor.tab(row = "show", id = "steps", label = "Steps", controls = "pane-statement", hidden = true)@endif
   @template.platform.editor.tab(row = "show", id = "editor", label = "Code", controls = "pane-editor")
@@ -33,6 +35,7 @@
       <div class="tabs" role="tablist" aria-label="About the exercise" id="about-tabs">
         @template.platform.editor.tab(id = "statement", label = "Problem", first = true)
         @if(hasHints)@template.platform.editor.tab(id = "interview", label = "Interview")@endif
+        @if(tutor.isPresent())@template.platform.editor.tab(id = "tutor", label = "Tutor")@endif
         @template.platform.editor.tab(id = "solution", label = "Solution")
         @if(hasSteps)@template.platform.editor.tab(id = "steps", label = "Steps", hidden = true)@endif
       </div>
@@ -52,6 +55,11 @@
       </div>
       @if(hasHints)
       <div role="tabpanel" id="panel-interview" aria-labelledby="tab-interview" tabindex="0" hidden>@template.platform.editor.interview(view = editor.interview().get())</div>
+      @endif
+      @if(tutor.isPresent())
+      <div role="tabpanel" id="panel-tutor" aria-labelledby="tab-tutor" tabindex="0" class="reading" data-address="${tutor.get().address()}" hidden>
+        <div id="tutor-panel"></div>
+      </div>
       @endif
       <div role="tabpanel" id="panel-solution" aria-labelledby="tab-solution" tabindex="0" hidden>
         <div id="solution-panel" class="reading" data-fresh>
@@ -140,6 +148,10 @@
             <p class="hint-line">@if(code.samples())Run ${project ? "your tests" : "the samples"} with <kbd>Ctrl</kbd> <kbd>Enter</kbd>. @endif Submit with <kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>Enter</kbd>.</p>
           </div>`;}
           @if(editor.result().last().isPresent())${editor.result().last().get()}<template id="no-result">${noResult}</template>@else${noResult}@endif
+          @if(tutor.isPresent())
+          <p class="hint-line tutor-offer failed">Stuck? @if(hasHints)<a href="#interview">Take a hint</a>, or <a href="#tutor">ask the tutor</a>.@else<a href="#tutor">Ask the tutor</a>.@endif</p>
+          <p class="hint-line tutor-offer passed"><a href="#tutor">Ask the tutor for a code review</a></p>
+          @endif
         </div>
         @for(var tab : editor.tabs())
         <div role="tabpanel" id="panel-${tab.id()}" aria-labelledby="tab-${tab.id()}" tabindex="0" hidden><div id="${tab.id()}-part" class="blocks" data-fresh="${tab.drawn() ? "draft" : null}">${tab.content()}</div></div>

@@ -30,8 +30,22 @@
     @if(!view.hints().isEmpty())
     <ol>@for(int i = 0; i < view.hints().size(); i++)<li id="hint-${i}" tabindex="-1" class="prose">${view.hints().get(i)}</li>@endfor</ol>
     @endif
-    @if(view.nextHint().isPresent())
-    <form method="post" action="${view.nextHint().get()}" data-parts="interview-panel" data-focus="hint-${view.hints().size()}" class="row"><button>${Icons.of("lightbulb")}Show hint ${view.hints().size() + 1}</button></form>
+    @for(int i = 0; i < view.mistakes().size(); i++)
+    <div class="mistake" id="mistake-${i}" tabindex="-1">
+      <b>A hint about your code</b>
+      <div class="prose">${view.mistakes().get(i)}</div>
+    </div>
+    @endfor
+    !{var action = view.nextHint().or(view::findMistake);}
+    @if(action.isPresent())
+    <form method="post" action="${action.get()}" class="row" data-parts="interview-panel"
+        data-focus="mistake-${view.mistakes().size()} hint-${view.hints().size()}">
+      <button>${Icons.of("lightbulb")}${view.nextHint().isPresent() ? "Show hint " + (view.hints().size() + 1) : "Check my code for a common mistake"}</button>
+      @if(view.findMistake().isPresent())
+      <input type="hidden" name="mistake" value="yes">
+      <p class="hint-line while-busy" role="status">Comparing your code with common mistakes…</p>
+      @endif
+    </form>
     @endif
   </section>
   @if(!view.followUps().isEmpty())

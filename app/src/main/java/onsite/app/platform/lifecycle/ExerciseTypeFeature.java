@@ -1,5 +1,6 @@
 package onsite.app.platform.lifecycle;
 
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import onsite.app.platform.context.AppContext;
 import onsite.app.platform.context.CliAdapter;
 import onsite.app.platform.context.Feature;
+import onsite.app.platform.context.PracticeCode;
 import onsite.app.platform.context.UserContext;
 import onsite.app.platform.context.Workspace;
 import onsite.app.platform.editor.EditorRoutes;
@@ -168,6 +170,15 @@ public final class ExerciseTypeFeature<E> implements Feature {
                 .map(task -> new EditorRoutes<>(app, names.kind(), task, find).workspace(user, round, item))
                 .or(() -> type.session(app, find)
                         .flatMap(session -> new SessionRunner<>(app, names.kind(), session).workspace(user, item)));
+    }
+
+    @Override
+    public Optional<PracticeCode> practiceCode(AppContext app, Context request, ExerciseInfo exercise) {
+        if (!exercise.id().is(names.kind())) {
+            return Optional.empty();
+        }
+        return type.code()
+                .map(task -> new EditorRoutes<>(app, names.kind(), task, finder(app)).practiceCode(request, exercise));
     }
 
     @Override

@@ -140,15 +140,15 @@ public record FirstSight(Journal journal, MockRoundHistory history, RoundResults
     }
 
     private boolean hasSeenHelp(ExerciseId exercise, Instant start) {
-        if (exercise.is(ExerciseRegistry.SYSTEM_DESIGN)) {
-            return journal.entries(JournalEntryKind.LESSON)
-                    .find(new ExerciseId(Lesson.WORKED, exercise.slug()).text())
-                    .filter(opened -> opened.addedAt().isBefore(start))
-                    .isPresent();
-        }
-        return journal.hints().steps(HintLog.name(exercise)).stream()
-                .anyMatch(step ->
-                        step.body().kind() != HintLog.Help.ASKED && step.at().isBefore(start));
+        boolean hasReadDesign = exercise.is(ExerciseRegistry.SYSTEM_DESIGN)
+                && journal.entries(JournalEntryKind.LESSON)
+                        .find(new ExerciseId(Lesson.WORKED, exercise.slug()).text())
+                        .filter(opened -> opened.addedAt().isBefore(start))
+                        .isPresent();
+        return hasReadDesign
+                || journal.hints().steps(HintLog.name(exercise)).stream()
+                        .anyMatch(step -> step.body().kind() != HintLog.Help.ASKED
+                                && step.at().isBefore(start));
     }
 
     private boolean hasWorkedOn(RoundExerciseState item, Instant start) {

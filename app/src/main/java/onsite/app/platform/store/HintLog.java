@@ -18,11 +18,16 @@ public final class HintLog {
     /// doesn't affect ratings.
     public static final Step REREAD = new Step(Help.EDITORIAL, 1);
 
+    /// Keeps the numbers of the tutor's hints apart from the prepared ones.
+    private static final int FIRST_TUTOR_HINT = 1_000_000;
+
     private final Store store;
+    private final JournalEntries<TutorExchange> exchanges;
     private final JournalEntries<Step> steps;
 
     HintLog(Store store, Journal journal) {
         this.store = store;
+        this.exchanges = journal.entries(JournalEntryKind.TUTOR);
         this.steps = journal.entries(JournalEntryKind.HELP);
     }
 
@@ -68,6 +73,25 @@ public final class HintLog {
                 steps.append(exercise.text(), step, at);
             }
         });
+    }
+
+    /// Adds to the conversation with the tutor, and records a hint if the reply counts as one.
+    public void record(ExerciseId exercise, TutorExchange exchange, Instant at) {
+        store.inTransaction(() -> {
+            if (exchange.counted()) {
+                record(
+                        name(exercise),
+                        Help.HINT,
+                        FIRST_TUTOR_HINT + conversation(exercise).size(),
+                        at);
+            }
+            exchanges.append(exercise.text(), exchange, at);
+        });
+    }
+
+    /// The conversation with the tutor, oldest first.
+    public List<JournalEntry<TutorExchange>> conversation(ExerciseId exercise) {
+        return exchanges.all(exercise.text());
     }
 
     public Revealed of(Slug exercise) {

@@ -28,6 +28,9 @@ public record JournalEntryKind<T>(String word, Class<T> type) {
     /// Clarifying questions, hints and editorials used for an exercise.
     static final JournalEntryKind<HintLog.Step> HELP = kind("help", HintLog.Step.class);
 
+    /// The conversation with the tutor, keyed by the id of an exercise or a lesson.
+    static final JournalEntryKind<TutorExchange> TUTOR = kind("tutor", TutorExchange.class);
+
     static final JournalEntryKind<MockEventLog.Happened> SESSION = kind("session", MockEventLog.Happened.class);
     static final JournalEntryKind<ApplicationStore.StoredChange> APPLICATION =
             kind("application", ApplicationStore.StoredChange.class);

@@ -52,6 +52,7 @@ public final class Assets {
             "speaking.css",
             "teaching.css",
             "lesson.css",
+            "tutor.css",
             "career.css",
             "people.css");
 
@@ -131,6 +132,7 @@ public final class Assets {
             "highlight.js",
             "session.js",
             "talk.js",
+            "tutor.js",
             "interviewer.js",
             "live.js",
             "leaving.js",

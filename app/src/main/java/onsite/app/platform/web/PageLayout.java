@@ -20,7 +20,8 @@ public record PageLayout(
         SandboxStatus protection,
         Supplier<List<Tab>> kinds,
         RequestIdentity visitor,
-        Optional<NotePanel> note) {
+        Optional<NotePanel> note,
+        Optional<TutorLink> tutor) {
 
     public boolean isolated() {
         return protection == SandboxStatus.SANDBOX;

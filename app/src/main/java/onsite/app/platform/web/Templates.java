@@ -90,7 +90,8 @@ public final class Templates {
                 protection.get(),
                 kinds,
                 RequestIdentity.of(context),
-                NotePanel.of(context));
+                NotePanel.of(context),
+                TutorLink.of(context));
         render(context, template, Map.of("chrome", chrome, "view", view));
     }
 

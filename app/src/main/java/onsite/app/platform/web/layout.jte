@@ -80,6 +80,15 @@ ${top}
 @endif
 <main id="main" tabindex="-1">
 ${content}
+@if(chrome.tutor().isPresent() && !bench && top == null)
+<div class="page narrow">
+  <details class="more" id="tutor-fold" data-address="${chrome.tutor().get().address()}">
+    <summary>Ask the tutor</summary>
+    <div id="tutor-panel"></div>
+  </details>
+</div>
+<script type="module" src="${chrome.assets().url("tutor.js")}"></script>
+@endif
 @if(chrome.note().isPresent() && !bench && top == null)
 <div class="page narrow">@template.platform.web.note(note = chrome.note().get())</div>
 @endif

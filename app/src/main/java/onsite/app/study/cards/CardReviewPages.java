@@ -22,6 +22,7 @@ import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.Markdown;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
+import onsite.app.platform.web.TutorLink;
 import onsite.catalog.Decks;
 import onsite.catalog.text.ErrorText;
 import onsite.coach.memory.Rating;
@@ -65,8 +66,11 @@ public record CardReviewPages(AppContext app) implements Routes {
                 queue.done() > 0);
         view.card()
                 .filter(asked -> asked.answer().isPresent())
-                .flatMap(asked -> user.notebook().panel(ExerciseId.card(new Slug(asked.id()))))
-                .ifPresent(panel -> panel.showOn(context));
+                .map(asked -> ExerciseId.card(new Slug(asked.id())))
+                .ifPresent(id -> {
+                    user.notebook().panel(id).ifPresent(panel -> panel.showOn(context));
+                    new TutorLink(id).showOn(context);
+                });
         app.show(context, "study/cards/review", "Cards", Section.PRACTICE, view);
     }
 

@@ -26,6 +26,7 @@ import onsite.app.platform.web.FormParams;
 import onsite.app.platform.web.HttpErrors;
 import onsite.app.platform.web.PageLayout.Section;
 import onsite.app.platform.web.Routes;
+import onsite.app.platform.web.TutorLink;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
@@ -232,6 +233,7 @@ public final class LessonPages implements Routes {
                 ran,
                 answers,
                 figure -> app.templates().part(figure.template(), figure));
+        new TutorLink(lesson.id()).showOn(context);
         app.show(context, "study/lessons/lesson", lesson.title(), Section.PRACTICE, view);
     }
 }

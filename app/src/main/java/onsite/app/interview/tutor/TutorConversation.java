@@ -1,0 +1,268 @@
+package onsite.app.interview.tutor;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import onsite.app.platform.context.AppContext;
+import onsite.app.platform.context.Feature;
+import onsite.app.platform.context.UserContext;
+import onsite.app.platform.modelclient.LanguageModelClient;
+import onsite.app.platform.roundformats.ClarifyingQuestions;
+import onsite.app.platform.store.JournalEntry;
+import onsite.app.platform.store.TutorExchange;
+import onsite.catalog.InputNotation;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.localmodels.questions.StatementSentenceAnswers;
+import onsite.rubrics.Exchange;
+import onsite.rubrics.TurnRequest;
+import onsite.rubrics.TutorRequest;
+import onsite.rubrics.TutorTurn;
+
+/// Has the tutor answer one question, and stores the reply.
+final class TutorConversation {
+    private static final int WORDS_MAX = 400;
+
+    /// Twice what the prompt allows. More than that isn't one step.
+    private static final int HELP_WORDS_MAX = 120;
+
+    private static final int CHARACTERS_MAX = 5_000;
+
+    /// A shorter line of code, such as `return 0`, also occurs in ordinary sentences.
+    private static final int TELLING_CHARACTERS_MIN = 12;
+
+    private final AppContext app;
+    private final List<Feature> features;
+    private final TutorJudge judge;
+    private final UserContext user;
+    private final TutorTopic topic;
+    private final String question;
+    private final List<TutorExchange> earlier;
+    private final Optional<CodeEvidence> evidence;
+
+    /// Blocks until the code is judged.
+    TutorConversation(
+            AppContext app,
+            List<Feature> features,
+            TutorJudge judge,
+            UserContext user,
+            TutorTopic topic,
+            String question) {
+        this.app = app;
+        this.features = features;
+        this.judge = judge;
+        this.user = user;
+        this.topic = topic;
+        this.question = question;
+        earlier = user.journal().hints().conversation(topic.id()).stream()
+                .map(JournalEntry::body)
+                .toList();
+        Optional<Problem> problem = app.catalog().problem(topic.id());
+        // In other exercises, the starter code may be the program to fix.
+        Optional<Submission> code =
+                problem.isPresent() ? topic.work().ownCode() : topic.work().code();
+        evidence = code.flatMap(
+                each -> judge.explained(user, each).map(judgement -> new CodeEvidence(each, judgement, problem)));
+    }
+
+    /// @param isHidden whether the candidate sees neither the request nor the raw reply
+    String request(boolean isHidden) {
+        var facts = new LinkedHashMap<String, String>();
+        topic.brief()
+                .ifPresent(brief -> brief.facts().forEach((number, fact) -> {
+                    if (!StatementSentenceAnswers.isQuote(number)) {
+                        facts.put(number.toString(), fact.question() + " " + fact.answer());
+                    }
+                }));
+        var conversation = new ArrayList<Exchange>();
+        String said = "";
+        for (TutorExchange each : earlier) {
+            conversation.add(new Exchange(said, each.question()));
+            said = TutorLine.plain(each);
+        }
+        conversation.add(new Exchange(said, question));
+        String code = topic.work()
+                .code()
+                .map(each -> new NumberedSource(each).listing())
+                .orElse("");
+        var turn = new TurnRequest(
+                topic.name() + "\n\n" + topic.statement(),
+                facts,
+                new LinkedHashMap<>(),
+                notes(isHidden),
+                code,
+                conversation);
+        return new TutorRequest(turn, isHidden && fails()).text();
+    }
+
+    private SequencedMap<String, String> notes(boolean isHidden) {
+        var notes = new LinkedHashMap<String, String>();
+        if (isHidden) {
+            topic.brief().ifPresent(brief -> {
+                notes.put("approach", brief.approach());
+                brief.complexity().ifPresent(goal -> notes.put("complexity", goal.describe()));
+            });
+        }
+        notes.put(
+                "judge",
+                evidence.map(found -> found.report(features, app.content())).orElse("No code has been judged."));
+        evidence.filter(CodeEvidence::takesInput).ifPresent(found -> {
+            Problem problem = found.problem().orElseThrow();
+            notes.put(
+                    "input format",
+                    InputNotation.showInput(
+                            problem.signature(), problem.examples().getFirst().input()));
+            found.failingInput()
+                    .flatMap(failing -> judge.recording(user.person(), problem, found.code(), failing.input()))
+                    .ifPresent(recording -> notes.put("recording of the failing run", RecordingText.of(recording)));
+        });
+        notes.values().removeIf(String::isBlank);
+        return notes;
+    }
+
+    private boolean fails() {
+        return evidence.filter(found -> !found.passes()).isPresent();
+    }
+
+    /// Blocks until the model has replied. After a false claim, it gets one more try.
+    TutorExchange ask(LanguageModelClient model) throws LanguageModelClient.Unavailable, RefutedClaimException {
+        var request = new LanguageModelClient.Message("user", request(true));
+        String name = model.server().model();
+        String first = model.reply(List.of(request));
+        try {
+            return take(first, name, true);
+        } catch (RefutedClaimException e) {
+            return take(
+                    model.reply(List.of(
+                            request,
+                            new LanguageModelClient.Message("assistant", first),
+                            new LanguageModelClient.Message("user", correction(e)))),
+                    name,
+                    true);
+        }
+    }
+
+    static String correction(RefutedClaimException refuted) {
+        return refuted.sentence() + " Send the whole JSON object again, without any claim that you can't back up.";
+    }
+
+    /// Checks a reply, and stores it.
+    ///
+    /// @param isHidden as in [#request]
+    TutorExchange take(String reply, String model, boolean isHidden) throws RefutedClaimException {
+        TutorTurn turn = TutorTurn.parse(reply)
+                .orElseThrow(
+                        () -> new RefutedClaimException("The reply wasn't the JSON object that Onsite asked for."));
+        List<Integer> facts = turn.facts().stream()
+                .filter(id -> id.matches("-?\\d{1,9}"))
+                .map(Integer::valueOf)
+                .toList();
+        String prepared = topic.brief().map(brief -> brief.answers(facts)).orElse("");
+        if (prepared.isEmpty() && turn.words().chars().noneMatch(Character::isLetterOrDigit)) {
+            throw new RefutedClaimException("The reply didn't say anything.");
+        }
+        boolean hasSecret =
+                !topic.isFree() && evidence.filter(CodeEvidence::isFinished).isEmpty();
+        boolean helps =
+                turn.help() > 0 || turn.line().isPresent() || !turn.input().isEmpty();
+        requireOneStep(turn, hasSecret, helps);
+        boolean provesLine = isHidden && fails();
+        List<String> checked = check(turn, provesLine);
+        String words = provesLine ? turn.words() : turn.words() + uncheckedLine(turn);
+        var exchange =
+                new TutorExchange(question, prepared, model, words, checked, hasSecret && helps && !wasAccepted());
+        user.journal().hints().record(topic.id(), exchange, app.now());
+        return exchange;
+    }
+
+    /// Help with code that has had its rating would count against the next review.
+    private boolean wasAccepted() {
+        return topic.work()
+                .code()
+                .flatMap(code -> user.journal()
+                        .history()
+                        .lastAccepted(code.exercise(), Optional.empty())
+                        .filter(accepted -> accepted.submission().files().equals(code.files())
+                                || LocalDate.ofInstant(accepted.at(), app.zone())
+                                        .equals(app.today())))
+                .isPresent();
+    }
+
+    private void requireOneStep(TutorTurn turn, boolean hasSecret, boolean helps) throws RefutedClaimException {
+        String words = turn.words();
+        int wordsMax = fails() && helps ? HELP_WORDS_MAX : WORDS_MAX;
+        if (words.length() > CHARACTERS_MAX || words.split("\\s+", -1).length > wordsMax) {
+            throw new RefutedClaimException("The reply was too long.");
+        }
+        boolean isFirstHelp = earlier.stream().noneMatch(TutorExchange::counted);
+        if (hasSecret && !wasAccepted() && (words.contains("```") || (isFirstHelp && quotesRepair(turn)))) {
+            throw new RefutedClaimException("The reply wrote code instead of giving one step.");
+        }
+    }
+
+    private boolean quotesRepair(TutorTurn turn) {
+        String words = ClaimCheck.withoutSpaces(turn.words());
+        String own = ClaimCheck.withoutSpaces(
+                topic.work().code().map(code -> code.files().toString()).orElse(""));
+        return turn.repair().values().stream()
+                .flatMap(String::lines)
+                .map(ClaimCheck::withoutSpaces)
+                .anyMatch(
+                        line -> line.length() >= TELLING_CHARACTERS_MIN && words.contains(line) && !own.contains(line));
+    }
+
+    /// @return what the judge has confirmed, as sentences
+    private List<String> check(TutorTurn turn, boolean provesLine) throws RefutedClaimException {
+        if (!turn.input().isEmpty() && evidence.filter(CodeEvidence::takesInput).isEmpty()) {
+            throw new RefutedClaimException("The reply named an input, but Onsite can't run one here.");
+        }
+        if (evidence.isEmpty()) {
+            return List.of();
+        }
+        CodeEvidence found = evidence.get();
+        String known = earlier.stream()
+                .map(each -> each.question() + "\n" + each.checked())
+                .collect(Collectors.joining("\n", question + "\n", ""));
+        var claims = new ClaimCheck(app, judge, user.person(), found, known);
+        if (provesLine) {
+            claims.requireNoOtherLine(turn);
+        }
+        if (fails() && found.takesInput()) {
+            claims.requireNoOtherInput(turn);
+        }
+        var checked = new ArrayList<String>();
+        if (!turn.input().isEmpty()) {
+            checked.add(claims.input(turn.input()));
+        }
+        if (provesLine && turn.line().isPresent()) {
+            checked.add(claims.line(turn.line().get(), turn.repair()));
+        }
+        // The verdict stands next to the words, in case they praise wrong code or fault right code.
+        if (checked.isEmpty() && topic.work().edited()) {
+            checked.add(found.passes() ? "Your code passes." : "Your code doesn't pass yet.");
+        }
+        return checked;
+    }
+
+    private String uncheckedLine(TutorTurn turn) throws RefutedClaimException {
+        if (turn.line().isEmpty() || topic.work().code().isEmpty()) {
+            return "";
+        }
+        var source = new NumberedSource(topic.work().code().get());
+        return "\n\nSee " + source.describe(source.resolve(turn.line().get())) + ".";
+    }
+
+    /// The prepared answer that the question clearly asks for, in Markdown; may be empty.
+    String clarification() {
+        return topic.brief()
+                .map(brief -> {
+                    var match = ClarifyingQuestions.meant(app.understanding(), question, brief.facts());
+                    return match.sure() ? brief.answers(match.questions()) : "";
+                })
+                .orElse("");
+    }
+}

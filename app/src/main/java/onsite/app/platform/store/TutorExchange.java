@@ -1,0 +1,25 @@
+package onsite.app.platform.store;
+
+import java.util.List;
+
+/// A question to the tutor, and the reply. Any part may be empty.
+///
+/// @param question empty if a hint named a known mistake
+/// @param prepared from the exercise's own content, in Markdown
+/// @param words the model's, which nothing has checked
+/// @param checked what Onsite found by running the code
+/// @param counted whether it counts as a hint
+public record TutorExchange(
+        String question, String prepared, String model, String words, List<String> checked, boolean counted) {
+    public TutorExchange {
+        checked = List.copyOf(checked);
+    }
+
+    public static TutorExchange ofMistake(String hint) {
+        return new TutorExchange("", hint, "", "", List.of(), true);
+    }
+
+    public boolean namesMistake() {
+        return question.isEmpty();
+    }
+}
