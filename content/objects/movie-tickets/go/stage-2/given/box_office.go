@@ -1,0 +1,9 @@
+package main
+
+type BoxOffice interface {
+	// Buy sells seats side by side, or returns false if no row has enough of them.
+	Buy(party Party) (Order, bool)
+
+	// Refund puts all seats of the order back on sale.
+	Refund(order Order)
+}

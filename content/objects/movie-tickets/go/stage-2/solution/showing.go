@@ -1,0 +1,23 @@
+package main
+
+type Showing struct {
+	seating *Seating
+}
+
+var _ BoxOffice = (*Showing)(nil)
+
+func NewShowing(rows []Row) *Showing {
+	return &Showing{seating: NewSeating(rows)}
+}
+
+func (s *Showing) Buy(party Party) (Order, bool) {
+	seats, ok := s.seating.Take(party.Size())
+	if !ok {
+		return nil, false
+	}
+	return &Tickets{seats, totalPrice(party)}, true
+}
+
+func (s *Showing) Refund(order Order) {
+	s.seating.Release(order.Seats())
+}

@@ -1,0 +1,17 @@
+from box_office import BoxOffice
+from order import Order
+from seat import Row
+from seating import Seating
+from tickets import Tickets
+
+
+class Showing(BoxOffice):
+    def __init__(self, rows: list[Row]) -> None:
+        self._seating = Seating(rows)
+
+    def buy(self, people: int) -> Order | None:
+        seats = self._seating.take(people)
+        return Tickets(seats) if seats else None
+
+    def refund(self, order: Order) -> None:
+        self._seating.release(order.seats)

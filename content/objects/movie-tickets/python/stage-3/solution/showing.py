@@ -1,0 +1,19 @@
+from box_office import BoxOffice
+from order import Order
+from party import Party
+from prices import total_price
+from seat import Row, SeatType
+from seating import Seating
+from tickets import Tickets
+
+
+class Showing(BoxOffice):
+    def __init__(self, rows: list[Row]) -> None:
+        self._seating = Seating(rows)
+
+    def buy(self, party: Party, seat_type: SeatType) -> Order | None:
+        seats = self._seating.take(party.size, seat_type)
+        return Tickets(seats, total_price(party, seat_type)) if seats else None
+
+    def refund(self, order: Order) -> None:
+        self._seating.release(order.seats)

@@ -1,0 +1,15 @@
+from box_office import BoxOffice
+from order import Order
+from party import Party
+from seat import Row, SeatType
+
+
+class Showing(BoxOffice):
+    def __init__(self, rows: list[Row]) -> None:
+        pass
+
+    def buy(self, party: Party, seat_type: SeatType) -> Order | None:
+        raise NotImplementedError
+
+    def refund(self, order: Order) -> None:
+        raise NotImplementedError

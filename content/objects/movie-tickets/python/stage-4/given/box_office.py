@@ -1,0 +1,23 @@
+from abc import ABC, abstractmethod
+
+from order import Order
+from party import Party
+from seat import SeatType
+
+
+class BoxOffice(ABC):
+    @abstractmethod
+    def buy(self, party: Party, seat_type: SeatType) -> Order | None:
+        """Sell seats of this type side by side, or return None if no row has enough of them."""
+
+    @abstractmethod
+    def refund(self, order: Order) -> None:
+        """Put all seats of the order back on sale."""
+
+    @abstractmethod
+    def reserve(self, party: Party, seat_type: SeatType) -> Order | None:
+        """Hold seats until the customer pays. Choose them as buy() does."""
+
+    @abstractmethod
+    def pay(self, order: Order) -> bool:
+        """Sell the reserved seats, or return False if the customer took too long."""

@@ -1,0 +1,9 @@
+package main
+
+// Service is how a parcel travels.
+type Service int
+
+const (
+	ServiceLocker Service = iota
+	ServiceCourier
+)

@@ -1,0 +1,8 @@
+from enum import Enum, auto
+
+
+class Service(Enum):
+    """How a parcel travels."""
+
+    LOCKER = auto()
+    COURIER = auto()

@@ -1,0 +1,11 @@
+from ride import Ride
+
+RATE = 2
+SHARED_RATE = 1
+SURGE_BELOW = 2
+
+
+def fare(ride: Ride, free_drivers: int) -> int:
+    """Return what a ride costs, in dollars."""
+    price = (SHARED_RATE if ride.shared else RATE) * abs(ride.end - ride.start)
+    return 2 * price if free_drivers < SURGE_BELOW else price

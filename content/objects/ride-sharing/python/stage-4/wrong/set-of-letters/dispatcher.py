@@ -1,0 +1,42 @@
+from prices import fare
+from ride import Ride
+from ride_app import RideApp
+from trip import Trip
+
+
+class Dispatcher(RideApp):
+    def __init__(self) -> None:
+        # Where each driver is, in the order in which they started working.
+        self._blocks: dict[str, int] = {}
+        self._trips: dict[Ride, Trip] = {}
+
+    def report(self, driver: str, block: int) -> None:
+        self._blocks[driver] = block
+
+    def request(self, ride: Ride) -> str | None:
+        price = fare(ride, free_drivers=sum(map(self._is_free, self._blocks)))
+        return self._send(ride, price, frozenset())
+
+    def decline(self, ride: Ride) -> str | None:
+        trip = self._trips.pop(ride)
+        return self._send(ride, trip.price, trip.declined | set(trip.driver))
+
+    def _send(self, ride: Ride, price: int, declined: frozenset[str]) -> str | None:
+        willing = [driver for driver in self._blocks if driver not in declined]
+        drivers = [driver for driver in willing if self._has_room(driver, ride)]
+        if not drivers:
+            return None
+        closest = min(drivers, key=lambda driver: abs(self._blocks[driver] - ride.start))
+        self._trips[ride] = Trip(closest, price, declined)
+        return closest
+
+    def finish(self, ride: Ride) -> int:
+        return self._trips.pop(ride).price
+
+    def _is_free(self, driver: str) -> bool:
+        return all(trip.driver != driver for trip in self._trips.values())
+
+    def _has_room(self, driver: str, ride: Ride) -> bool:
+        """Two riders can be in the same car if both want to share."""
+        aboard = [other for other, trip in self._trips.items() if trip.driver == driver]
+        return not aboard or (len(aboard) == 1 and aboard[0].shared and ride.shared)

@@ -1,0 +1,44 @@
+import math
+
+from ride import Ride
+from ride_app import RideApp
+
+
+class Dispatcher(RideApp):
+    def __init__(self) -> None:
+        self.names: list[str] = []
+        self.blocks: list[int] = []
+        self.busy: list[bool] = []
+        self.trips: dict[Ride, int] = {}
+        self.prices: dict[Ride, int] = {}
+
+    def report(self, driver: str, block: int) -> None:
+        if driver in self.names:
+            self.blocks[self.names.index(driver)] = block
+        else:
+            self.names.append(driver)
+            self.blocks.append(block)
+            self.busy.append(False)
+
+    def request(self, ride: Ride) -> str | None:
+        closest, best = -1, math.inf
+        for i, block in enumerate(self.blocks):
+            if not self.busy[i] and abs(block - ride.start) < best:
+                closest, best = i, abs(block - ride.start)
+        if closest < 0:
+            return None
+        free = 0
+        for i in range(len(self.names)):
+            if not self.busy[i]:
+                free += 1
+        if free < 2:
+            self.prices[ride] = abs(ride.start - ride.end) * 4
+        else:
+            self.prices[ride] = abs(ride.start - ride.end) * 2
+        self.busy[closest] = True
+        self.trips[ride] = closest
+        return self.names[closest]
+
+    def finish(self, ride: Ride) -> int:
+        self.busy[self.trips.pop(ride)] = False
+        return self.prices.pop(ride)
