@@ -16,6 +16,7 @@ public final class TestContent {
     ///
     /// The build copies them from `src/test/catalog`, most of which are links into `content`. To
     /// use another one, add a link to its folder. A link to a file stays a link, which turns off the snapshot.
+    /// Here, `objects/chess` leaves out Python and Go, so that one design is in Java only.
     public static final Path FEW = Path.of("target/test-classes/catalog").toAbsolutePath();
 
     /// Everything in `content`, for tests that need all of it.

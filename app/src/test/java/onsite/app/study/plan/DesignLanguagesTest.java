@@ -34,7 +34,7 @@ class DesignLanguagesTest {
 
     @Test
     void aPlanOnlyHasObjectDesignsInTheCandidatesLanguages(@TempDir Path folder) {
-        LoadedContent content = TestContent.all();
+        LoadedContent content = LoadedContent.read(TestContent.FEW);
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
             var planning = new StudyPlanService(
                     content,

@@ -1,0 +1,100 @@
+from game import Game
+from piece import Color, Kind, Piece
+from square import Square
+
+
+class ChessGame(Game):
+    def __init__(self, pieces: dict[Square, Piece]) -> None:
+        self.board = {(square.file, square.rank): piece for square, piece in pieces.items()}
+        self.white_to_move = True
+        self.king_moved: set[Color] = set()
+        self.left_rook_moved: set[int] = set()
+        self.right_rook_moved: set[int] = set()
+
+    def move(self, start: Square, end: Square) -> bool:
+        piece = self.board.get((start.file, start.rank))
+        if piece is None or (piece.color == Color.WHITE) != self.white_to_move:
+            return False
+        target = self.board.get((end.file, end.rank))
+        if target and target.color == piece.color:
+            return False
+        files, ranks = end.file - start.file, end.rank - start.rank
+        dx, dy = (files > 0) - (files < 0), (ranks > 0) - (ranks < 0)
+        if piece.kind == Kind.KING:
+            if ranks == 0 and files == 2:
+                if piece.color in self.king_moved or start.rank in self.right_rook_moved:
+                    return False
+                if self.board.get((8, start.rank)) != Piece(piece.color, Kind.ROOK):
+                    return False
+                if any((file, start.rank) in self.board for file in (6, 7)):
+                    return False
+                if any(self.attacked(file, start.rank, piece.color) for file in (5, 6, 7)):
+                    return False
+                self.board[6, start.rank] = self.board.pop((8, start.rank))
+            elif ranks == 0 and files == -2:
+                if piece.color in self.king_moved or start.rank in self.left_rook_moved:
+                    return False
+                if self.board.get((1, start.rank)) != Piece(piece.color, Kind.ROOK):
+                    return False
+                if any((file, start.rank) in self.board for file in (2, 3, 4)):
+                    return False
+                if any(self.attacked(file, start.rank, piece.color) for file in (3, 4, 5)):
+                    return False
+                self.board[4, start.rank] = self.board.pop((1, start.rank))
+            elif abs(files) > 1 or abs(ranks) > 1:
+                return False
+        elif piece.kind == Kind.ROOK:
+            if files != 0 and ranks != 0:
+                return False
+            for i in range(1, abs(files + ranks)):
+                if (start.file + i * dx, start.rank + i * dy) in self.board:
+                    return False
+        elif piece.kind == Kind.KNIGHT:
+            if abs(files * ranks) != 2:
+                return False
+        else:
+            if abs(files) != abs(ranks):
+                return False
+            for i in range(1, abs(files)):
+                if (start.file + i * dx, start.rank + i * dy) in self.board:
+                    return False
+        before = dict(self.board)
+        self.board[end.file, end.rank] = piece
+        del self.board[start.file, start.rank]
+        for (file, rank), king in self.board.items():
+            if king == Piece(piece.color, Kind.KING) and self.attacked(file, rank, piece.color):
+                self.board = before
+                return False
+        if piece.kind == Kind.KING:
+            self.king_moved.add(piece.color)
+        for square in (start, end):
+            if square.file == 1:
+                self.left_rook_moved.add(square.rank)
+            if square.file == 8:
+                self.right_rook_moved.add(square.rank)
+        self.white_to_move = not self.white_to_move
+        return True
+
+    def attacked(self, file: int, rank: int, color: Color) -> bool:
+        for x in range(-2, 3):
+            for y in range(-2, 3):
+                if abs(x * y) == 2:
+                    other = self.board.get((file + x, rank + y))
+                    if other and other.kind == Kind.KNIGHT and other.color != color:
+                        return True
+        for x in (-1, 0, 1):
+            for y in (-1, 0, 1):
+                if x == 0 and y == 0:
+                    continue
+                i = 1
+                while i < 8 and (file + i * x, rank + i * y) not in self.board:
+                    i += 1
+                other = self.board.get((file + i * x, rank + i * y))
+                if other and other.color != color:
+                    if other.kind == Kind.KING and i == 1:
+                        return True
+                    if other.kind == Kind.ROOK and x * y == 0:
+                        return True
+                    if other.kind == Kind.BISHOP and x * y != 0:
+                        return True
+        return False
