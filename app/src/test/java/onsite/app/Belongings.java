@@ -136,6 +136,8 @@ final class Belongings {
                 .forEach((start, slug) -> common(start + "/{slug}", slug));
         common("/integration/{slug}", "night-billing");
         common("/sql/{slug}", "monthly-leaderboard");
+        common("/tutor/{topic}", "two-sum");
+        common("/api/v1/tutor/{topic}", "two-sum");
         common("/levels/{slug}", "stockroom");
         common("/api/v1/drafts/{slug}", "two-sum");
         common("/handouts/{id}", "none");

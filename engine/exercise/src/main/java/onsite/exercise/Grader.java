@@ -30,7 +30,7 @@ public interface Grader {
         return Optional.empty();
     }
 
-    /// Describes the known mistakes that this code behaves like. Each completes "Your code behaves like one that".
+    /// Describes the known mistakes that this code behaves like. Each completes "a solution that…".
     ///
     /// @throws Exception if Onsite itself failed, or is shutting down
     default List<String> mistakes(Submission code) throws Exception {

@@ -54,8 +54,7 @@ record MistakeHints(AppContext app, UserContext user, ExerciseId exercise) {
             log.debug("the code wasn't compared with known mistakes", e); // the prepared hints still work
             return false;
         }
-        String hint = "Your code behaves like a solution that "
-                + String.join(". It also behaves like one that ", mistakes) + ".";
+        String hint = "Your code behaves like a solution that " + String.join(". Or like one that ", mistakes) + ".";
         if (mistakes.isEmpty() || shown().contains(hint)) {
             return false;
         }

@@ -8,6 +8,8 @@
 /// Drafts, versions, conflicts between tabs, reset, shortcuts and the phone layout come with the page (`editor.jte`,
 /// `workbench.js`).
 ///
+/// In a coding problem, [MistakeHints] puts a hint about the candidate's own code before the next prepared one.
+///
 /// While somebody types, [DraftCheckRoutes] returns compile errors, and [onsite.app.platform.completion] supplies
 /// suggestions. A mock round turns both off. The editor's settings stay in the browser (`settings.jte`,
 /// `preferences.js`).

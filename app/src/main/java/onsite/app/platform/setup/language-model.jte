@@ -6,6 +6,7 @@
     Each message takes about 2,500 tokens, so a round of 20 messages takes about 50,000, plus the model's reasoning.</p>
   <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}"><strong>What Onsite sends:</strong> with each message in a mock round or design interview,
     the exercise with its hints and expected approach, the conversation, your code or drawing, and what the judge found in it.
+    With a question to the tutor, the same, or the text of the page you're on.
     When it reads your answers, those answers, their transcripts, your code, and the notes that it judges them by. Never audio, reference code, or a later stage. ${choice.destination()}</p>
   <details class="more" id="sample-request">
     <summary>A sample request</summary>

@@ -14,6 +14,11 @@ record Behavior(List<String> results) {
         results = List.copyOf(results);
     }
 
+    /// Whether it has a wrong answer or a crash. Nothing else can match.
+    boolean fails() {
+        return results.stream().anyMatch(result -> !result.equals(RIGHT) && !result.equals(UNFINISHED));
+    }
+
     /// Whether both programs give the same answers, of which at least one is wrong. Either may fail to answer a tenth
     /// of the tests, because a second slip, or another language, often crashes on an edge case. Programs that only
     /// crash have to do so on exactly the same tests.

@@ -13,7 +13,7 @@ import onsite.exercise.Verdict;
 
 /// One of a problem's wrong submissions, with the description from its `Wrong:` comment.
 ///
-/// @param description completes "Your code behaves like one that", without a period
+/// @param description completes "Your code behaves like a solution that", without a period
 public record KnownMistake(ExampleSubmission submission, String description) {
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*(#|//+) Wrong: (.+(?:\\R[ \\t]*\\1 .+)*)");
 

@@ -39,6 +39,9 @@ public record MistakeMatcher(ProgramRunner programRunner, Judge judge) {
         try (var _ = programRunner.acquire(JudgingListener.NONE)) {
             List<TestCase> tests = smallTests(problem);
             Behavior candidate = observe(problem, code, tests);
+            if (!candidate.fails()) {
+                return List.of();
+            }
             var matches = new ArrayList<KnownMistake>();
             for (KnownMistake mistake : KnownMistake.of(problem)) {
                 boolean canRun =
