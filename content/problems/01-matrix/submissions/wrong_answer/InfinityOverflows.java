@@ -1,4 +1,4 @@
-// Wrong: adds 1 to the largest integer.
+// Wrong: uses the largest integer for an unknown distance, which overflows when it adds 1.
 class Solution {
     private static final int FAR = Integer.MAX_VALUE;
 

@@ -1,4 +1,4 @@
-# Wrong: overwrites the results of the first pass.
+# Wrong: only finds zeros that it can reach by moving down and right.
 class Solution:
     def update_matrix(self, mat: list[list[int]]) -> list[list[int]]:
         rows, columns = len(mat), len(mat[0])

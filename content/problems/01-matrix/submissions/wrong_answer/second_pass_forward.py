@@ -1,4 +1,5 @@
-# Wrong: runs the second pass in the same direction as the first.
+# Wrong: uses the distance of the cell below before it's final, so it misses some zeros in lower
+# rows.
 class Solution:
     def update_matrix(self, mat: list[list[int]]) -> list[list[int]]:
         rows, columns = len(mat), len(mat[0])

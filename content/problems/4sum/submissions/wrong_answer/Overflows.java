@@ -3,7 +3,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 
-// Wrong: adds four values in 32 bits.
+// Wrong: adds the four values as 32-bit integers, so the sum can overflow.
 class Solution {
     List<List<Integer>> fourSum(int[] nums, int target) {
         Arrays.sort(nums);

@@ -1,4 +1,4 @@
-# Wrong: stops at the first match for each fixed pair.
+# Wrong: finds at most one quadruplet for each choice of the first two values.
 from itertools import combinations
 
 

@@ -1,4 +1,4 @@
-# Wrong: joins an account to the first group it matches, although it may link several.
+# Wrong: merges an account only with the first group it matches, even if it links several groups.
 class Solution:
     def accounts_merge(self, accounts: list[list[str]]) -> list[list[str]]:
         parent = list(range(len(accounts)))

@@ -1,4 +1,5 @@
-# Wrong: groups by the parent, which isn't always the root.
+# Wrong: groups accounts by their direct parent instead of their root, which splits up chains of
+# linked accounts.
 class Solution:
     def accounts_merge(self, accounts: list[list[str]]) -> list[list[str]]:
         parent = list(range(len(accounts)))

@@ -1,4 +1,4 @@
-// Wrong: converts both numbers to an int, which overflows.
+// Wrong: converts both numbers to 32-bit integers, which overflow.
 class Solution {
     String addBinary(String a, String b) {
         return Integer.toBinaryString(value(a) + value(b));

@@ -1,4 +1,4 @@
-// Wrong: the numbers overflow a long.
+// Wrong: converts both numbers to 64-bit integers, which overflow.
 class Solution {
     String addStrings(String num1, String num2) {
         return String.valueOf(parse(num1) + parse(num2));

@@ -1,6 +1,6 @@
 package solution
 
-// Fails: takes both numbers for equally long and reads a digit that isn't there.
+// Wrong: reads past the end of a list when the lengths differ or a carry is left over.
 func addTwoNumbers(l1 *ListNode, l2 *ListNode) *ListNode {
 	front := &ListNode{}
 	tail := front

@@ -1,5 +1,4 @@
-// Wrong: attaches the rest of the longer list without passing the carry through more than one
-// digit.
+// Wrong: stops propagating the carry after the shorter list ends, which can leave a 10 in a node.
 class Solution {
     ListNode addTwoNumbers(ListNode l1, ListNode l2) {
         ListNode front = new ListNode();

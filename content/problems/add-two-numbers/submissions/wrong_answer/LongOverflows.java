@@ -1,4 +1,4 @@
-// Wrong: converts both numbers to long, which overflows beyond 18 digits.
+// Wrong: converts both numbers to 64-bit integers, which overflow.
 class Solution {
     ListNode addTwoNumbers(ListNode l1, ListNode l2) {
         long sum = Math.abs(number(l1) + number(l2));

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: always appends the carry at the end, so most sums begin with a leading zero.
+// Wrong: appends the final carry even when it's 0.
 func addTwoNumbers(l1 *ListNode, l2 *ListNode) *ListNode {
 	front := &ListNode{}
 	tail := front

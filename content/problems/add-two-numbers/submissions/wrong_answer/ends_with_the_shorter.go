@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: adds only as long as both lists have digits, and cuts the rest of the longer one off.
+// Wrong: stops at the end of the shorter list and drops the rest of the longer one.
 func addTwoNumbers(l1 *ListNode, l2 *ListNode) *ListNode {
 	front := &ListNode{}
 	tail := front

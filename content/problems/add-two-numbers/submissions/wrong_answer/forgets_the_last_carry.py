@@ -1,4 +1,4 @@
-# Wrong: ends with the longer list, although a carry may be left for one more digit.
+# Wrong: drops the final carry when the sum needs an extra digit.
 class Solution:
     def add_two_numbers(self, l1: ListNode | None, l2: ListNode | None) -> ListNode | None:
         front = tail = ListNode()

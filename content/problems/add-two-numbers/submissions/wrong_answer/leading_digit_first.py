@@ -1,4 +1,4 @@
-# Wrong: reads the leading digit from the head, as numbers are usually written.
+# Wrong: treats the head as the most significant digit instead of the ones digit.
 class Solution:
     def add_two_numbers(self, l1: ListNode | None, l2: ListNode | None) -> ListNode | None:
         front = tail = ListNode()

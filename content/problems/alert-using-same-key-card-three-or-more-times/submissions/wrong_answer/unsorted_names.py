@@ -1,4 +1,4 @@
-# Wrong: returns the names in order of appearance.
+# Wrong: returns the names in order of appearance instead of alphabetically.
 from collections import defaultdict
 
 

@@ -1,4 +1,4 @@
-# Wrong: assumes that the log is chronological.
+# Wrong: assumes that the swipes are in chronological order.
 from collections import defaultdict
 
 

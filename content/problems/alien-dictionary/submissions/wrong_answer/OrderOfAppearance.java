@@ -1,4 +1,4 @@
-// Wrong: returns the letters in the order in which they appear at the start of the words.
+// Wrong: orders the letters by first appearance, column by column, instead of comparing the words.
 class Solution {
     String alienOrder(String[] words) {
         StringBuilder order = new StringBuilder();

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: depth-first search without a check for cycles, so it always returns some order.
+// Wrong: never checks for cycles, so it returns an alphabet even when the words contradict each
+// other.
 func alienOrder(words []string) string {
 	later := map[byte][]byte{}
 	for i := 1; i < len(words); i++ {

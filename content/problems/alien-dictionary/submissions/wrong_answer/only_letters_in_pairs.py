@@ -1,7 +1,7 @@
 from graphlib import CycleError, TopologicalSorter
 
 
-# Wrong: leaves out the letters that aren't part of any pair.
+# Wrong: leaves out letters that have no ordering constraint.
 class Solution:
     def alien_order(self, words: list[str]) -> str:
         sorter: TopologicalSorter[str] = TopologicalSorter()

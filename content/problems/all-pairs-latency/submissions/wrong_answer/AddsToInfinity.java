@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: infinity is the largest int, and with anything added it becomes negative.
+// Wrong: uses the largest integer for "unreachable," which overflows when it adds a latency.
 class Solution {
     int[] allPairsLatency(int regions, int[][] links, int[][] queries) {
         int[][] latency = new int[regions][regions];

@@ -1,6 +1,7 @@
 import java.util.Arrays;
 
-// Wrong: has the loop over the stop inside; a pair is settled before the parts of its way are.
+// Wrong: makes the intermediate region the innermost loop of Floyd-Warshall, so it combines
+// latencies before they're final.
 class Solution {
     private static final int UNREACHABLE = Integer.MAX_VALUE / 2;
 

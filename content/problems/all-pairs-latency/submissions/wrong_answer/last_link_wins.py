@@ -1,7 +1,8 @@
 from math import inf
 
 
-# Wrong: of several links between two regions the one listed last counts; and a link to itself replaces the 0 of a region.
+# Wrong: lets each link overwrite a lower latency, such as an earlier parallel link or the 0 from a
+# region to itself.
 class Solution:
     def all_pairs_latency(
         self, regions: int, links: list[list[int]], queries: list[list[int]]

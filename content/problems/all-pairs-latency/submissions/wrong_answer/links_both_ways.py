@@ -1,7 +1,7 @@
 from math import inf
 
 
-# Wrong: enters each link in both directions.
+# Wrong: treats one-way links as two-way.
 class Solution:
     def all_pairs_latency(
         self, regions: int, links: list[list[int]], queries: list[list[int]]

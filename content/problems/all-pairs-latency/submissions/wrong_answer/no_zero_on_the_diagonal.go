@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: a region reaches itself only by a way that leaves it and comes back.
+// Wrong: forgets that the latency from a region to itself is 0.
 func allPairsLatency(regions int, links [][]int, queries [][]int) []int {
 	const unreachable = 1 << 40
 	latency := make([][]int, regions)

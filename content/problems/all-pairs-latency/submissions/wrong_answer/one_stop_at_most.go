@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares the direct link with every way of one stop, and leaves it at that.
+// Wrong: only considers paths with at most one intermediate region.
 func allPairsLatency(regions int, links [][]int, queries [][]int) []int {
 	const unreachable = 1 << 40
 	direct := make([][]int, regions)

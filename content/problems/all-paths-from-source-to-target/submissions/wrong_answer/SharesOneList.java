@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: stores the path without copying it.
+// Wrong: stores each path without copying it, so backtracking empties them all.
 class Solution {
     List<List<Integer>> allPathsSourceTarget(int[][] graph) {
         List<List<Integer>> paths = new ArrayList<>();

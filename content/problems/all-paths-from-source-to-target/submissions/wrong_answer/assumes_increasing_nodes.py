@@ -1,4 +1,4 @@
-# Wrong: ignores edges to lower numbers.
+# Wrong: ignores edges to lower-numbered nodes.
 class Solution:
     def all_paths_source_target(self, graph: list[list[int]]) -> list[list[int]]:
         paths, path = [], []

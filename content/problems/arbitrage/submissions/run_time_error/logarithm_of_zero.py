@@ -1,7 +1,7 @@
 from math import log
 
 
-# Fails: takes the logarithm of trades that don't exist, and Python has none for 0.
+# Wrong: crashes on a rate of 0, which has no logarithm.
 class Solution:
     def arbitrage(self, rates: list[list[float]]) -> bool:
         gains = [[log(rate) for rate in row] for row in rates]

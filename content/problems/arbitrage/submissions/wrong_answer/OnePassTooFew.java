@@ -1,4 +1,5 @@
-// Wrong: takes an improvement in pass n - 1 for a circle, but the longest way may need that pass.
+// Wrong: runs one Bellman-Ford pass too few, so it mistakes a long chain of trades for a profitable
+// cycle.
 class Solution {
     boolean arbitrage(double[][] rates) {
         int n = rates.length;

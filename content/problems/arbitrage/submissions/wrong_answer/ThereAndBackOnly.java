@@ -1,4 +1,4 @@
-// Wrong: looks only at circles of two trades.
+// Wrong: only checks cycles of two trades.
 class Solution {
     boolean arbitrage(double[][] rates) {
         for (int i = 0; i < rates.length; i++) {

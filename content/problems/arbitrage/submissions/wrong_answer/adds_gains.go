@@ -2,7 +2,7 @@ package solution
 
 import "math"
 
-// Wrong: adds what each trade gains or loses on one unit, as if 5 % and 5 % always made 10 %.
+// Wrong: adds up the trades' percentage gains and losses instead of compounding them.
 func arbitrage(rates [][]float64) bool {
 	best := make([]float64, len(rates))
 	for range rates {

@@ -1,4 +1,5 @@
-# Wrong: takes the best rate of each currency and goes on from there; the circle that gains may need a worse one.
+# Wrong: greedily takes the best rate at each step, although a profitable cycle may need a worse
+# one.
 class Solution:
     def arbitrage(self, rates: list[list[float]]) -> bool:
         n = len(rates)

@@ -1,4 +1,4 @@
-# Wrong: looks at circles of two and three trades, as real tables of rates rarely need more.
+# Wrong: only checks cycles of two or three trades.
 class Solution:
     def arbitrage(self, rates: list[list[float]]) -> bool:
         currencies = range(len(rates))

@@ -2,7 +2,7 @@ package solution
 
 import "math"
 
-// Wrong: starts with currency 0 only, and never sees circles to which no trades lead from there.
+// Wrong: misses cycles that aren't reachable from currency 0.
 func arbitrage(rates [][]float64) bool {
 	best := make([]float64, len(rates))
 	for currency := range best {

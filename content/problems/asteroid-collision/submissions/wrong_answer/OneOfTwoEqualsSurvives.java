@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: if both have the same size, only the one that flies to the right explodes.
+// Wrong: lets a left-moving asteroid survive a collision with one of the same size.
 class Solution {
     int[] asteroidCollision(int[] asteroids) {
         Deque<Integer> survivors = new ArrayDeque<>();

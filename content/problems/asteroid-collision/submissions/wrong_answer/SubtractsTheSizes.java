@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: the winner loses as much size as the loser had.
+// Wrong: shrinks the surviving asteroid by the size of the one it destroys.
 class Solution {
     int[] asteroidCollision(int[] asteroids) {
         Deque<Integer> survivors = new ArrayDeque<>();

@@ -1,4 +1,4 @@
-# Wrong: removes the other asteroid after a tie, but still adds the new one.
+# Wrong: keeps the left-moving asteroid after a tie, unless another right-moving one is in its way.
 class Solution:
     def asteroid_collision(self, asteroids: list[int]) -> list[int]:
         survivors: list[int] = []

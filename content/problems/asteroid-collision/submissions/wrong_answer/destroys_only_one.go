@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: an asteroid that wins its first collision flies on without hitting any others.
+// Wrong: lets a left-moving asteroid fly on after it wins one collision, without hitting any
+// others.
 func asteroidCollision(asteroids []int) []int {
 	survivors := []int{}
 	for _, asteroid := range asteroids {

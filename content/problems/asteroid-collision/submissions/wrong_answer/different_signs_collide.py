@@ -1,4 +1,4 @@
-# Wrong: two asteroids with different signs collide even if they fly away from each other.
+# Wrong: makes asteroids with opposite signs collide even when they're moving apart.
 class Solution:
     def asteroid_collision(self, asteroids: list[int]) -> list[int]:
         survivors: list[int] = []

@@ -4,8 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: offers a query to the lists only when it is new, so one that was pushed out never comes
-// back when its weight grows.
+// Wrong: never lets a query back into the top three when its weight grows later.
 class Autocomplete {
     private final Map<String, Long> weights = new HashMap<>();
     private final Map<String, List<String>> best = new HashMap<>();

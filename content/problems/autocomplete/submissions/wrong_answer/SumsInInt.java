@@ -2,7 +2,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: adds the weights up in 32 bits, and a query that is asked for often becomes negative.
+// Wrong: keeps the total weights in 32-bit integers, which overflow.
 class Autocomplete {
     private final Map<String, Integer> weights = new HashMap<>();
 

@@ -1,4 +1,4 @@
-# Wrong: a second add replaces the weight instead of adding to it.
+# Wrong: replaces a repeated query's weight instead of adding to it.
 class Autocomplete:
     def __init__(self) -> None:
         self.weights: dict[str, int] = {}

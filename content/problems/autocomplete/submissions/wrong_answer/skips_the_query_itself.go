@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Wrong: suggests only queries that continue the prefix, not the one that equals it.
+// Wrong: leaves out the query that equals the prefix.
 type Autocomplete struct {
 	weights map[string]int64
 }

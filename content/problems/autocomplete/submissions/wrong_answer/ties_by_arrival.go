@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: leaves queries of equal weight in the order in which they first came.
+// Wrong: breaks ties by insertion order instead of alphabetically.
 type Autocomplete struct {
 	queries []string
 	weights map[string]int64

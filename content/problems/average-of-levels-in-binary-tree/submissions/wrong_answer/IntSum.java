@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: the sum overflows.
+// Wrong: sums each level in a 32-bit integer, which overflows.
 class Solution {
     List<Double> averageOfLevels(TreeNode root) {
         List<Double> averages = new ArrayList<>();

@@ -1,4 +1,4 @@
-# Wrong: drops the fraction.
+# Wrong: rounds each average down to an integer.
 class Solution:
     def average_of_levels(self, root: TreeNode) -> list[float]:
         averages = []

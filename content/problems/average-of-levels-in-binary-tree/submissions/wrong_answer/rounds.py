@@ -1,4 +1,4 @@
-# Wrong: rounds to two decimal places.
+# Wrong: rounds each average to two decimal places.
 class Solution:
     def average_of_levels(self, root: TreeNode) -> list[float]:
         averages = []

@@ -1,4 +1,4 @@
-# Fails: deletes the last character without checking that there is one.
+# Wrong: crashes on a backspace when the text is empty.
 class Solution:
     def backspace_compare(self, s: str, t: str) -> bool:
         return self.typed(s) == self.typed(t)

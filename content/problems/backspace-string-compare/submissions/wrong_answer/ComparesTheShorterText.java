@@ -1,4 +1,4 @@
-// Wrong: stops when one text ends, so a text equals any other one that ends with it.
+// Wrong: treats two texts as equal when one is a suffix of the other.
 class Solution {
     boolean backspaceCompare(String s, String t) {
         int i = survivorBefore(s.length(), s);

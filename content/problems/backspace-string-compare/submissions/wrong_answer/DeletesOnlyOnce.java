@@ -1,4 +1,4 @@
-// Wrong: replaces all pairs in a single pass, so in "ab##", only the b goes.
+// Wrong: deletes only one letter for a run of backspaces, so `ab##` leaves `a`.
 class Solution {
     boolean backspaceCompare(String s, String t) {
         return typed(s).equals(typed(t));

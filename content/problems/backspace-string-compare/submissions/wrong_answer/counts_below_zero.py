@@ -1,4 +1,4 @@
-# Wrong: a backspace in an empty text still counts, so it deletes the next letter.
+# Wrong: lets a backspace in an empty editor delete the next letter typed.
 class Solution:
     def backspace_compare(self, s: str, t: str) -> bool:
         return self.typed(s) == self.typed(t)

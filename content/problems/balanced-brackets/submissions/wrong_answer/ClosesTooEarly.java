@@ -1,8 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: only takes care that there are as many closing brackets as opening ones, so a call may
-// return before it is entered.
+// Wrong: allows a `)` when there's no open `(` to match it.
 class Solution {
     private final List<String> traces = new ArrayList<>();
 

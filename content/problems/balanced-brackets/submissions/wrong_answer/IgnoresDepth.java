@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: takes the depth for a limit on the calls that are entered in one go, not on those open.
+// Wrong: limits the number of consecutive opening parentheses instead of the nesting depth.
 class Solution {
     private final List<String> traces = new ArrayList<>();
 

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: joins two smaller traces wherever they meet, so a trace of three parts is listed for each of its joints.
+// Wrong: lists a string such as `()()()` more than once, because it splits into balanced parts in
+// several ways.
 func balancedBrackets(pairs int, depth int) []string {
 	if pairs == 0 {
 		return []string{""}

@@ -1,4 +1,4 @@
-# Wrong: tests the depth before the call is entered with <= instead of <, so one call too many may be open.
+# Wrong: allows nesting one level deeper than `depth`.
 class Solution:
     def balanced_brackets(self, pairs: int, depth: int) -> list[str]:
         traces: list[str] = []

@@ -1,4 +1,5 @@
-# Wrong: puts each new pair before, after or around a smaller trace, which never gives two nested groups side by side.
+# Wrong: only adds each new pair before, after, or around a shorter string, so it misses strings
+# like `(())(())`.
 class Solution:
     def balanced_brackets(self, pairs: int, depth: int) -> list[str]:
         traces = {""}

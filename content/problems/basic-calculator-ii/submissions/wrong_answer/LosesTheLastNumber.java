@@ -1,4 +1,4 @@
-// Wrong: never applies the last number if a space follows it.
+// Wrong: drops the last number when the expression ends with a space.
 class Solution {
     int calculate(String s) {
         int sum = 0, term = 0, number = 0;

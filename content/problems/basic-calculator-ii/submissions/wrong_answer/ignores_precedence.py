@@ -2,7 +2,7 @@ import re
 from operator import add, floordiv, mul, sub
 
 
-# Wrong: applies all operators from left to right.
+# Wrong: applies all operators from left to right, ignoring precedence.
 class Solution:
     def calculate(self, s: str) -> int:
         operations = {"+": add, "-": sub, "*": mul, "/": floordiv}

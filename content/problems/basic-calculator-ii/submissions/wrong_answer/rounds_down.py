@@ -1,7 +1,7 @@
 import re
 
 
-# Wrong: // rounds a negative term away from zero.
+# Wrong: rounds down instead of toward zero when it divides a term that follows a minus.
 class Solution:
     def calculate(self, s: str) -> int:
         terms = []

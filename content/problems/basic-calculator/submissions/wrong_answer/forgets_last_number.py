@@ -1,4 +1,4 @@
-# Wrong: never adds a number at the very end.
+# Wrong: drops a number at the very end of the expression.
 class Solution:
     def calculate(self, s: str) -> int:
         outer: list[tuple[int, int]] = []

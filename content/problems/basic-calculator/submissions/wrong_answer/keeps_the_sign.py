@@ -1,4 +1,4 @@
-# Wrong: doesn't reset the sign inside parentheses.
+# Wrong: applies a minus before parentheses twice to the first number inside them.
 class Solution:
     def calculate(self, s: str) -> int:
         outer: list[tuple[int, int]] = []

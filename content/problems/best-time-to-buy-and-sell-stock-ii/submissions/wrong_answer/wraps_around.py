@@ -1,4 +1,4 @@
-# Wrong: compares the first day with the last.
+# Wrong: wraps around and counts a rise from the last day to the first as profit.
 class Solution:
     def max_profit(self, prices: list[int]) -> int:
         profit = 0

@@ -1,4 +1,4 @@
-# Wrong: uses 0 for "no share", but 0 is also a price.
+# Wrong: treats a share bought at a price of 0 as no share at all.
 class Solution:
     def max_profit(self, prices):
         profit = paid = 0

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: buying doesn't use up a trade.
+// Wrong: ignores the limit of `k` trades.
 class Solution {
     int maxProfit(int k, int[] prices) {
         int[] holding = new int[k + 1];

@@ -1,4 +1,4 @@
-# Wrong: loses the profit of earlier trades when buying.
+# Wrong: forgets the profit from earlier trades, so it returns the best single trade.
 class Solution:
     def max_profit(self, k: int, prices: list[int]) -> int:
         holding = [-prices[0]] * (k + 1)

@@ -1,4 +1,4 @@
-// Wrong: sells at every peak, and then skips a day, even if holding the share were better.
+// Wrong: greedily sells at every peak, even when the cooldown makes it miss a better trade.
 class Solution {
     int maxProfit(int[] prices) {
         int profit = 0;

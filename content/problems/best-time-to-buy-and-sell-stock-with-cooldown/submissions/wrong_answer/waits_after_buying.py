@@ -1,4 +1,4 @@
-# Wrong: also waits a day after buying.
+# Wrong: applies the cooldown after buying as well as after selling.
 class Solution:
     def max_profit(self, prices: list[int]) -> int:
         best = [0] * (len(prices) + 2)

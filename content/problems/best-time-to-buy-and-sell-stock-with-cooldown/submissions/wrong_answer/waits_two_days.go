@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: builds on the profit from three days ago, so it waits a day too long after each sale.
+// Wrong: waits two days after each sale instead of one.
 func maxProfit(prices []int) int {
 	best := make([]int, len(prices)+3) // best[day+3]: the best profit up to this day
 	owning := -prices[0]

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: takes the oldest node instead of the newest.
+// Wrong: visits pending nodes first in, first out, so it returns a node before its left child.
 class BSTIterator {
     private final Deque<TreeNode> stack = new ArrayDeque<>();
 

@@ -1,4 +1,4 @@
-# Wrong: ignores the last node on the stack.
+# Wrong: reports that no values remain when the next one is on the tree's rightmost path.
 class BSTIterator:
     def __init__(self, root: TreeNode | None) -> None:
         self._stack: list[TreeNode] = []

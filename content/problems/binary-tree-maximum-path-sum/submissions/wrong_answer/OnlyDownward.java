@@ -1,4 +1,4 @@
-// Wrong: only looks at paths that go straight down, but a path can use both sides of a node.
+// Wrong: only considers downward paths, never one that uses both children of a node.
 class Solution {
     private int best = Integer.MIN_VALUE;
 

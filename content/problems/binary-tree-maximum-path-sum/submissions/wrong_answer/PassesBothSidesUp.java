@@ -1,5 +1,4 @@
-// Wrong: passes both sides up to the parent, but a path can't continue upward after it has turned
-// around.
+// Wrong: lets a path fork by using both children of a node as well as its parent.
 class Solution {
     private int best = Integer.MIN_VALUE;
 

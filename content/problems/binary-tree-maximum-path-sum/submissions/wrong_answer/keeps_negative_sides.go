@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: always takes both sides, even if one of them makes the sum smaller.
+// Wrong: extends a path into a subtree even when that lowers the sum.
 func maxPathSum(root *TreeNode) int {
 	best := root.Val
 	var down func(node *TreeNode) int

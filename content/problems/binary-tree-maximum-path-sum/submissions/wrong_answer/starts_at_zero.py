@@ -1,4 +1,4 @@
-# Wrong: starts with a maximum of 0, which no path reaches if all values are negative.
+# Wrong: returns 0 when all values are negative.
 class Solution:
     def max_path_sum(self, root: TreeNode) -> int:
         best = 0

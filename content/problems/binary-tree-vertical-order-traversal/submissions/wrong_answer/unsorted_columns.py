@@ -1,4 +1,4 @@
-# Wrong: returns the columns in the order it found them.
+# Wrong: returns the columns in the order it finds them instead of from left to right.
 class Solution:
     def vertical_order(self, root: TreeNode | None) -> list[list[int]]:
         columns = {}

@@ -1,4 +1,4 @@
-# Wrong: also reverses the parents of the next level.
+# Wrong: reverses a level's nodes before visiting their children, which scrambles the levels below.
 class Solution:
     def zigzag_level_order(self, root: TreeNode | None) -> list[list[int]]:
         levels = []

@@ -1,4 +1,4 @@
-# Wrong: sorts every other level in descending order.
+# Wrong: sorts every other level in descending order instead of reversing it.
 class Solution:
     def zigzag_level_order(self, root: TreeNode | None) -> list[list[int]]:
         levels = []

@@ -1,4 +1,4 @@
-// Wrong: the mask is an int, so its shift starts again at bit 0 after 32 places.
+// Wrong: tests 64 positions with a 32-bit mask, which wraps around and counts the low bits twice.
 class Solution {
     int hammingWeight(long n) {
         int count = 0;

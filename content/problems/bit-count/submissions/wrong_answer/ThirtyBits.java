@@ -1,4 +1,4 @@
-// Wrong: stops before bit 30.
+// Wrong: only checks the lowest 30 bits.
 class Solution {
     int hammingWeight(long n) {
         int count = 0;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares the masked bit with 1, which only works for the lowest bit.
+// Wrong: only counts the lowest bit.
 func hammingWeight(n int64) int {
 	count := 0
 	for i := 0; i < 64; i++ {

@@ -1,4 +1,4 @@
-# Wrong: the loop ends at 1, so it misses the highest bit.
+# Wrong: misses the highest 1 bit.
 class Solution:
     def hamming_weight(self, n: int) -> int:
         count = 0

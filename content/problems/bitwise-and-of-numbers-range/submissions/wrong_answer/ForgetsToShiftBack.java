@@ -1,4 +1,4 @@
-// Wrong: finds the common prefix, but doesn't move it back into place.
+// Wrong: finds the common binary prefix, but doesn't shift it back into place.
 class Solution {
     int rangeBitwiseAnd(int left, int right) {
         while (left != right) {

@@ -1,4 +1,5 @@
-# Wrong: even a short range can carry into higher bits.
+# Wrong: decides how many low bits to clear from the range's length, although even a short range can
+# carry into higher bits.
 class Solution:
     def range_bitwise_and(self, left: int, right: int) -> int:
         if left.bit_length() != right.bit_length():

@@ -1,6 +1,6 @@
 import java.util.stream.IntStream;
 
-// Wrong: only looks at the next building.
+// Wrong: compares each building only with the next one.
 class Solution {
     int[] findBuildings(int[] heights) {
         int n = heights.length;

@@ -1,4 +1,4 @@
-# Wrong: a new building can block more than one earlier building.
+# Wrong: lets each building block the view of at most one other building.
 class Solution:
     def find_buildings(self, heights):
         stack = []

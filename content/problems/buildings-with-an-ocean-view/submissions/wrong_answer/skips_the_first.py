@@ -1,4 +1,4 @@
-# Wrong: the loop stops before index 0.
+# Wrong: never checks whether the first building can see over the others.
 class Solution:
     def find_buildings(self, heights):
         views = [len(heights) - 1]

@@ -1,4 +1,5 @@
-// Wrong: a float rounds the root up if n is just below a large square.
+// Wrong: takes the square root in single precision, which rounds up when `n` is just below a large
+// perfect square.
 class Solution {
     int bulbSwitch(int n) {
         float root = (float) Math.sqrt(n);

@@ -1,4 +1,4 @@
-# Wrong: misses bulb n if n is a square.
+# Wrong: misses bulb `n` when `n` is a perfect square.
 class Solution:
     def bulb_switch(self, n: int) -> int:
         root = 1

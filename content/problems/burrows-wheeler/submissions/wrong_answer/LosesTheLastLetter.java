@@ -1,6 +1,6 @@
 import java.util.stream.IntStream;
 
-// Wrong: stops one step early, when the next character is the $, and loses the last letter.
+// Wrong: drops the last letter of the text.
 class Solution {
     String restore(String last) {
         int[] following =

@@ -1,7 +1,6 @@
 import java.util.stream.IntStream;
 
-// Wrong: pairs equal characters in opposite orders, the first of one column with the last of the
-// other.
+// Wrong: matches the copies of a character in the first and last columns in opposite order.
 class Solution {
     String restore(String last) {
         int[] following =

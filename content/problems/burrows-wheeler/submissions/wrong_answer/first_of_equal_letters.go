@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Wrong: always goes to the first row that ends in the character, whichever of several equal ones is meant.
+// Wrong: always jumps to a character's first occurrence in `last`, without telling its copies
+// apart.
 func restore(last string) string {
 	first := []byte(last)
 	sort.Slice(first, func(i, j int) bool { return first[i] < first[j] })

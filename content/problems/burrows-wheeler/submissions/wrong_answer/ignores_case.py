@@ -1,4 +1,4 @@
-# Wrong: sorts capitals among the small letters.
+# Wrong: sorts the letters case-insensitively instead of in ASCII order.
 class Solution:
     def restore(self, last: str) -> str:
         following = sorted(range(len(last)), key=lambda row: last[row].lower())

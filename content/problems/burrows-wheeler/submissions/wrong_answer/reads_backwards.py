@@ -1,4 +1,4 @@
-# Wrong: goes from each row to the one that begins with its last character, which leads backwards through the text.
+# Wrong: returns the text backward.
 class Solution:
     def restore(self, last: str) -> str:
         following = sorted(range(len(last)), key=last.__getitem__)

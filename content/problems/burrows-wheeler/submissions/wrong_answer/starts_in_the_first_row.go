@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: starts in the first row and takes as many characters as there are, so the $ comes first and is not taken off.
+// Wrong: returns the text with a `$` in front.
 func restore(last string) string {
 	following := make([]int, len(last))
 	for row := range following {

@@ -1,4 +1,4 @@
-# Wrong: removes the ones along with the zeros, although they earn coins.
+# Wrong: discards balloons with a 1 on them, although they earn coins.
 class Solution:
     def max_coins(self, nums: list[int]) -> int:
         row = [1, *(num for num in nums if num > 1), 1]

@@ -1,4 +1,4 @@
-# Wrong: reads ranges that it hasn't computed yet.
+# Wrong: uses the results for shorter ranges of balloons before it has computed them.
 class Solution:
     def max_coins(self, nums: list[int]) -> int:
         row = [1, *nums, 1]

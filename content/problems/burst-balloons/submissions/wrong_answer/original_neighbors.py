@@ -1,4 +1,4 @@
-# Wrong: multiplies by the original neighbors, which are already gone.
+# Wrong: multiplies each balloon by its original neighbors instead of its current ones.
 class Solution:
     def max_coins(self, nums: list[int]) -> int:
         row = [1, *nums, 1]

@@ -2,7 +2,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-// Wrong: uses a stop in the same round that reaches it, so several rides count as one.
+// Wrong: doesn't count a transfer to a bus that comes later in `routes`.
 class Solution {
     int numBusesToDestination(int[][] routes, int source, int target) {
         Set<Integer> reached = new HashSet<>(Set.of(source));

@@ -1,4 +1,4 @@
-// Wrong: uses integer division.
+// Wrong: rounds the total tax down to an integer.
 class Solution {
     double calculateTax(int[][] brackets, int income) {
         int cents = 0;

@@ -1,4 +1,4 @@
-# Wrong: brackets above the income add a negative tax.
+# Wrong: adds a negative tax for brackets above the income.
 class Solution:
     def calculate_tax(self, brackets: list[list[int]], income: int) -> float:
         cents = 0

@@ -1,4 +1,4 @@
-# Wrong: fails when there's room to spare.
+# Wrong: returns `false` when there's room for more than `n` flowers.
 class Solution:
     def can_place_flowers(self, flowerbed: list[int], n: int) -> bool:
         planted = 0

@@ -1,4 +1,4 @@
-# Wrong: only succeeds right after planting, so it fails when n is 0.
+# Wrong: returns `false` when `n` is 0.
 class Solution:
     def can_place_flowers(self, flowerbed, n):
         padded = [0] + flowerbed + [0]

@@ -1,6 +1,7 @@
 import java.util.Arrays;
 
-// Wrong: lets the second pass lower a peak.
+// Wrong: gives a child at a peak just enough to beat the right neighbor, even if beating the left
+// one takes more.
 class Solution {
     int candy(int[] ratings) {
         int[] candies = new int[ratings.length];

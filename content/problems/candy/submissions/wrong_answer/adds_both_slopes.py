@@ -1,4 +1,4 @@
-# Wrong: adds the two requirements of a peak.
+# Wrong: adds up what a peak needs for its left and right sides instead of taking the maximum.
 class Solution:
     def candy(self, ratings: list[int]) -> int:
         candies = [1] * len(ratings)

@@ -1,4 +1,5 @@
-# Wrong: reads the right neighbor before it's final.
+# Wrong: uses the right neighbor's candy count before it's final, so runs of falling ratings get too
+# few candies.
 class Solution:
     def candy(self, ratings: list[int]) -> int:
         candies = [1] * len(ratings)

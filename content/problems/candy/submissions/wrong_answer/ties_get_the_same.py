@@ -1,4 +1,4 @@
-# Wrong: gives a child as much as an equally rated left neighbor.
+# Wrong: gives a child at least as many candies as a left neighbor with the same rating.
 class Solution:
     def candy(self, ratings: list[int]) -> int:
         candies = [1] * len(ratings)

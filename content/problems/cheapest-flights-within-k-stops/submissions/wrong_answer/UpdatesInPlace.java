@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: updates the prices in place, so a single round can use several flights in a row.
+// Wrong: reuses prices updated in the same round, so a trip can have more than `k` stops.
 class Solution {
     int findCheapestPrice(int n, int[][] flights, int src, int dst, int k) {
         long[] cheapest = new long[n];

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts stops as flights, so the last flight is missing.
+// Wrong: allows only `k` flights, although `k` stops allow `k + 1`.
 func findCheapestPrice(n int, flights [][]int, src, dst, k int) int {
 	const unreachable = 1_000_000_000
 	cheapest := make([]int, n)

@@ -1,7 +1,8 @@
 from heapq import heappop, heappush
 
 
-# Wrong: Dijkstra's algorithm keeps only the cheapest way to each city, which may use up the stops.
+# Wrong: keeps only the cheapest route to each city, even if it uses too many stops to finish the
+# trip.
 class Solution:
     def find_cheapest_price(
         self, n: int, flights: list[list[int]], src: int, dst: int, k: int

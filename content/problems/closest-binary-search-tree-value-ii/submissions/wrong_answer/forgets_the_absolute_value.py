@@ -1,4 +1,4 @@
-# Wrong: prefers every value below the target.
+# Wrong: compares signed differences, so any value below the target beats any value above it.
 import math
 
 

@@ -1,4 +1,5 @@
-# Wrong: pushes both children, although the search has already visited one of them.
+# Wrong: treats both children of a chosen node as the next closest candidates, so it repeats some
+# values and misses others.
 import math
 
 

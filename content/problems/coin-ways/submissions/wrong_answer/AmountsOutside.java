@@ -1,4 +1,4 @@
-// Wrong: with the amounts in the outer loop, 1 + 2 and 2 + 1 count as two ways.
+// Wrong: counts different orders of the same coins, such as 1 + 2 and 2 + 1, separately.
 class Solution {
     int countWays(int[] coins, int amount) {
         int[] ways = new int[amount + 1];

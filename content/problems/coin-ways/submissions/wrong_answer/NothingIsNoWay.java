@@ -1,4 +1,4 @@
-// Wrong: buying nothing is no way, and only the first bundle of each size starts one.
+// Wrong: returns 0 for an amount of 0, although using no coins is one combination.
 class Solution {
     int countWays(int[] coins, int amount) {
         int[] ways = new int[amount + 1];

@@ -1,4 +1,4 @@
-# Wrong: walks the amounts downwards, so there is at most one bundle of each size.
+# Wrong: uses each coin at most once.
 class Solution:
     def count_ways(self, coins: list[int], amount: int) -> int:
         ways = [1] + [0] * amount

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: starts one above each coin, so a coin never pays an amount on its own.
+// Wrong: never uses a coin that equals the remaining amount, so it finds no combination for any
+// positive amount.
 func countWays(coins []int, amount int) int {
 	ways := make([]int, amount+1)
 	ways[0] = 1

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: stores the same list each time, and backtracking empties it.
+// Wrong: stores each combination without copying it, so backtracking empties them all.
 class Solution {
     List<List<Integer>> combine(int n, int k) {
         List<List<Integer>> all = new ArrayList<>();

@@ -1,4 +1,5 @@
-# Wrong: lowers the old limit instead of staying below the chosen value.
+# Wrong: doesn't limit each choice by the number it just chose, so it repeats numbers and
+# combinations.
 class Solution:
     def combine(self, n: int, k: int) -> list[list[int]]:
         combinations = []

@@ -1,4 +1,4 @@
-// Wrong: moves the values to the front but leaves old values behind them.
+// Wrong: moves the nonzero values to the front, but doesn't fill the rest with zeros.
 class Solution {
     void moveZeroes(int[] nums) {
         int write = 0;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: moves each zero one place only, which is enough for the last of a run but no more.
+// Wrong: makes a single pass of adjacent swaps, which moves only one zero to the end.
 func moveZeroes(nums []int) {
 	for i := 0; i+1 < len(nums); i++ {
 		if nums[i] == 0 {

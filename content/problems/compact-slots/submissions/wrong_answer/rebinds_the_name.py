@@ -1,4 +1,4 @@
-# Wrong: makes the name nums mean a new list; the caller's list stays as it was.
+# Wrong: leaves the caller's array unchanged instead of modifying it in place.
 class Solution:
     def move_zeroes(self, nums: list[int]) -> None:
         records = [record for record in nums if record != 0]

@@ -1,4 +1,5 @@
-# Wrong: removes from the list it walks over, so the element after each removed one is skipped.
+# Wrong: skips the element after each zero it removes, so it misses the second of two adjacent
+# zeros.
 class Solution:
     def move_zeroes(self, nums: list[int]) -> None:
         size = len(nums)

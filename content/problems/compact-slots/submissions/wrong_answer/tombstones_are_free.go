@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes negative values for zeros.
+// Wrong: treats negative values as zeros.
 func moveZeroes(nums []int) {
 	write := 0
 	for _, id := range nums {

@@ -1,4 +1,4 @@
-# Wrong: inserting at the front reverses the first copy.
+# Wrong: reverses the first copy.
 class Solution:
     def get_concatenation(self, nums: list[int]) -> list[int]:
         result = nums[:]

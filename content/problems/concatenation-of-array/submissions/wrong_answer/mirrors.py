@@ -1,4 +1,4 @@
-# Wrong: fills the second half from the end, which reverses it.
+# Wrong: reverses the second copy.
 class Solution:
     def get_concatenation(self, nums: list[int]) -> list[int]:
         n = len(nums)

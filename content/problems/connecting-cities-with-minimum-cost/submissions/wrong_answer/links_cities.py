@@ -1,4 +1,5 @@
-# Wrong: moves one city instead of its whole component.
+# Wrong: merges two components by relinking a city instead of its root, which leaves part of its
+# component behind.
 class Solution:
     def minimum_cost(self, n: int, connections: list[list[int]]) -> int:
         parent = list(range(n + 1))

@@ -1,4 +1,4 @@
-# Wrong: ignores inorder and inserts the values into a search tree.
+# Wrong: ignores `inorder` and assumes that the tree is a binary search tree.
 class Solution:
     def build_tree(self, inorder, postorder):
         def insert(node, value):

@@ -1,4 +1,4 @@
-// Wrong: equal corners don't make a square uniform.
+// Wrong: treats a square as uniform whenever its four corners are equal.
 class Solution {
     Node construct(int[][] grid) {
         return build(grid, 0, 0, grid.length);

@@ -1,6 +1,6 @@
 import java.util.HashSet;
 
-// Wrong: keeps k + 1 earlier values in the window.
+// Wrong: accepts duplicates that are `k + 1` apart.
 class Solution {
     boolean containsNearbyDuplicate(int[] nums, int k) {
         var window = new HashSet<Integer>();

@@ -1,4 +1,4 @@
-# Wrong: treats index 0 as missing.
+# Wrong: treats the value at index 0 as never seen.
 class Solution:
     def contains_nearby_duplicate(self, nums: list[int], k: int) -> bool:
         seen = {}

@@ -1,6 +1,7 @@
 import java.util.HashMap;
 
-// Wrong: division rounds toward zero, which makes bucket 0 too wide.
+// Wrong: rounds toward zero when it puts values into buckets, so negative and positive values that
+// are too far apart can match.
 class Solution {
     boolean containsNearbyAlmostDuplicate(int[] nums, int indexDiff, int valueDiff) {
         var buckets = new HashMap<Integer, Integer>();

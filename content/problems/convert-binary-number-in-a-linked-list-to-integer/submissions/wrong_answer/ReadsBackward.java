@@ -1,4 +1,4 @@
-// Wrong: gives the head the weight 1, as if it were the least significant digit.
+// Wrong: treats the head as the least significant digit.
 class Solution {
     int getDecimalValue(ListNode head) {
         int number = 0;

@@ -1,4 +1,4 @@
-// Wrong: the + comes before the <<, so this shifts by 1 + val and never adds a digit.
+// Wrong: never adds a digit to the result, so it always returns 0.
 class Solution {
     int getDecimalValue(ListNode head) {
         int number = 0;

@@ -1,4 +1,4 @@
-# Wrong: doubles after adding the digit, so the result is twice as large.
+# Wrong: doubles one time too many, so the result is twice what it should be.
 class Solution:
     def get_decimal_value(self, head: ListNode | None) -> int:
         number = 0

@@ -1,4 +1,4 @@
-# Wrong: multiplies by 10, so 1101 becomes one thousand one hundred and one.
+# Wrong: reads the digits in base 10 instead of base 2.
 class Solution:
     def get_decimal_value(self, head: ListNode | None) -> int:
         number = 0

@@ -1,5 +1,4 @@
-// Wrong: the end of a range is exclusive in one place and inclusive in the other, so numbers get
-// lost.
+// Wrong: mixes inclusive and exclusive bounds, so it drops the last value of each left half.
 class Solution {
     TreeNode sortedArrayToBST(int[] nums) {
         return build(nums, 0, nums.length);

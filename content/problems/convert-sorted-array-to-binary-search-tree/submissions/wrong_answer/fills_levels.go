@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: fills the tree level by level, like a heap. It's balanced, but not a search tree.
+// Wrong: fills the tree level by level, so it's balanced but not a binary search tree.
 func sortedArrayToBST(nums []int) *TreeNode {
 	return build(nums, 0)
 }

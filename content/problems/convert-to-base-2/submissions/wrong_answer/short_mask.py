@@ -1,4 +1,4 @@
-# Wrong: the mask covers only the negative places among the lowest 28 bits.
+# Wrong: only handles the negative place values in the lowest 28 digits.
 class Solution:
     def base_neg2(self, n: int) -> str:
         mask = 0xAAAAAAA

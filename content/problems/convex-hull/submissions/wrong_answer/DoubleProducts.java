@@ -3,7 +3,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 
-// Wrong: computes the turn in doubles, which round numbers near 4 · 10^18 to multiples of 512.
+// Wrong: computes cross products in floating point, which loses precision on large coordinates.
 class Solution {
     int[][] convexHull(int[][] points) {
         var sorted = new TreeSet<int[]>(Arrays::compare);

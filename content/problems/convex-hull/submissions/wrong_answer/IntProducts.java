@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-// Wrong: multiplies 32-bit differences, and the products overflow.
+// Wrong: computes cross products in 32-bit integers, which overflow.
 class Solution {
     int[][] convexHull(int[][] points) {
         int[][] sorted = points.clone();

@@ -1,4 +1,4 @@
-# Wrong: drops a point only if the way turns right there, so points in the middle of a side stay.
+# Wrong: counts points on a side between two corners as corners.
 class Solution:
     def convex_hull(self, points: list[list[int]]) -> list[list[int]]:
         ordered = sorted({(x, y) for x, y in points})

@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: does not drop repeated points, so a vehicle that never moved gets two corners.
+// Wrong: returns the same corner twice when all points are equal.
 func convexHull(points [][]int) [][]int {
 	sorted := append([][]int(nil), points...)
 	sort.Slice(sorted, func(i, j int) bool { return before(sorted[i], sorted[j]) })

@@ -1,5 +1,4 @@
-# Wrong: the upper border takes over all points that are not below the segment between the ends, so a line is listed
-# once more on the way back.
+# Wrong: keeps collinear points on the upper hull, although they aren't corners.
 class Solution:
     def convex_hull(self, points: list[list[int]]) -> list[list[int]]:
         ordered = sorted({(x, y) for x, y in points})

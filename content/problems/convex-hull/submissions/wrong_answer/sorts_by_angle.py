@@ -1,7 +1,8 @@
 from math import atan2
 
 
-# Wrong: sorts by angles in floating point, where directions that differ in the eighteenth digit are equal.
+# Wrong: sorts the points by floating-point angle, which can't tell nearly identical directions
+# apart.
 class Solution:
     def convex_hull(self, points: list[list[int]]) -> list[list[int]]:
         different = {(x, y) for x, y in points}

@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: sorts by y first, so the answer begins with the lowest corner instead of the leftmost.
+// Wrong: starts at the lowest corner instead of the leftmost one.
 func convexHull(points [][]int) [][]int {
 	sorted := append([][]int(nil), points...)
 	sort.Slice(sorted, func(i, j int) bool {

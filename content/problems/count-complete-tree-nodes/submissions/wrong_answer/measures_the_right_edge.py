@@ -1,4 +1,5 @@
-# Wrong: the right edge doesn't always reach the last level.
+# Wrong: measures a subtree's height along its right edge, which doesn't always reach the last
+# level.
 class Solution:
     def count_nodes(self, root: TreeNode | None) -> int:
         def height(node):

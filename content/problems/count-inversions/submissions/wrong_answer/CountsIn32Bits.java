@@ -1,4 +1,4 @@
-// Wrong: counts with an int, which overflows from 65,537 events on.
+// Wrong: counts inversions in a 32-bit integer, which overflows.
 class Solution {
     long countInversions(int[] times) {
         return sort(times, 0, times.length, new int[times.length]);

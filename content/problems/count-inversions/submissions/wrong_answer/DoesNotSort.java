@@ -1,4 +1,4 @@
-// Wrong: forgets to copy the merged numbers back, so the halves of the next level are not sorted.
+// Wrong: counts inversions between two halves as if they were sorted, but never sorts them.
 class Solution {
     long countInversions(int[] times) {
         return sort(times, 0, times.length, new int[times.length]);

@@ -1,8 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: counts one pair for each event of the right half that is taken early, not one for each
-// event
-// that is left of the other half.
+// Wrong: counts only one inversion when a value moves ahead of several larger ones during a merge.
 class Solution {
     long countInversions(int[] times) {
         if (times.length < 2) {

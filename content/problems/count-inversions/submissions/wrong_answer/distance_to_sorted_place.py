@@ -1,4 +1,5 @@
-# Wrong: adds up how far each event is from its place in the sorted order and halves the sum.
+# Wrong: returns half the total distance of the values from their sorted positions instead of
+# counting pairs.
 class Solution:
     def count_inversions(self, times: list[int]) -> int:
         order = sorted(range(len(times)), key=lambda i: times[i])

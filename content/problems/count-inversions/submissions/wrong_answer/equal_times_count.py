@@ -1,4 +1,4 @@
-# Wrong: on equal times takes from the second half first, so they count as a wrong pair.
+# Wrong: counts pairs of equal values as inversions.
 class Solution:
     def count_inversions(self, times: list[int]) -> int:
         return self.sort(times)[1]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts only wrong pairs of neighbours.
+// Wrong: only counts inversions between adjacent elements.
 func countInversions(times []int) int64 {
 	var inversions int64
 	for i := 1; i < len(times); i++ {

@@ -1,4 +1,4 @@
-// Wrong: the count doesn't fit in an int.
+// Wrong: counts pairs in a 32-bit integer, which overflows.
 import java.util.*;
 
 class Solution {

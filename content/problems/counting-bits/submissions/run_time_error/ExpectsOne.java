@@ -1,4 +1,4 @@
-// Fails: writes the entry of 1 even when the table holds only the entry of 0.
+// Wrong: writes past the end of the result when `n` is 0.
 class Solution {
     int[] countBits(int n) {
         int[] counts = new int[n + 1];

@@ -1,4 +1,4 @@
-// Wrong: + binds tighter than &, so every entry is only the last bit of the sum.
+// Wrong: keeps only the lowest bit of each count, so every element is 0 or 1.
 class Solution {
     int[] countBits(int n) {
         int[] counts = new int[n + 1];

@@ -1,4 +1,4 @@
-// Wrong: the table ends at n - 1.
+// Wrong: stops at `n - 1` instead of `n`.
 class Solution {
     int[] countBits(int n) {
         int[] counts = new int[n];

@@ -1,4 +1,4 @@
-# Wrong: answers how many binary digits a number has instead of how many of them are set.
+# Wrong: counts all of a number's binary digits instead of just the 1 bits.
 class Solution:
     def count_bits(self, n: int) -> list[int]:
         return [i.bit_length() for i in range(n + 1)]

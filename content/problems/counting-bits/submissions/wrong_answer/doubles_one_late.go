@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: goes on to the next power of two one number late, so every power of two gets 2.
+// Wrong: moves on to the next power of two one number too late, so it overcounts at 2, 4, 8, and so
+// on.
 func countBits(n int) []int {
 	counts := make([]int, n+1)
 	power := 1

@@ -1,4 +1,4 @@
-# Wrong: doubles the table until it is long enough and does not cut it off after n.
+# Wrong: continues past `n` until the result's length is a power of two.
 class Solution:
     def count_bits(self, n: int) -> list[int]:
         counts = [0]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks up two bytes and leaves out the bits above them.
+// Wrong: only checks the lowest 16 bits of each number.
 func countBits(n int) []int {
 	var ofByte [256]int
 	for i := range ofByte {

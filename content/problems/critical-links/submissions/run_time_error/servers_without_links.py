@@ -1,4 +1,4 @@
-# Fails: only servers with links get a list of neighbours, but the search starts at every server.
+# Wrong: crashes on a server that has no links.
 class Solution:
     def critical_links(self, servers: int, links: list[list[int]]) -> list[int]:
         links_of: dict[int, list[tuple[int, int]]] = {}

@@ -1,7 +1,7 @@
 import java.util.stream.IntStream;
 
-// Wrong: takes a link for critical if one of its ends has no other link, and overlooks links
-// between two larger parts.
+// Wrong: only reports a link if it's a server's only one, so it misses critical links between
+// larger groups.
 class Solution {
     int[] criticalLinks(int servers, int[][] links) {
         int[] degree = new int[servers];

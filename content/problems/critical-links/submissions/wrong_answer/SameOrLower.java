@@ -2,8 +2,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-// Wrong: compares with "at least" instead of "more than", which finds servers whose failure cuts
-// others off, and so takes links of a loop that begins at the server above for critical.
+// Wrong: uses the test for articulation points instead of bridges, so it also reports some links
+// that are part of a cycle.
 class Solution {
     private final List<List<int[]>> linksOf = new ArrayList<>();
     private int[] found;

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: takes every link that joins two groups for critical, though a later link may close a loop over it.
+// Wrong: reports every link that joins two components, even if a later link makes it part of a
+// cycle.
 func criticalLinks(servers int, links [][]int) []int {
 	parent := make([]int, servers)
 	for server := range parent {

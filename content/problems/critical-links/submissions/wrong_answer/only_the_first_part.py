@@ -1,4 +1,4 @@
-# Wrong: searches from server 0 only and never sees the other parts of the network.
+# Wrong: only searches the component that contains server 0.
 class Solution:
     def critical_links(self, servers: int, links: list[list[int]]) -> list[int]:
         links_of = [[] for _ in range(servers)]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers critical links in the order in which the search leaves them.
+// Wrong: returns the critical links in the order it finds them instead of ascending order.
 func criticalLinks(servers int, links [][]int) []int {
 	linksOf := make([][]int, servers)
 	for link, ends := range links {

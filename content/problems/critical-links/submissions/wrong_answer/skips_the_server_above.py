@@ -1,5 +1,4 @@
-# Wrong: skips all links back to the server it came from, not only the one it came over, so parallel links are taken for
-# critical.
+# Wrong: reports a link as critical even when a parallel link connects the same two servers.
 class Solution:
     def critical_links(self, servers: int, links: list[list[int]]) -> list[int]:
         links_of = [[] for _ in range(servers)]

@@ -1,4 +1,4 @@
-// Wrong: the loop over the leftovers stops before z.
+// Wrong: drops the letter `z` unless it appears in `order`.
 class Solution {
     String customSortString(String order, String s) {
         int[] counts = new int[26];

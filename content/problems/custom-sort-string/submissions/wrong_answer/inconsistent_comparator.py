@@ -1,4 +1,4 @@
-# Wrong: treats an unlisted letter as equal to every other letter.
+# Wrong: treats a letter missing from `order` as equal to every other letter, which breaks the sort.
 from functools import cmp_to_key
 
 

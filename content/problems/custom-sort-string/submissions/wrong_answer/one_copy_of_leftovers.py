@@ -1,4 +1,4 @@
-# Wrong: keeps only one copy of each unlisted letter.
+# Wrong: keeps only one copy of each letter that's missing from `order`.
 from collections import Counter
 
 

@@ -1,6 +1,6 @@
 package solution
 
-// Fails: looks at the node after the head without asking whether there is a head.
+// Wrong: crashes on an empty list.
 func cycleStart(head *ListNode) int {
 	positions := map[*ListNode]int{head: 0}
 	position := 1

@@ -1,4 +1,4 @@
-// Wrong: counts the nodes of the cycle instead of those before it.
+// Wrong: mistakes the cycle's length for the index of its first node.
 class Solution {
     int cycleStart(ListNode head) {
         ListNode slow = head;

@@ -1,4 +1,4 @@
-// Wrong: takes the node where the two walkers meet for the start of the cycle.
+// Wrong: assumes that the cycle starts where the slow and fast pointers meet.
 class Solution {
     int cycleStart(ListNode head) {
         ListNode slow = head;

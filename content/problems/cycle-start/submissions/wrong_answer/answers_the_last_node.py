@@ -1,4 +1,4 @@
-# Wrong: answers the position of the last node, the one that points back, instead of where to.
+# Wrong: finds the last node of the cycle instead of the first.
 class Solution:
     def cycle_start(self, head: ListNode | None) -> int:
         seen: set[ListNode] = set()

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts positions from 1.
+// Wrong: lands one position past the start of the cycle.
 func cycleStart(head *ListNode) int {
 	positions := map[*ListNode]int{}
 	for node := head; node != nil; node = node.Next {

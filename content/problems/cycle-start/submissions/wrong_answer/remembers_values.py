@@ -1,4 +1,4 @@
-# Wrong: remembers values instead of nodes, so a second file of the same team looks like a cycle.
+# Wrong: compares values instead of nodes, so a repeated value looks like a cycle.
 class Solution:
     def cycle_start(self, head: ListNode | None) -> int:
         positions: dict[int, int] = {}

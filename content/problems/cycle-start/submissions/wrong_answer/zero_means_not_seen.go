@@ -1,7 +1,6 @@
 package solution
 
-// Wrong: takes position 0 for "not seen yet", so a cycle that leads back to the head is found one
-// node later.
+// Wrong: treats the head as never seen, so it's one node late when the cycle starts there.
 func cycleStart(head *ListNode) int {
 	positions := map[*ListNode]int{}
 	position := 0

@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: builds the table in the direction that encodes.
+// Wrong: encodes the message instead of decoding it.
 class Solution {
     String decodeMessage(String key, String message) {
         Map<Character, Character> table = new HashMap<>();

@@ -1,4 +1,4 @@
-# Wrong: decodes word by word, which loses extra spaces.
+# Wrong: drops leading, trailing, and repeated spaces.
 class Solution:
     def decode_message(self, key: str, message: str) -> str:
         table = {" ": " "}

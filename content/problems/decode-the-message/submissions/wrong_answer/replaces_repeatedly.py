@@ -1,4 +1,4 @@
-# Wrong: later replacements change letters that are already decoded.
+# Wrong: replaces letters again after it has already decoded them.
 class Solution:
     def decode_message(self, key: str, message: str) -> str:
         table = {" ": " "}

@@ -1,4 +1,4 @@
-# Wrong: orders the letters by their last occurrence.
+# Wrong: orders the key's letters by their last occurrence instead of their first.
 class Solution:
     def decode_message(self, key: str, message: str) -> str:
         table = {" ": " "}

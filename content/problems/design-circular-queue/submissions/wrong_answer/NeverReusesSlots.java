@@ -1,4 +1,4 @@
-/// Wrong: stays full after reaching the end of the array, even if earlier slots are free.
+/// Wrong: never reuses freed slots, so the queue stays full after `k` insertions.
 class MyCircularQueue {
     private final int[] slots;
     private int head;

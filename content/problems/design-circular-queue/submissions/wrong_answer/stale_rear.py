@@ -1,4 +1,4 @@
-# Wrong: the rear of a drained queue is a value that was already removed.
+# Wrong: returns a removed value from `rear` when the queue is empty.
 class MyCircularQueue:
     def __init__(self, k: int) -> None:
         self._slots = [-1] * k

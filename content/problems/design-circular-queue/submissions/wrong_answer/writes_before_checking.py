@@ -1,4 +1,4 @@
-# Wrong: a rejected value overwrites the oldest one.
+# Wrong: overwrites the oldest value when a full queue rejects a new one.
 class MyCircularQueue:
     def __init__(self, k: int) -> None:
         self._slots = [0] * k

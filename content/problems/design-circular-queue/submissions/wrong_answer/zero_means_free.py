@@ -1,4 +1,4 @@
-# Wrong: marks free slots with 0, which is a valid value.
+# Wrong: mistakes a stored 0 for an empty slot.
 class MyCircularQueue:
     def __init__(self, k: int) -> None:
         self._slots = [0] * k

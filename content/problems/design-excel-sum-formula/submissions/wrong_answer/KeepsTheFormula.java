@@ -1,4 +1,4 @@
-// Wrong: set doesn't remove the cell's formula.
+// Wrong: keeps a cell's formula after `set` stores a number there.
 import java.util.*;
 
 class Excel {

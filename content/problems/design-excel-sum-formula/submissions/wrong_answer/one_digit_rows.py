@@ -1,4 +1,4 @@
-# Wrong: reads only the first digit of a row.
+# Wrong: reads only the first digit of a row number.
 class Excel:
     def __init__(self, height: int, width: str):
         self.values = {}

@@ -1,4 +1,4 @@
-# Wrong: a new formula doesn't update the cells that depend on it.
+# Wrong: doesn't update dependent cells when a cell gets a new formula.
 class Excel:
     def __init__(self, height: int, width: str):
         self.values = {}

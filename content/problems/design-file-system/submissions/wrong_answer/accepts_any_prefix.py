@@ -1,4 +1,4 @@
-# Wrong: takes /ab as proof that /a exists.
+# Wrong: checks for the parent by string prefix, so it assumes that `/a` exists if `/ab` does.
 class FileSystem:
     def __init__(self):
         self.values = {}

@@ -1,4 +1,5 @@
-# Wrong: removes every copy of the last part to get the parent.
+# Wrong: finds the parent by removing every occurrence of the path's last segment, not just the
+# final one.
 class FileSystem:
     def __init__(self):
         self.values = {}

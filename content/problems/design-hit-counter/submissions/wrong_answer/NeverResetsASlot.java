@@ -1,4 +1,4 @@
-// Wrong: reuses a slot without clearing its old count.
+// Wrong: counts expired hits again when a new hit arrives a multiple of 300 seconds later.
 class HitCounter {
     private final int[] times = new int[300];
     private final int[] counts = new int[300];

@@ -1,4 +1,4 @@
-# Wrong: a set merges hits in the same second.
+# Wrong: counts several hits in the same second as one.
 class HitCounter:
     def __init__(self):
         self.hits = set()

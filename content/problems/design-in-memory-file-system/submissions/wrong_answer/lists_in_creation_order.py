@@ -1,4 +1,4 @@
-# Wrong: doesn't sort the names.
+# Wrong: lists names in creation order instead of alphabetically.
 class Entry:
     def __init__(self) -> None:
         self.children: dict[str, Entry] = {}

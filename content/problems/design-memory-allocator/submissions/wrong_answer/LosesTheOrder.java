@@ -1,7 +1,8 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: appends new blocks, so the list doesn't stay sorted.
+// Wrong: looks for gaps between blocks in allocation order instead of address order, so it can hand
+// out memory that's in use.
 class Allocator {
     private record Block(int start, int size, int owner) {}
 

@@ -1,4 +1,4 @@
-// Wrong: doesn't move a listed sentence up when its count grows.
+// Wrong: doesn't move a sentence up within the top three when its count grows.
 import java.util.*;
 
 class AutocompleteSystem {

@@ -1,4 +1,4 @@
-# Wrong: doesn't sort equal counts alphabetically.
+# Wrong: doesn't break ties alphabetically.
 from collections import Counter, defaultdict
 
 

@@ -1,4 +1,4 @@
-# Wrong: a repeated search resets its count to 1.
+# Wrong: resets a sentence's count to 1 when it's searched again.
 from collections import Counter, defaultdict
 
 

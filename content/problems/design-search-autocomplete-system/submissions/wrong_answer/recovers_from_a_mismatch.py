@@ -1,4 +1,4 @@
-# Wrong: stays at the last matching node, so later characters can match again.
+# Wrong: skips a typed character that matches no sentence, so later characters can match again.
 from collections import Counter, defaultdict
 
 

@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: a hash map doesn't keep the rows in order.
+// Wrong: exports the rows in hash order instead of by ID.
 class SQL {
     private static class Table {
         final Map<Integer, List<String>> rows = new HashMap<>();

@@ -1,4 +1,4 @@
-# Wrong: only rejects rows that are too long.
+# Wrong: accepts rows that have too few columns.
 class SQL:
     def __init__(self, names: list[str], columns: list[int]):
         self.widths = dict(zip(names, columns))

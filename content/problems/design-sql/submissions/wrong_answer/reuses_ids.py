@@ -1,4 +1,4 @@
-# Wrong: derives the next ID from the number of rows.
+# Wrong: derives the next ID from the number of rows, so it reuses IDs after a removal.
 class SQL:
     def __init__(self, names: list[str], columns: list[int]):
         self.widths = dict(zip(names, columns))

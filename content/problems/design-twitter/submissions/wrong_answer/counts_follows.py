@@ -1,7 +1,7 @@
 from collections import defaultdict
 
 
-# Wrong: stores followed users in a list, so someone who's followed twice appears twice.
+# Wrong: shows a user's tweets twice to someone who follows them twice.
 class Twitter:
     def __init__(self) -> None:
         self.time = 0

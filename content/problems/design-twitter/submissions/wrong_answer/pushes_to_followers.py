@@ -1,7 +1,7 @@
 from collections import defaultdict
 
 
-# Wrong: copies each tweet to the followers' feeds, but doesn't update these on follow and unfollow.
+# Wrong: doesn't add or remove a user's earlier tweets when someone follows or unfollows them.
 class Twitter:
     def __init__(self) -> None:
         self.feeds: dict[int, list[int]] = defaultdict(list)

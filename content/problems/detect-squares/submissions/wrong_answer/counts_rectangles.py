@@ -1,4 +1,4 @@
-# Wrong: counts all rectangles.
+# Wrong: counts all rectangles, not just squares.
 from collections import Counter
 
 

@@ -1,4 +1,4 @@
-# Wrong: stores each point only once.
+# Wrong: counts a point only once, even if it was added several times.
 from collections import Counter
 
 

@@ -1,4 +1,4 @@
-# Wrong: only checks one of the two diagonals.
+# Wrong: only finds squares to the upper right or lower left of `point`.
 from collections import Counter
 
 

@@ -1,7 +1,8 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: keeps what it remembers from one limit to the next, though it depends on the limit.
+// Wrong: reuses memoized counts from one bound for another, although they depend on the bound's
+// digits.
 class Solution {
     private final Map<String, Long> known = new HashMap<>();
 

@@ -1,4 +1,4 @@
-// Wrong: subtracts the numbers up to low, and low itself with them.
+// Wrong: leaves `low` out of the range.
 class Solution {
     long[] countNumbers(long[][] queries) {
         long[][] counts = new long[20][163];

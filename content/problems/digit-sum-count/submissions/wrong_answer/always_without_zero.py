@@ -1,4 +1,5 @@
-# Wrong: counts from 1 by always taking one away, though 0 counts only if the digit sum is 0.
+# Wrong: subtracts 1 for the number 0 whenever a range starts at 0 or 1, regardless of the digit
+# sum.
 class Solution:
     def count_numbers(self, queries: list[list[int]]) -> list[int]:
         return [

@@ -1,4 +1,4 @@
-# Wrong: remembers results without saying whether the digits so far are those of the limit.
+# Wrong: memoizes counts without recording whether the digits so far match the bound's.
 class Solution:
     def count_numbers(self, queries: list[list[int]]) -> list[int]:
         return [

@@ -2,7 +2,7 @@ package solution
 
 import "strconv"
 
-// Wrong: keeps the counts in 32 bits, which overflow for long numbers.
+// Wrong: keeps the counts in 32-bit integers, which overflow.
 func countNumbers(queries [][]int64) []int64 {
 	var counts [20][163]int32
 	counts[0][0] = 1

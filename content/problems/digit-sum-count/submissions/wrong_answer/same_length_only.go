@@ -2,7 +2,7 @@ package solution
 
 import "strconv"
 
-// Wrong: begins with a digit from 1 on, so numbers with fewer digits than the limit are left out.
+// Wrong: skips numbers that have fewer digits than the bound it's counting up to.
 func countNumbers(queries [][]int64) []int64 {
 	var counts [20][163]int64
 	counts[0][0] = 1

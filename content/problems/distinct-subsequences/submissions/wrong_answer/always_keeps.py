@@ -1,4 +1,4 @@
-# Wrong: forgets the ways that delete a matching letter.
+# Wrong: never counts the option of deleting a matching letter, so it returns at most 1.
 class Solution:
     def num_distinct(self, s: str, t: str) -> int:
         ways = [1] + [0] * len(t)

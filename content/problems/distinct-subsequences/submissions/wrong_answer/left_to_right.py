@@ -1,4 +1,4 @@
-# Wrong: updates from left to right, so one letter can match several positions.
+# Wrong: lets one letter of `s` match several consecutive positions of `t`.
 class Solution:
     def num_distinct(self, s: str, t: str) -> int:
         ways = [1] + [0] * len(t)

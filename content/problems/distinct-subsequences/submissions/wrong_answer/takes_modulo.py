@@ -1,4 +1,4 @@
-# Wrong: takes the count modulo 1,000,000,007 out of habit.
+# Wrong: returns the count modulo 1,000,000,007 instead of the exact count.
 class Solution:
     def num_distinct(self, s: str, t: str) -> int:
         ways = [1] + [0] * len(t)

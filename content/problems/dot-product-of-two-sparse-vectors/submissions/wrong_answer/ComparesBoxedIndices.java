@@ -1,4 +1,4 @@
-// Wrong: == compares Integer objects by identity, which fails above 127.
+// Wrong: compares indices by identity instead of by value, so it misses matches above index 127.
 import java.util.*;
 
 class SparseVector {

@@ -1,4 +1,4 @@
-# Wrong: skips the smaller value instead of the smaller index.
+# Wrong: advances past the entry with the smaller value instead of the one with the smaller index.
 class SparseVector:
     def __init__(self, nums: list[int]):
         self.entries = [(index, value) for index, value in enumerate(nums) if value != 0]

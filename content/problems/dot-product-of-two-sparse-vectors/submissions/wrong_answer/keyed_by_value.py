@@ -1,4 +1,4 @@
-# Wrong: maps values to indices, so equal values overwrite each other.
+# Wrong: keeps only the last occurrence of each value in the first vector.
 class SparseVector:
     def __init__(self, nums):
         self.nums = nums

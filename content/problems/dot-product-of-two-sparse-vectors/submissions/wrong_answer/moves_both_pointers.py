@@ -1,4 +1,4 @@
-# Wrong: moves on in both lists even if the indices differ.
+# Wrong: advances to the next nonzero entry in both vectors even when the indices differ.
 class SparseVector:
     def __init__(self, nums):
         self.entries = [(index, value) for index, value in enumerate(nums) if value != 0]

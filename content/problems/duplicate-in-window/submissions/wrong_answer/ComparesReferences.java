@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: compares boxed numbers with ==, which holds for equal numbers only if they are small.
+// Wrong: compares IDs by identity instead of by value, so it only finds repeats of small IDs.
 class Solution {
     int firstRepeat(int[] ids, int k) {
         List<Integer> boxed = new ArrayList<>();

@@ -1,7 +1,7 @@
 import java.util.HashSet;
 import java.util.Set;
 
-// Wrong: takes the oldest id out one position too early, so a distance of exactly k is missed.
+// Wrong: misses a repeat that's exactly `k` positions after the original.
 class Solution {
     int firstRepeat(int[] ids, int k) {
         Set<Integer> recent = new HashSet<>();

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks ahead from each position and answers the first of a pair instead of the second.
+// Wrong: returns the index of the original request instead of the repeat.
 func firstRepeat(ids []int, k int) int {
 	for earlier := range ids {
 		for later := earlier + 1; later < len(ids) && later-earlier <= k; later++ {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers the repetition of the earliest original, though another id may come back sooner.
+// Wrong: picks the pair that starts first, although another ID may repeat sooner.
 func firstRepeat(ids []int, k int) int {
 	for earlier := range ids {
 		for later := earlier + 1; later < len(ids) && later-earlier <= k; later++ {

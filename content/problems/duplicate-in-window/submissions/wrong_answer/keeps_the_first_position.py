@@ -1,4 +1,4 @@
-# Wrong: compares with the first position of an id and never replaces it, so a later repetition in time is missed.
+# Wrong: measures from an ID's first occurrence instead of its most recent one.
 class Solution:
     def first_repeat(self, ids: list[int], k: int) -> int:
         positions: dict[int, int] = {}

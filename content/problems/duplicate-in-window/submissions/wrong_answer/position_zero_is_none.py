@@ -1,4 +1,4 @@
-# Wrong: takes position 0 for "not seen", because 0 counts as false.
+# Wrong: treats the request at index 0 as never seen.
 class Solution:
     def first_repeat(self, ids: list[int], k: int) -> int:
         last_positions: dict[int, int] = {}

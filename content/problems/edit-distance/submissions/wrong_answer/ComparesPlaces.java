@@ -1,4 +1,4 @@
-// Wrong: compares character by character at the same place and adds the difference in length.
+// Wrong: compares the words position by position, so it only inserts or deletes at the end.
 class Solution {
     int minDistance(String word1, String word2) {
         int shorter = Math.min(word1.length(), word2.length());

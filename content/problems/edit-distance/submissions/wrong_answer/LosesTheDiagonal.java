@@ -1,4 +1,5 @@
-// Wrong: in the single row, the entry above on the left is overwritten before it is used.
+// Wrong: overwrites the diagonal entry of the DP table before using it for a match or a
+// replacement.
 class Solution {
     int minDistance(String word1, String word2) {
         int[] row = new int[word2.length() + 1];

@@ -1,4 +1,4 @@
-# Wrong: counts the exchange of two neighbours as one edit.
+# Wrong: counts swapping two adjacent characters as one edit.
 class Solution:
     def min_distance(self, word1: str, word2: str) -> int:
         n, m = len(word1), len(word2)

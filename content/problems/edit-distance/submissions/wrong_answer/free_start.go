@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the first row is left at 0, so the beginning of the target is free, as in a search for a substring.
+// Wrong: charges nothing for inserting characters at the start of `word1`.
 func minDistance(word1 string, word2 string) int {
 	row := make([]int, len(word2)+1)
 	for i := 0; i < len(word1); i++ {

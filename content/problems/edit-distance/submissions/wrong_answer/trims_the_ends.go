@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: cuts off what the words share at the front and at the end and replaces all that is left between.
+// Wrong: strips the common prefix and suffix, then ignores any matching characters in between.
 func minDistance(word1 string, word2 string) int {
 	for word1 != "" && word2 != "" && word1[0] == word2[0] {
 		word1, word2 = word1[1:], word2[1:]

@@ -1,4 +1,4 @@
-# Wrong: knows insertion and deletion only, so a replacement costs two edits.
+# Wrong: only inserts and deletes, so a replacement costs two edits.
 class Solution:
     def min_distance(self, word1: str, word2: str) -> int:
         above = list(range(len(word2) + 1))

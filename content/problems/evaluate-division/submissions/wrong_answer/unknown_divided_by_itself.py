@@ -1,4 +1,4 @@
-# Wrong: returns 1 for x / x even if no equation mentions x.
+# Wrong: returns 1 for `x / x` even if no equation mentions `x`.
 class Solution:
     def calc_equation(self, equations, values, queries):
         graph = {}

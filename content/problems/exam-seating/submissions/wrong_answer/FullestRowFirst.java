@@ -1,6 +1,5 @@
-// Wrong: seats as many as possible in each row, given the row in front, and never fewer for the
-// sake
-// of the rows behind.
+// Wrong: greedily seats as many students as possible in each row, even if that costs more seats in
+// the rows behind.
 class Solution {
     int maxStudents(String[] seats) {
         int columns = seats[0].length();

@@ -1,4 +1,4 @@
-// Wrong: answers the best for one seating of the last row, the fullest, instead of the best of all.
+// Wrong: always fills the last row as much as possible, without considering its other seatings.
 class Solution {
     int maxStudents(String[] seats) {
         int seatings = 1 << seats[0].length();

@@ -4,7 +4,7 @@ import (
 	"math/bits"
 )
 
-// Wrong: also forbids the seat directly in front.
+// Wrong: doesn't let a student sit directly behind another one.
 func maxStudents(seats []string) int {
 	best := make([]int, 1<<len(seats[0]))
 	for _, row := range seats {

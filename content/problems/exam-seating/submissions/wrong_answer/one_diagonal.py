@@ -1,4 +1,4 @@
-# Wrong: forbids the seat diagonally in front on one side only.
+# Wrong: checks only one of the two seats diagonally in front.
 class Solution:
     def max_students(self, seats: list[str]) -> int:
         seatings = [taken for taken in range(1 << len(seats[0])) if not taken & taken >> 1]

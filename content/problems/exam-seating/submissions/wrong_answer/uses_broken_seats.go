@@ -4,7 +4,7 @@ import (
 	"math/bits"
 )
 
-// Wrong: a seating counts as possible if some of its seats can be used, not only if all can.
+// Wrong: puts students in broken seats as long as someone in the row has a usable one.
 func maxStudents(seats []string) int {
 	best := make([]int, 1<<len(seats[0]))
 	for _, row := range seats {

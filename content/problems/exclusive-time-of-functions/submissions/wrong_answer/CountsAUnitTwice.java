@@ -2,7 +2,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-// Wrong: resumes the caller during the last unit of the inner call.
+// Wrong: charges an inner call's last time unit to its caller as well.
 class Solution {
     int[] exclusiveTime(int n, List<String> logs) {
         int[] totals = new int[n];

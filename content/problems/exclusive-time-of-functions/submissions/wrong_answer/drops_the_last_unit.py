@@ -1,4 +1,4 @@
-# Wrong: lets a call end at the beginning of its last unit.
+# Wrong: ends each call at the beginning of its last time unit instead of the end.
 class Solution:
     def exclusive_time(self, n: int, logs: list[str]) -> list[int]:
         totals = [0] * n

@@ -1,8 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: each copy takes everything since the start, the copies before it included, so the part
-// doubles.
+// Wrong: doubles the text on each repetition instead of adding one more copy.
 class Solution {
     private static final int LETTERS_MAX = 200_000;
 

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: reads one digit at a time, so of a number with several digits only the last one counts.
+// Wrong: keeps only the last digit of a repeat count.
 class Solution {
     String decodeString(String s) {
         StringBuilder current = new StringBuilder();

@@ -1,4 +1,4 @@
-# Wrong: begins with an empty string at each bracket, and forgets the letters before it if they are inside another repeat.
+# Wrong: drops the letters that come before a nested repeat, such as the `a` in `2[a3[b]]`.
 class Solution:
     def decode_string(self, s: str) -> str:
         output = ""

@@ -8,7 +8,8 @@ import (
 
 var part = regexp.MustCompile(`(\d+)\[([a-z0-9\[]*)\]`)
 
-// Wrong: ends a repeat at the first closing bracket, which belongs to the innermost one.
+// Wrong: ends a repeat at the first closing bracket, even if that bracket belongs to a nested
+// repeat.
 func decodeString(s string) string {
 	expanded := part.ReplaceAllStringFunc(s, func(found string) string {
 		groups := part.FindStringSubmatch(found)

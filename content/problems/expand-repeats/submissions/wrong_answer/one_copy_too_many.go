@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: appends as many copies as the number says to the one that stands there already.
+// Wrong: repeats each bracketed part one time too many.
 func decodeString(s string) string {
 	output := []byte{}
 	numbers, starts := []int{}, []int{}

@@ -1,4 +1,4 @@
-# Wrong: repeats each letter by itself instead of the part as a whole, so 2[ab] becomes aabb.
+# Wrong: repeats each letter instead of the whole part, so `2[ab]` becomes `aabb`.
 class Solution:
     def decode_string(self, s: str) -> str:
         output: list[str] = []

@@ -1,4 +1,4 @@
-// Wrong: 21! doesn't fit in a long.
+// Wrong: computes the factorial in a 64-bit integer, which overflows at `21!`.
 class Solution {
     int trailingZeroes(int n) {
         long product = 1;

@@ -1,4 +1,4 @@
-# Wrong: stops too early if n is a power of 5.
+# Wrong: misses one factor of 5 when `n` is a power of 5.
 class Solution:
     def trailing_zeroes(self, n: int) -> int:
         zeros, power = 0, 5

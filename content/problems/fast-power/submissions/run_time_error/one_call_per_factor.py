@@ -1,4 +1,4 @@
-# Fails: one call inside the other for each factor, far too deep for large exponents.
+# Wrong: recurses once per multiplication, which overflows the stack for large exponents.
 class Solution:
     def modular_powers(self, queries: list[list[int]]) -> list[int]:
         return [self.power(*query) for query in queries]

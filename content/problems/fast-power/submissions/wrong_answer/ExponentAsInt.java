@@ -1,4 +1,4 @@
-// Wrong: cuts the exponent to 32 bits.
+// Wrong: truncates the exponent to 32 bits.
 class Solution {
     int[] modularPowers(long[][] queries) {
         int[] remainders = new int[queries.length];

@@ -1,4 +1,4 @@
-// Wrong: squares the half also for odd exponents and forgets the one factor that is missing.
+// Wrong: loses a factor of `base` when it halves an odd exponent.
 class Solution {
     int[] modularPowers(long[][] queries) {
         int[] remainders = new int[queries.length];

@@ -1,4 +1,4 @@
-// Wrong: keeps the remainders in ints, whose product overflows before the remainder is taken.
+// Wrong: multiplies in 32-bit integers, so products overflow before it takes the remainder.
 class Solution {
     int[] modularPowers(long[][] queries) {
         int[] remainders = new int[queries.length];

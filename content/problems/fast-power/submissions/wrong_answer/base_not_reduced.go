@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: squares the base before its remainder is taken, which overflows 64 bits for large bases.
+// Wrong: squares the base without reducing it by the modulus first, so large bases overflow 64
+// bits.
 func modularPowers(queries [][]int64) []int {
 	remainders := make([]int, len(queries))
 	for i, query := range queries {

@@ -1,4 +1,4 @@
-# Wrong: halves the exponent by a division of floats, which are not exact above 2^53.
+# Wrong: halves the exponent with floating-point division, which loses precision above 2⁵³.
 class Solution:
     def modular_powers(self, queries: list[list[int]]) -> list[int]:
         answer = []

@@ -1,4 +1,4 @@
-# Wrong: begins with 1 and never reduces it if the exponent is 0, which is wrong for the modulus 1.
+# Wrong: returns 1 for an exponent of 0 even when the modulus is 1.
 class Solution:
     def modular_powers(self, queries: list[list[int]]) -> list[int]:
         answer = []

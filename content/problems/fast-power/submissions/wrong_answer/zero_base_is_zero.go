@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers 0 for every base that is a multiple of the modulus, also to the power of 0.
+// Wrong: returns 0 whenever the base is a multiple of the modulus, even if the exponent is 0.
 func modularPowers(queries [][]int64) []int {
 	remainders := make([]int, len(queries))
 	for i, query := range queries {

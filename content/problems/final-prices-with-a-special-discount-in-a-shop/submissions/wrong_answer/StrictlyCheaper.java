@@ -1,4 +1,4 @@
-// Wrong: ignores equal prices.
+// Wrong: only takes a discount from a strictly cheaper item, not from one with the same price.
 import java.util.*;
 
 class Solution {

@@ -1,4 +1,4 @@
-# Wrong: works backward in place, so it sees prices that are already discounted.
+# Wrong: uses the discounted prices of later items instead of their original prices.
 class Solution:
     def final_prices(self, prices: list[int]) -> list[int]:
         for i in reversed(range(len(prices))):

@@ -1,4 +1,5 @@
-# Wrong: different letters can have the same sum and the same sum of squares.
+# Wrong: compares the sums of the character codes and of their squares, which can match for
+# different letters.
 class Solution:
     def find_anagrams(self, s, p):
         h = lambda c: ord(c) ** 2 * 10**8 + ord(c)

@@ -1,4 +1,4 @@
-# Wrong: compares the sums of the character codes.
+# Wrong: compares the sums of the character codes, which can match for different letters.
 class Solution:
     def find_anagrams(self, s: str, p: str) -> list[int]:
         wanted, window = [0] * 26, [0] * 26

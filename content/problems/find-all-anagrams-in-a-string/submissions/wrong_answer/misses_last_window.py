@@ -1,4 +1,4 @@
-# Wrong: stops before the last window.
+# Wrong: misses an anagram at the very end of `s`.
 class Solution:
     def find_anagrams(self, s: str, p: str) -> list[int]:
         wanted, window = [0] * 26, [0] * 26

@@ -1,4 +1,4 @@
-# Wrong: also returns files that have no copy.
+# Wrong: includes files that have no duplicate.
 from collections import defaultdict
 
 

@@ -1,7 +1,8 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: uses all pairs with the first value before any with the second.
+// Wrong: uses up all pairs with one value of `nums1` before moving to the next, regardless of their
+// sums.
 class Solution {
     List<List<Integer>> kSmallestPairs(int[] nums1, int[] nums2, int k) {
         List<List<Integer>> pairs = new ArrayList<>();

@@ -1,4 +1,4 @@
-# Wrong: reaches the same pair from the left and from above.
+# Wrong: uses the same pair of indices more than once.
 from heapq import heappop, heappush
 
 

@@ -1,4 +1,5 @@
-# Wrong: starts a row only after the previous one is used up.
+# Wrong: uses up all pairs with one value of `nums1` before moving to the next, regardless of their
+# sums.
 from heapq import heappop, heappush
 
 

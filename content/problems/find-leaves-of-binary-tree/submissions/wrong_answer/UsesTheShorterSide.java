@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: removes a node as soon as one child is gone.
+// Wrong: removes a node as soon as either child is missing, instead of waiting until both are.
 class Solution {
     List<List<Integer>> findLeaves(TreeNode root) {
         List<List<Integer>> rounds = new ArrayList<>();

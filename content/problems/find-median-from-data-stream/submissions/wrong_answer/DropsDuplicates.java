@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-// Wrong: a set stores each number only once, although every occurrence counts.
+// Wrong: counts a repeated number only once.
 class MedianFinder {
     private final TreeSet<Integer> nums = new TreeSet<>();
 

@@ -1,7 +1,7 @@
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-// Wrong: divides integers, which drops the .5 of an average.
+// Wrong: averages the two middle numbers with integer division, which drops the fraction.
 class MedianFinder {
     private final PriorityQueue<Integer> lower = new PriorityQueue<>(Comparator.reverseOrder());
     private final PriorityQueue<Integer> upper = new PriorityQueue<>();

@@ -1,7 +1,7 @@
 from heapq import heappush
 
 
-# Wrong: reads the middle of a heap's list, as if a heap were sorted.
+# Wrong: reads the middle of a heap's array, as if a heap were sorted.
 class MedianFinder:
     def __init__(self) -> None:
         self.heap: list[int] = []

@@ -1,7 +1,7 @@
 from heapq import heappush
 
 
-# Wrong: pushes to the two heaps in turns, without comparing the number with either half.
+# Wrong: adds numbers to the lower and upper halves alternately, regardless of their values.
 class MedianFinder:
     def __init__(self) -> None:
         self.lower: list[int] = []

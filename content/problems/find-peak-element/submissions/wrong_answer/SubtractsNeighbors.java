@@ -1,4 +1,4 @@
-// Wrong: the difference between two neighbors can overflow.
+// Wrong: compares neighbors by subtracting them, which can overflow.
 class Solution {
     int findPeakElement(int[] nums) {
         int low = 0;

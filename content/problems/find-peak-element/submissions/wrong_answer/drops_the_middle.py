@@ -1,4 +1,4 @@
-# Wrong: discards the middle even though it may be the only peak.
+# Wrong: discards the middle value during binary search, even though it may be the only peak left.
 class Solution:
     def find_peak_element(self, nums: list[int]) -> int:
         low, high = 0, len(nums) - 1

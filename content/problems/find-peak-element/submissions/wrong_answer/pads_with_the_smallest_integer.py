@@ -1,4 +1,4 @@
-# Wrong: the padding can equal a real value.
+# Wrong: treats a missing neighbor as the smallest 32-bit integer, which can equal a real value.
 class Solution:
     def find_peak_element(self, nums: list[int]) -> int:
         padded = [-(2**31), *nums, -(2**31)]

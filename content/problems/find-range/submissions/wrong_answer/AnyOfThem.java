@@ -1,7 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: takes the position that the library finds, which is any of several equal ones, for the
-// first.
+// Wrong: assumes that whichever match binary search finds is the first occurrence.
 class Solution {
     int[][] ranges(int[] sorted, int[] targets) {
         int[][] ranges = new int[targets.length][];

@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: does not look whether the target occurs where it would have to stand.
+// Wrong: returns the range of the next larger value when `target` is missing.
 func ranges(sorted []int, targets []int) [][]int {
 	ranges := make([][]int, len(targets))
 	for i, target := range targets {

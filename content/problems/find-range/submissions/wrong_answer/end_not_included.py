@@ -1,7 +1,7 @@
 from bisect import bisect_left, bisect_right
 
 
-# Wrong: answers the position behind the last one.
+# Wrong: ends the range one index past the last occurrence.
 class Solution:
     def ranges(self, sorted: list[int], targets: list[int]) -> list[list[int]]:
         answer = []

@@ -1,7 +1,7 @@
 from bisect import bisect_left, bisect_right
 
 
-# Wrong: takes a range of a single number for an empty one.
+# Wrong: returns `[-1, -1]` when `target` occurs exactly once.
 class Solution:
     def ranges(self, sorted: list[int], targets: list[int]) -> list[list[int]]:
         answer = []

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the searched range ends with the last number, so a boundary behind it can't be found.
+// Wrong: misses an occurrence of `target` at the last index.
 func ranges(sorted []int, targets []int) [][]int {
 	ranges := make([][]int, len(targets))
 	for i, target := range targets {

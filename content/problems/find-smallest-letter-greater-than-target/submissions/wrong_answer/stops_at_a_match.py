@@ -1,4 +1,4 @@
-# Wrong: the letter after a match can be the same letter.
+# Wrong: returns the letter right after a match, which can be another copy of `target`.
 class Solution:
     def next_greatest_letter(self, letters: list[str], target: str) -> str:
         low, high = 0, len(letters)

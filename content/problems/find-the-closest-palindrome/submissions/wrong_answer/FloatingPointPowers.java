@@ -1,4 +1,5 @@
-// Wrong: a double can't hold 18 digits exactly.
+// Wrong: computes candidates like 99…9 and 10…01 in floating point, which loses digits for long
+// numbers.
 import java.util.*;
 
 class Solution {

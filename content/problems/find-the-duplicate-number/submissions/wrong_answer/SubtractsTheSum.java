@@ -1,4 +1,5 @@
-// Wrong: the difference of the sums is the duplicate only if it appears exactly twice.
+// Wrong: subtracts the sum of 1 to n from the total, which assumes that the duplicate appears
+// exactly twice.
 class Solution {
     int findDuplicate(int[] nums) {
         long sum = 0;

@@ -1,4 +1,5 @@
-# Wrong: sorts, and takes the first number that isn't where it belongs. But numbers can be missing.
+# Wrong: returns the first number that's out of place in sorted order, which assumes that no number
+# is missing.
 class Solution:
     def find_duplicate(self, nums: list[int]) -> int:
         for expected, num in enumerate(sorted(nums), 1):

@@ -1,4 +1,5 @@
-# Wrong: returns the index where the pointers meet, which isn't always the start of the cycle.
+# Wrong: returns the point where the slow and fast pointers meet, which isn't always the start of
+# the cycle.
 class Solution:
     def find_duplicate(self, nums: list[int]) -> int:
         slow, fast = nums[0], nums[nums[0]]

@@ -1,4 +1,4 @@
-# Wrong: tries only the longest border after a mismatch.
+# Wrong: falls back to a shorter prefix of `needle` only once after a mismatch.
 class Solution:
     def str_str(self, haystack: str, needle: str) -> int:
         borders = [0] * len(needle)

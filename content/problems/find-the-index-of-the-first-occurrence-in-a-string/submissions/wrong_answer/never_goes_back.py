@@ -1,4 +1,4 @@
-# Wrong: misses a match that starts inside a failed one.
+# Wrong: misses a match that starts inside a failed partial match.
 class Solution:
     def str_str(self, haystack, needle):
         matched = 0

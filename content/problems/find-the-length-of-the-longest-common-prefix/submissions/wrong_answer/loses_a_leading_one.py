@@ -1,4 +1,4 @@
-# Wrong: stops before a leading 1.
+# Wrong: doesn't count the first digit of a shared prefix when it's 1.
 class Solution:
     def longest_common_prefix(self, arr1: list[int], arr2: list[int]) -> int:
         prefixes = set()

@@ -1,4 +1,4 @@
-# Wrong: also matches the numbers of arr2 with each other.
+# Wrong: also compares the numbers in `arr2` with each other.
 class Solution:
     def longest_common_prefix(self, arr1: list[int], arr2: list[int]) -> int:
         prefixes = set()

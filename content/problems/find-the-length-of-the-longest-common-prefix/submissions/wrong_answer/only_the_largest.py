@@ -1,4 +1,4 @@
-# Wrong: assumes that the largest number has the longest match.
+# Wrong: only checks the largest number in `arr2`.
 class Solution:
     def longest_common_prefix(self, arr1: list[int], arr2: list[int]) -> int:
         prefixes = set()

@@ -1,4 +1,4 @@
-// Wrong: adds up the size in 32 bits.
+// Wrong: misjudges versions because the sum that determines whether they're bad overflows 32 bits.
 class Solution {
     int firstBad(int n, int[] periods, long limit) {
         int low = 1;

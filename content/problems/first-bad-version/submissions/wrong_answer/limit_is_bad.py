@@ -1,4 +1,4 @@
-# Wrong: treats a version at the limit as bad.
+# Wrong: treats a version as bad when its sum equals `limit` without exceeding it.
 class Solution:
     def first_bad(self, n: int, periods: list[int], limit: int) -> int:
         def is_bad(version: int) -> bool:

@@ -1,4 +1,4 @@
-# Wrong: doesn't round each module's size down.
+# Wrong: treats some good versions as bad because it doesn't round each `v / periods[i]` down.
 class Solution:
     def first_bad(self, n: int, periods: list[int], limit: int) -> int:
         def is_bad(version: int) -> bool:

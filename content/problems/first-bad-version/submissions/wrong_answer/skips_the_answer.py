@@ -1,4 +1,4 @@
-# Wrong: drops a bad middle version, which may be the first.
+# Wrong: discards a bad version during binary search, although it may be the first one.
 class Solution:
     def first_bad(self, n: int, periods: list[int], limit: int) -> int:
         def is_bad(version: int) -> bool:

@@ -1,4 +1,4 @@
-# Wrong: marks slots with a minus sign, which has no effect on zero.
+# Wrong: marks a number as seen by negating an element, which has no effect on a 0.
 class Solution:
     def first_missing_positive(self, nums: list[int]) -> int:
         n = len(nums)

@@ -1,4 +1,4 @@
-# Wrong: a duplicate flips its mark back.
+# Wrong: treats a number as missing when it appears an even number of times.
 class Solution:
     def first_missing_positive(self, nums: list[int]) -> int:
         n = len(nums)

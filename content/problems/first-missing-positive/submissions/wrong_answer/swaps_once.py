@@ -1,4 +1,4 @@
-# Wrong: doesn't place the value that a swap brings in.
+# Wrong: swaps only once per index, so the value it swaps in may never reach its own position.
 class Solution:
     def first_missing_positive(self, nums: list[int]) -> int:
         n = len(nums)

@@ -1,4 +1,5 @@
-// Wrong: looks for a copy to the right only, and takes the last copy of a character for unique.
+// Wrong: only looks for duplicates to the right, so it treats a character's last occurrence as
+// unique.
 class Solution {
     int firstUniqChar(String s) {
         for (int i = 0; i < s.length(); i++) {

@@ -1,7 +1,7 @@
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-// Wrong: takes a character out of the map when it comes back, so the third time it counts as new.
+// Wrong: treats a character as unique again on its third occurrence.
 class Solution {
     int firstUniqChar(String s) {
         Map<Character, Integer> positions = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-# Wrong: compares each character with its neighbours only.
+# Wrong: compares each character only with its neighbors.
 class Solution:
     def first_uniq_char(self, s: str) -> int:
         for i, character in enumerate(s):

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers the place of the character among the different ones, not in the text.
+// Wrong: returns the character's index among the distinct characters instead of its index in `s`.
 func firstUniqChar(s string) int {
 	counts := map[rune]int{}
 	different := []rune{}

@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: answers the unique character that comes first in the alphabet, not in the text.
+# Wrong: picks the unique character that comes first in the alphabet instead of first in `s`.
 class Solution:
     def first_uniq_char(self, s: str) -> int:
         unique = [character for character, count in Counter(s).items() if count == 1]

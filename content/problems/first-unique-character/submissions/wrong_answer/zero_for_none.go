@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers 0 when no character is unique.
+// Wrong: returns 0 instead of -1 when no character is unique.
 func firstUniqChar(s string) int {
 	counts := map[rune]int{}
 	for _, character := range s {

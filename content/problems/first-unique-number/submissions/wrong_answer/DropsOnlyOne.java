@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 
-// Wrong: drops at most one repeated number per query.
+// Wrong: skips at most one repeated number per query, so it can return a duplicate.
 class FirstUnique {
     private final Map<Integer, Integer> counts = new HashMap<>();
     private final Queue<Integer> candidates = new ArrayDeque<>();

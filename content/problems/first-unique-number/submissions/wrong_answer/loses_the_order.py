@@ -1,4 +1,4 @@
-# Wrong: removes duplicates with a set, which forgets their order.
+# Wrong: loses the order of the initial numbers.
 from collections import Counter, deque
 
 

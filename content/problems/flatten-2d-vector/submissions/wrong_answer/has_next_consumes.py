@@ -1,4 +1,4 @@
-# Wrong: loses a value when has_next is called twice in a row.
+# Wrong: loses a value when `hasNext` is called twice in a row.
 class Vector2D:
     def __init__(self, vec: list[list[int]]) -> None:
         self._values = (value for row in vec for value in row)

@@ -1,4 +1,5 @@
-# Wrong: attaches the right subtree to the leftmost node.
+# Wrong: attaches the right subtree to the left subtree's leftmost node instead of its rightmost
+# one.
 class Solution:
     def flatten(self, root: TreeNode | None) -> None:
         node = root

@@ -1,4 +1,4 @@
-# Wrong: looks only one step down for the rightmost node.
+# Wrong: goes at most one step down when it looks for the left subtree's rightmost node.
 class Solution:
     def flatten(self, root: TreeNode | None) -> None:
         node = root

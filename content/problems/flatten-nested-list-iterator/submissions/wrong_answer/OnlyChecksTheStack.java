@@ -1,4 +1,4 @@
-// Wrong: a list on the stack may have no integers left.
+// Wrong: returns `true` from `hasNext` even when the remaining lists have no integers left.
 import java.util.*;
 
 class NestedIterator implements Iterator<Integer> {

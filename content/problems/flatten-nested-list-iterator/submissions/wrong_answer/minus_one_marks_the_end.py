@@ -1,4 +1,4 @@
-# Wrong: -1 can be one of the values.
+# Wrong: mistakes a value of -1 for the end of the list.
 class NestedIterator:
     def __init__(self, nested_list: list[NestedInteger]):
         self.stack = [iter(nested_list)]

@@ -1,4 +1,4 @@
-# Wrong: mistakes 0 for the end.
+# Wrong: mistakes a value of 0 for the end of the list.
 class NestedIterator:
     def __init__(self, nested_list: list[NestedInteger]):
         self.stack = [iter(nested_list)]

@@ -1,4 +1,4 @@
-# Wrong: returns the integers level by level.
+# Wrong: returns the integers by nesting level instead of from left to right.
 class NestedIterator:
     def __init__(self, nested_list: list[NestedInteger]):
         self.queue = [iter(nested_list)]

@@ -1,4 +1,4 @@
-# Wrong: doesn't check for negative indices. In Python, index -1 is the last row or column.
+# Wrong: wraps around from the top or left edge to the opposite side of the image.
 class Solution:
     def flood_fill(self, image: list[list[int]], sr: int, sc: int, color: int) -> list[list[int]]:
         old = image[sr][sc]

@@ -1,6 +1,7 @@
 import java.util.*;
 
-// Wrong: restarts at the previous tree instead of the start of its run.
+// Wrong: keeps only one fruit of the previous type when a third type appears, instead of that
+// type's whole run.
 class Solution {
     int totalFruit(int[] fruits) {
         Set<Integer> types = new HashSet<>();

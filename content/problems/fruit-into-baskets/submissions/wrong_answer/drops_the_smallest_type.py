@@ -1,4 +1,5 @@
-# Wrong: min compares the types themselves, not their last positions.
+# Wrong: drops the lowest-numbered type instead of the least recently seen one when a third type
+# appears.
 class Solution:
     def total_fruit(self, fruits: list[int]) -> int:
         last, left, longest = {}, 0, 0

@@ -1,4 +1,4 @@
-# Wrong: doesn't count live neighbors that are marked to survive.
+# Wrong: stops counting a neighbor as live once it has marked it to survive.
 class Solution:
     def game_of_life(self, board: list[list[int]]) -> None:
         rows, columns = len(board), len(board[0])

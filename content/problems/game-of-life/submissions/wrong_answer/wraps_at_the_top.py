@@ -1,4 +1,4 @@
-# Wrong: reads row -1, which is the last row.
+# Wrong: wraps around at the top, treating the last row as if it were above the first.
 class Solution:
     def game_of_life(self, board: list[list[int]]) -> None:
         rows, columns = len(board), len(board[0])

@@ -1,4 +1,4 @@
-// Wrong: doesn't check whether there's enough gas for the whole circle.
+// Wrong: doesn't check whether there's enough gas for the whole route.
 class Solution {
     int canCompleteCircuit(int[] gas, int[] cost) {
         int tank = 0;

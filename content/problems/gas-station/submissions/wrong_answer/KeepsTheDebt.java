@@ -1,4 +1,4 @@
-// Wrong: starts over without emptying the tank, so the next start has to make up for the last one.
+// Wrong: carries the gas deficit over to the next starting station instead of resetting the tank.
 class Solution {
     int canCompleteCircuit(int[] gas, int[] cost) {
         int tank = 0;

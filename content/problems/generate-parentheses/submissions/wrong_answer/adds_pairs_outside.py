@@ -1,4 +1,4 @@
-# Wrong: only adds a pair around or next to a shorter string, so it misses (())(()).
+# Wrong: only adds a pair around or next to a shorter string, so it misses `(())(())`.
 class Solution:
     def generate_parenthesis(self, n: int) -> list[str]:
         level = {""}

@@ -1,4 +1,4 @@
-# Wrong: builds ()()() twice, because it can be split in two places.
+# Wrong: lists `()()()` twice, because it splits into balanced parts in two ways.
 class Solution:
     def generate_parenthesis(self, n: int) -> list[str]:
         by_pairs = [[""]]

@@ -1,4 +1,5 @@
-// Wrong: a paper that counted earlier may have too few citations for the final h.
+// Wrong: counts papers in input order, including early ones that have too few citations for the
+// final `h`.
 class Solution {
     int hIndex(int[] citations) {
         int h = 0;

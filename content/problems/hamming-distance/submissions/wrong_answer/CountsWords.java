@@ -1,4 +1,4 @@
-// Wrong: counts the words that differ instead of the bits.
+// Wrong: counts the elements that differ instead of the bits.
 class Solution {
     int hammingDistance(long[] first, long[] second) {
         int distance = 0;

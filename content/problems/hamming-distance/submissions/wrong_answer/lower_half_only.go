@@ -2,7 +2,7 @@ package solution
 
 import "math/bits"
 
-// Wrong: counts the lower 32 bits of each word only.
+// Wrong: only compares the lowest 32 bits of each element.
 func hammingDistance(first []int64, second []int64) int {
 	distance := 0
 	for i := range first {

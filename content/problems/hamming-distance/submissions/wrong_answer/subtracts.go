@@ -2,7 +2,7 @@ package solution
 
 import "math/bits"
 
-// Wrong: subtracts, so borrowed bits are counted too, or bits cancel that should count.
+// Wrong: counts the 1 bits in each pair's difference instead of its XOR.
 func hammingDistance(first []int64, second []int64) int {
 	distance := 0
 	for i := range first {

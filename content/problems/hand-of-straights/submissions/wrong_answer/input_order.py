@@ -1,4 +1,4 @@
-# Wrong: starts runs in the order of the input.
+# Wrong: starts runs in input order instead of from the smallest remaining card.
 from collections import Counter
 
 

@@ -1,7 +1,7 @@
 import java.util.HashSet;
 import java.util.Set;
 
-// Wrong: ^ is XOR in Java, not a power.
+// Wrong: computes each digit XOR 2 instead of squaring it.
 class Solution {
     boolean isHappy(int n) {
         Set<Integer> seen = new HashSet<>();

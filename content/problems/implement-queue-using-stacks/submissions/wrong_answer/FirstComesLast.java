@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: one stack alone hands out the value that came last.
+// Wrong: returns the newest value instead of the oldest.
 class MyQueue {
     private final Deque<Integer> values = new ArrayDeque<>();
 

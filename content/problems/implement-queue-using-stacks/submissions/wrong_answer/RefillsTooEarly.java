@@ -1,8 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: moves the incoming values although older ones still wait in the outgoing stack, which puts
-// the newer ones in front.
+// Wrong: refills the output stack before it's empty, so newer values jump ahead of older ones.
 class MyQueue {
     private final Deque<Integer> incoming = new ArrayDeque<>();
     private final Deque<Integer> outgoing = new ArrayDeque<>();

@@ -1,4 +1,4 @@
-# Wrong: empty checks only the outgoing stack.
+# Wrong: checks only the output stack in `empty`, so it misses newly pushed values.
 class MyQueue:
     def __init__(self) -> None:
         self._incoming: list[int] = []

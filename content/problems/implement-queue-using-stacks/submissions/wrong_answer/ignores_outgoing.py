@@ -1,4 +1,4 @@
-# Wrong: empty checks only the incoming stack.
+# Wrong: checks only the input stack in `empty`, so it misses values waiting in the output stack.
 class MyQueue:
     def __init__(self) -> None:
         self._incoming: list[int] = []

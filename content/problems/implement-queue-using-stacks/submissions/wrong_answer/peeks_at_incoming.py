@@ -1,4 +1,4 @@
-# Wrong: peek prefers the incoming stack, although the outgoing one has older values.
+# Wrong: peeks at the input stack even when the output stack has older values.
 class MyQueue:
     def __init__(self) -> None:
         self._incoming: list[int] = []

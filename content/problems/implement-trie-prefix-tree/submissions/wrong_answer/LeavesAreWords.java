@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: only counts leaves as words, so a longer word hides its prefix.
+// Wrong: can't find a word that's a prefix of another word in the set.
 class Trie {
     private final Map<Character, Trie> children = new HashMap<>();
 

@@ -1,4 +1,4 @@
-# Wrong: stores only the shorter prefixes, so a word doesn't start with itself.
+# Wrong: doesn't count a word as a prefix of itself.
 class Trie:
     def __init__(self) -> None:
         self.words: set[str] = set()

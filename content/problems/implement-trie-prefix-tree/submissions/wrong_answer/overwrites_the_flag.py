@@ -1,4 +1,4 @@
-# Wrong: a longer word clears the flags of the words on its path.
+# Wrong: forgets a word when you insert a longer one that starts with it.
 class Trie:
     def __init__(self) -> None:
         self.is_word: dict[str, bool] = {}

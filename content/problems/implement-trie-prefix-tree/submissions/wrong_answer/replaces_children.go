@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: always creates a new child, which drops the words below the old one.
+// Wrong: loses earlier words when you insert another one with the same first letter.
 type Trie struct {
 	children [26]*Trie
 	isWord   bool

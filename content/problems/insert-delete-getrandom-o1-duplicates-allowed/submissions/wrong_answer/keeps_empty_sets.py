@@ -1,4 +1,4 @@
-# Wrong: insert mistakes an empty set of indices for a copy.
+# Wrong: returns `false` when you insert a value again after removing all its copies.
 import random
 
 

@@ -1,4 +1,4 @@
-# Wrong: copies don't make a value more likely.
+# Wrong: makes every distinct value equally likely, no matter how many copies it has.
 import random
 
 

@@ -1,4 +1,4 @@
-# Wrong: a removed copy can still be picked as long as another copy is left.
+# Wrong: can still pick a removed copy as long as another copy of that value remains.
 import random
 from collections import Counter
 

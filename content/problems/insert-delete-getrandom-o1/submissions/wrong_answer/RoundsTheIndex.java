@@ -1,4 +1,4 @@
-// Wrong: rounding makes the first and last values half as likely as the others.
+// Wrong: picks the first and last stored values half as often as the others.
 import java.util.*;
 
 class RandomizedSet {

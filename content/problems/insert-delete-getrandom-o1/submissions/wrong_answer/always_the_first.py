@@ -1,4 +1,4 @@
-# Wrong: an arbitrary value isn't a random one.
+# Wrong: always returns the oldest value instead of a random one.
 class RandomizedSet:
     def __init__(self):
         self.values = []

@@ -1,4 +1,4 @@
-# Wrong: treats the value at index 0 as missing.
+# Wrong: treats the value stored at index 0 as missing, so it inserts a duplicate.
 import random
 
 

@@ -1,4 +1,4 @@
-# Wrong: doesn't update the index of the value that moves.
+# Wrong: doesn't update a value's index after moving it into a removed value's slot.
 import random
 
 

@@ -1,7 +1,8 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: the combined interval always ends where the new one does, even if a covered one goes on.
+// Wrong: ends the merged interval where `newInterval` ends, even if an overlapping interval extends
+// further.
 class Solution {
     int[][] insert(int[][] intervals, int[] newInterval) {
         List<int[]> merged = new ArrayList<>();

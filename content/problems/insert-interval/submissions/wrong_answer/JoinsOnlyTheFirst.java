@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: combines the new interval with the first one that it meets, and only with that.
+// Wrong: merges `newInterval` only with the first interval it overlaps.
 class Solution {
     int[][] insert(int[][] intervals, int[] newInterval) {
         List<int[]> merged = new ArrayList<>();

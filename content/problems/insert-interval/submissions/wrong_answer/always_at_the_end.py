@@ -1,4 +1,4 @@
-# Wrong: puts the combined interval behind all others.
+# Wrong: always puts the merged interval last instead of in sorted position.
 class Solution:
     def insert(self, intervals: list[list[int]], new_interval: list[int]) -> list[list[int]]:
         start, end = new_interval

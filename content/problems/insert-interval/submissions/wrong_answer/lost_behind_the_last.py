@@ -1,4 +1,4 @@
-# Wrong: adds the new interval when one behind it comes along, so behind the last it is lost.
+# Wrong: drops the new or merged interval when it belongs at the end of the list.
 class Solution:
     def insert(self, intervals: list[list[int]], new_interval: list[int]) -> list[list[int]]:
         start, end = new_interval

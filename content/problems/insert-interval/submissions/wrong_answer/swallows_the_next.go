@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes it for overlapping if an interval starts 1 after the end.
+// Wrong: also merges an interval that starts 1 after the new one ends.
 func insert(intervals [][]int, newInterval []int) [][]int {
 	start, end := newInterval[0], newInterval[1]
 	merged := [][]int{}

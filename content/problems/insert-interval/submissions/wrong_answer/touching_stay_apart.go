@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: intervals that only touch are not combined.
+// Wrong: doesn't merge intervals that only touch.
 func insert(intervals [][]int, newInterval []int) [][]int {
 	start, end := newInterval[0], newInterval[1]
 	merged := [][]int{}

@@ -1,6 +1,7 @@
 import java.util.Arrays;
 
-// Wrong: of several equal numbers, Arrays.binarySearch finds any one and not always the first.
+// Wrong: returns whichever occurrence of the target binary search finds, which isn't always the
+// first.
 class Solution {
     int[] insertPositions(int[] sorted, int[] targets) {
         int[] positions = new int[targets.length];

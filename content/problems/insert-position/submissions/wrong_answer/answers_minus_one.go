@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: answers -1 for a target that is not among the numbers.
+// Wrong: returns -1 for a missing target instead of its insert position.
 func insertPositions(sorted []int, targets []int) []int {
 	positions := make([]int, len(targets))
 	for i, target := range targets {

@@ -1,7 +1,7 @@
 from bisect import bisect_right
 
 
-# Wrong: goes behind the numbers that are equal to the target instead of in front of them.
+# Wrong: returns the position after the values that equal the target instead of before them.
 class Solution:
     def insert_positions(self, sorted: list[int], targets: list[int]) -> list[int]:
         return [bisect_right(sorted, target) for target in targets]

@@ -1,4 +1,4 @@
-# Wrong: goes on from the last position, which is right only as long as the targets rise.
+# Wrong: resumes from the previous target's position, which assumes that `targets` is sorted.
 class Solution:
     def insert_positions(self, sorted: list[int], targets: list[int]) -> list[int]:
         positions = []

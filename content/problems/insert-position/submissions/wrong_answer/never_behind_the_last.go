@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: searches up to the last number and so never answers the place behind it.
+// Wrong: returns the last index when the target belongs after the last element.
 func insertPositions(sorted []int, targets []int) []int {
 	positions := make([]int, len(targets))
 	for i, target := range targets {

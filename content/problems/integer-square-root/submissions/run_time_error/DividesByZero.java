@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Fails: compares by division to avoid overflow, and divides by 0 when the middle is 0.
+// Wrong: divides by zero when it tries 0 as the square root.
 class Solution {
     long[] squareRoots(long[] values) {
         return Arrays.stream(values).map(Solution::squareRoot).toArray();

@@ -1,4 +1,4 @@
-// Wrong: the square of the middle overflows an int.
+// Wrong: squares its guess in a 32-bit integer, which overflows.
 class Solution {
     int mySqrt(int x) {
         int low = 0;

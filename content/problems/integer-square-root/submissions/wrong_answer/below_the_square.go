@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes the largest integer whose square is less than the value, also for perfect squares.
+// Wrong: returns one less than the square root of a positive perfect square.
 func squareRoots(values []int64) []int64 {
 	roots := make([]int64, len(values))
 	for i, value := range values {

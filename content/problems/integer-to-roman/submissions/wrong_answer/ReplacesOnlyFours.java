@@ -1,4 +1,4 @@
-// Wrong: shortens four equal symbols, which turns 9 into VIV.
+// Wrong: handles the exceptions for fours but not for nines, so 9 becomes `VIV`.
 class Solution {
     String intToRoman(int num) {
         int[] values = {1000, 500, 100, 50, 10, 5, 1};

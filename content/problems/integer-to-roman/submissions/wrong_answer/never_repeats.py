@@ -1,4 +1,4 @@
-# Wrong: writes each symbol at most once.
+# Wrong: never repeats a symbol, so 3 becomes `I`.
 VALUES = [1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1]
 SYMBOLS = ["M", "CM", "D", "CD", "C", "XC", "L", "XL", "X", "IX", "V", "IV", "I"]
 

@@ -1,4 +1,4 @@
-# Wrong: writes 99 as IC and 49 as IL.
+# Wrong: writes 99 as `IC` and 49 as `IL`.
 VALUES = [1000, 900, 500, 400, 100, 99, 90, 50, 49, 40, 10, 9, 5, 4, 1]
 SYMBOLS = ["M", "CM", "D", "CD", "C", "IC", "XC", "L", "IL", "XL", "X", "IX", "V", "IV", "I"]
 

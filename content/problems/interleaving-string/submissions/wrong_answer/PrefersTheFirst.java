@@ -1,4 +1,4 @@
-// Wrong: takes the next letter from the first string whenever it matches.
+// Wrong: greedily takes the next character from `s1` whenever it matches, without also trying `s2`.
 class Solution {
     boolean isInterleave(String s1, String s2, String s3) {
         int i = 0;

@@ -1,4 +1,4 @@
-// Wrong: removes the first string as early as possible, and compares what's left with the second.
+// Wrong: greedily matches `s1` as early as possible in `s3`, then expects the rest to equal `s2`.
 class Solution {
     boolean isInterleave(String s1, String s2, String s3) {
         var rest = new StringBuilder();

@@ -1,4 +1,4 @@
-# Wrong: checks each string on its own, so both may use the same letters.
+# Wrong: checks `s1` and `s2` separately, so both can use the same character of `s3`.
 class Solution:
     def is_interleave(self, s1: str, s2: str, s3: str) -> bool:
         def is_subsequence(part: str) -> bool:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: accepts a merged string with more letters than the other two together.
+// Wrong: ignores extra characters at the end of `s3`.
 func isInterleave(s1 string, s2 string, s3 string) bool {
 	if len(s3) < len(s1)+len(s2) {
 		return false

@@ -1,4 +1,4 @@
-// Wrong: moves before it compares, so it misses a shared head.
+// Wrong: skips the first node when both lists have the same head.
 class Solution {
     ListNode getIntersectionNode(ListNode headA, ListNode headB) {
         ListNode first = headA;

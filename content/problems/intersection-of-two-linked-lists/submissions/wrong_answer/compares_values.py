@@ -1,4 +1,4 @@
-# Wrong: different nodes can have the same value.
+# Wrong: compares values instead of nodes, although different nodes can have the same value.
 class Solution:
     def get_intersection_node(self, head_a, head_b):
         seen = set()

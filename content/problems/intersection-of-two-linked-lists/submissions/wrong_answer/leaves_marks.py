@@ -1,4 +1,4 @@
-# Wrong: marks the nodes of list A, and doesn't restore them.
+# Wrong: modifies the nodes of list A and doesn't restore them.
 class Solution:
     def get_intersection_node(self, head_a, head_b):
         while head_a:

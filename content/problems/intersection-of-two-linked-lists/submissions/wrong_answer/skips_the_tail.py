@@ -1,4 +1,4 @@
-# Wrong: never stores the last node of list A.
+# Wrong: misses an intersection at the last node.
 class Solution:
     def get_intersection_node(self, head_a, head_b):
         seen = set()

@@ -1,6 +1,6 @@
 import java.util.*;
 
-// Wrong: drops the interval that starts first, although it may overlap more.
+// Wrong: advances past the interval that starts first instead of the one that ends first.
 class Solution {
     int[][] intervalIntersection(int[][] first, int[][] second) {
         List<int[]> shared = new ArrayList<>();

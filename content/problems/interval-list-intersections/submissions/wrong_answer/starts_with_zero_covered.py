@@ -1,4 +1,4 @@
-# Wrong: treats 0 as covered before it has seen any interval.
+# Wrong: reports an extra `[0, 0]` when an interval starts at 0.
 class Solution:
     def interval_intersection(self, first, second):
         shared, reach = [], 0

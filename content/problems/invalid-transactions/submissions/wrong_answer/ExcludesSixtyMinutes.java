@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-// Wrong: allows a gap of exactly 60 minutes.
+// Wrong: misses transactions in different cities that are exactly 60 minutes apart.
 class Solution {
     private record Entry(int index, int time, String city) {}
 

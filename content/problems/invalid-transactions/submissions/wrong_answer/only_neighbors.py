@@ -1,4 +1,4 @@
-# Wrong: compares only neighbors in time.
+# Wrong: compares each transaction only with the same person's previous and next ones.
 from collections import defaultdict
 
 

@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-// Wrong: prints a negative first byte if the top bit is set.
+// Wrong: treats the address as a signed integer, so a first byte of 128 or more comes out negative.
 class Solution {
     List<String> ipToCIDR(String ip, int n) {
         long start =

@@ -1,4 +1,4 @@
-# Wrong: gives address 0 a block of its own.
+# Wrong: always puts `0.0.0.0` in a block by itself.
 class Solution:
     def ipToCIDR(self, ip: str, n: int) -> list[str]:
         start = int.from_bytes(map(int, ip.split(".")), "big")

@@ -3,7 +3,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
-// Wrong: leaves a finished project in the heap.
+// Wrong: can do the same project more than once.
 class Solution {
     int findMaximizedCapital(int k, int w, int[] profits, int[] capital) {
         List<Integer> order =

@@ -1,4 +1,4 @@
-# Wrong: drops projects that have the same numbers.
+# Wrong: treats projects with the same capital and profit as one project.
 import heapq
 
 

@@ -1,4 +1,4 @@
-// Wrong: searches from the last match instead of just after it.
+// Wrong: lets one character of `t` match several consecutive characters of `s`.
 class Solution {
     boolean isSubsequence(String s, String t) {
         int position = 0;

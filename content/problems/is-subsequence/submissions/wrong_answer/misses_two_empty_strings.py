@@ -1,4 +1,4 @@
-# Wrong: only succeeds inside the loop, which never runs if t is empty.
+# Wrong: returns `false` when both strings are empty.
 class Solution:
     def is_subsequence(self, s: str, t: str) -> bool:
         matched = 0

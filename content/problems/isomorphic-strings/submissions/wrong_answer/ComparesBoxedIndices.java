@@ -1,6 +1,6 @@
 import java.util.HashMap;
 
-// Wrong: compares Integer objects by identity, which fails for indices above 127.
+// Wrong: compares indices by identity instead of by value, which fails above index 127.
 class Solution {
     boolean isIsomorphic(String s, String t) {
         var lastInS = new HashMap<Character, Integer>();

@@ -1,4 +1,4 @@
-# Wrong: counts a jump whenever the farthest index grows.
+# Wrong: counts a jump whenever the farthest reachable index grows.
 class Solution:
     def jump(self, nums: list[int]) -> int:
         jumps = farthest = 0

@@ -1,4 +1,4 @@
-# Wrong: includes the last index, and counts a jump from there.
+# Wrong: can count an extra jump after it has reached the last index.
 class Solution:
     def jump(self, nums: list[int]) -> int:
         jumps = farthest = 0

@@ -1,4 +1,4 @@
-# Wrong: jumps to the largest value, wherever it is.
+# Wrong: jumps to the largest value in range instead of the one that reaches farthest.
 class Solution:
     def jump(self, nums: list[int]) -> int:
         i = jumps = 0

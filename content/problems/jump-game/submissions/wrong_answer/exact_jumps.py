@@ -1,4 +1,4 @@
-# Wrong: jumps exactly nums[i] indices, although that's only the maximum.
+# Wrong: jumps exactly `nums[i]` indices, although that's only the maximum.
 class Solution:
     def can_jump(self, nums: list[int]) -> bool:
         i = 0

@@ -2,7 +2,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-// Wrong: takes containers by worth per megabyte, which is right only if they can be cut.
+// Wrong: greedily takes items by value per unit of weight, which only works if you can split them.
 class Solution {
     long bestValue(int[] weights, int[] values, int capacity) {
         List<Integer> order =

@@ -1,4 +1,4 @@
-// Wrong: totals are kept in 32 bits and overflow.
+// Wrong: keeps the total value in a 32-bit integer, which overflows.
 class Solution {
     long bestValue(int[] weights, int[] values, int capacity) {
         int[] best = new int[capacity + 1];

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: starts with minus infinity, so only subsets that fill the memory exactly count.
+// Wrong: only considers sets of items whose total weight is exactly `capacity`.
 func bestValue(weights []int, values []int, capacity int) int64 {
 	const impossible = -1 << 60
 	best := make([]int64, capacity+1)

@@ -1,4 +1,4 @@
-# Wrong: takes the most valuable container that still fits, again and again.
+# Wrong: greedily takes the most valuable item that still fits.
 class Solution:
     def best_value(self, weights: list[int], values: list[int], capacity: int) -> int:
         total = 0

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: places a container only where more than its weight is free, so the memory is never full.
+// Wrong: rejects an item that exactly fills the remaining capacity.
 func bestValue(weights []int, values []int, capacity int) int64 {
 	best := make([]int64, capacity+1)
 	for i, weight := range weights {

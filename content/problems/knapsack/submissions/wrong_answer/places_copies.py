@@ -1,4 +1,4 @@
-# Wrong: walks the row upwards, so a container can be placed many times.
+# Wrong: can take the same item more than once.
 class Solution:
     def best_value(self, weights: list[int], values: list[int], capacity: int) -> int:
         best = [0] * (capacity + 1)

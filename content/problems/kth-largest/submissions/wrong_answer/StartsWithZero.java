@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: begins with a list of k zeros, which beat all negative numbers.
+// Wrong: returns 0 when the k-th largest value is negative.
 class Solution {
     int findKthLargest(int[] nums, int k) {
         int[] largest = new int[k];

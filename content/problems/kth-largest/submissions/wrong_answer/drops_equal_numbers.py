@@ -1,4 +1,4 @@
-# Wrong: counts equal numbers once.
+# Wrong: counts equal values only once.
 class Solution:
     def find_kth_largest(self, nums: list[int], k: int) -> int:
         different = sorted(set(nums), reverse=True)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: goes on after swapping with the back, without looking at the number that has come from there.
+// Wrong: skips the value it swaps in from the end while partitioning.
 func findKthLargest(nums []int, k int) int {
 	for {
 		pivot := nums[len(nums)/2]

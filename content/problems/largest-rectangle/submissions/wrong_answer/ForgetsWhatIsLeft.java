@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: never looks at the bars that are left on the stack at the end.
+// Wrong: misses rectangles that extend to the last bar.
 class Solution {
     long largestRectangleArea(int[] heights) {
         long largest = 0;

@@ -1,4 +1,4 @@
-# Wrong: lets a rectangle begin at its lowest bar, although higher ones lie to the left of it.
+# Wrong: only extends each bar's rectangle to the right, never to the left.
 class Solution:
     def largest_rectangle_area(self, heights: list[int]) -> int:
         largest = 0

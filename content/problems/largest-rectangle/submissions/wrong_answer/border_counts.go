@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts the bar of the left border, which is too low, as part of the rectangle.
+// Wrong: includes the shorter bar to the left of a rectangle in its width.
 func largestRectangleArea(heights []int) int64 {
 	largest := 0
 	open := []int{}

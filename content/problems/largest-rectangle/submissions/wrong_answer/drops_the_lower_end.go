@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: begins with all bars and always drops the lower end, though the higher end may be the one in the way.
+// Wrong: shrinks the range by always dropping the shorter end bar, which may belong to the largest
+// rectangle.
 func largestRectangleArea(heights []int) int64 {
 	first, last := 0, len(heights)-1
 	largest := 0

@@ -1,4 +1,4 @@
-# Wrong: lets the lower one of the first and the last bar decide, as if nothing lower lay between them.
+# Wrong: takes a rectangle's height from its two end bars, ignoring shorter bars in between.
 class Solution:
     def largest_rectangle_area(self, heights: list[int]) -> int:
         largest = 0

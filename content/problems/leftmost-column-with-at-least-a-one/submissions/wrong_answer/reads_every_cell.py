@@ -1,4 +1,4 @@
-# Wrong: exceeds the limit on calls.
+# Wrong: reads too many cells and exceeds the limit of 1,000 calls.
 class Solution:
     def leftMostColumnWithOne(self, binaryMatrix):
         rows, cols = binaryMatrix.dimensions()

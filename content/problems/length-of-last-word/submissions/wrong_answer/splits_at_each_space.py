@@ -1,4 +1,4 @@
-# Wrong: a trailing space makes the last piece empty.
+# Wrong: returns 0 when the string ends with a space.
 class Solution:
     def length_of_last_word(self, s: str) -> int:
         return len(s.split(" ")[-1])

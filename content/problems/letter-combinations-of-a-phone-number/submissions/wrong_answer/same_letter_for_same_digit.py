@@ -3,7 +3,7 @@ from itertools import product
 LETTERS = ["abc", "def", "ghi", "jkl", "mno", "pqrs", "tuv", "wxyz"]
 
 
-# Wrong: chooses one letter for each distinct digit, so both presses of 22 are always equal.
+# Wrong: uses the same letter every time a digit repeats, so `22` never gives `ab`.
 class Solution:
     def letter_combinations(self, digits: str) -> list[str]:
         distinct = sorted(set(digits))

@@ -1,4 +1,4 @@
-# Wrong: evicts a key even if put only updates one.
+# Wrong: evicts a key from a full cache even when `put` only updates an existing one.
 class LFUCache:
     def __init__(self, capacity: int) -> None:
         self.capacity = capacity

@@ -1,4 +1,4 @@
-# Wrong: an update resets the key's count.
+# Wrong: resets a key's use count when `put` updates it.
 class LFUCache:
     def __init__(self, capacity: int) -> None:
         self.capacity = capacity

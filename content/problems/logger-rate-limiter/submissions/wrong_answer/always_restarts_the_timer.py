@@ -1,4 +1,4 @@
-# Wrong: a suppressed message restarts the timer, too.
+# Wrong: restarts a message's timer even when it suppresses the message.
 class Logger:
     def __init__(self) -> None:
         self.last = {}

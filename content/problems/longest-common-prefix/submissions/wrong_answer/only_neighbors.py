@@ -1,4 +1,4 @@
-# Wrong: compares only neighbors and forgets what earlier pairs had in common.
+# Wrong: returns the common prefix of just the last two strings.
 class Solution:
     def longest_common_prefix(self, strs: list[str]) -> str:
         prefix = strs[0]

@@ -1,4 +1,4 @@
-# Wrong: compares whole folder names, so a prefix that ends inside a name gets cut off.
+# Wrong: compares whole `/`-separated segments, so it cuts off a prefix that ends inside one.
 class Solution:
     def longest_common_prefix(self, strs: list[str]) -> str:
         shared = []

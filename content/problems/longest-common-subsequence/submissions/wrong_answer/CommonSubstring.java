@@ -1,4 +1,4 @@
-// Wrong: looks for the longest common stretch without gaps.
+// Wrong: finds the longest common substring, which can't skip characters.
 class Solution {
     int longestCommonSubsequence(String text1, String text2) {
         int longest = 0;

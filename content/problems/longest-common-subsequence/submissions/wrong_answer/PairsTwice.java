@@ -1,4 +1,4 @@
-// Wrong: a match adds to the entry on the left, so one letter is paired many times.
+// Wrong: can match the same character more than once.
 class Solution {
     int longestCommonSubsequence(String text1, String text2) {
         int[] common = new int[text2.length() + 1];

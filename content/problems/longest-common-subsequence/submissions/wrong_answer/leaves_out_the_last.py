@@ -1,4 +1,4 @@
-# Wrong: the ranges end one early, so the last letter of each string is never looked at.
+# Wrong: ignores the last character of each string.
 class Solution:
     def longest_common_subsequence(self, text1: str, text2: str) -> int:
         n, m = len(text1), len(text2)

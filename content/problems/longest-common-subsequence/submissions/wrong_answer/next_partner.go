@@ -2,7 +2,8 @@ package solution
 
 import "strings"
 
-// Wrong: pairs each letter with its next partner at once, though skipping it may allow more pairs.
+// Wrong: greedily matches each character of `text1` with its next occurrence in `text2`, although
+// skipping it may allow more matches.
 func longestCommonSubsequence(text1 string, text2 string) int {
 	pairs := 0
 	for i := 0; i < len(text1); i++ {

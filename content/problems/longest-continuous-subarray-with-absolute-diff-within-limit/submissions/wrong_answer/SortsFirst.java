@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: sorting brings together values that weren't adjacent.
+// Wrong: picks values from anywhere in the array instead of a contiguous subarray.
 class Solution {
     int longestSubarray(int[] nums, int limit) {
         Arrays.sort(nums);

@@ -1,4 +1,5 @@
-# Wrong: drops the whole window, although its end may fit with the new value.
+# Wrong: discards the whole window when a new value breaks the limit, although part of it may still
+# fit.
 class Solution:
     def longest_subarray(self, nums: list[int], limit: int) -> int:
         low = high = nums[0]

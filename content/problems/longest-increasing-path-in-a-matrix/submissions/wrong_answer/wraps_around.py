@@ -1,4 +1,4 @@
-# Wrong: lets index -1 wrap around to the opposite edge.
+# Wrong: lets a path wrap around from the top or left edge to the opposite side.
 from functools import cache
 
 

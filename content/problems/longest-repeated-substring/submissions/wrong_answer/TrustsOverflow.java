@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: takes strings with the same checksum modulo 2^64 for equal; a Thue-Morse word deceives it.
+// Wrong: assumes that substrings with the same rolling hash modulo 2⁶⁴ are equal.
 class Solution {
     private static final long FACTOR = 1_000_003;
 

@@ -1,4 +1,4 @@
-# Wrong: str.count goes on behind each occurrence, so two that overlap count as one.
+# Wrong: misses occurrences that overlap.
 class Solution:
     def longest_dup_substring(self, s: str) -> str:
         for length in range(len(s) - 1, 0, -1):

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: finds only repeats that stand side by side.
+// Wrong: only finds substrings that repeat back to back.
 func longestDupSubstring(s string) string {
 	for length := len(s) / 2; length > 0; length-- {
 		for start := 0; start+2*length <= len(s); start++ {

@@ -1,4 +1,4 @@
-// Wrong: nodes at different depths only meet at the root.
+// Wrong: returns the root whenever `p` and `q` are at different depths.
 class Solution {
     Node lowestCommonAncestor(Node p, Node q) {
         Node first = p;

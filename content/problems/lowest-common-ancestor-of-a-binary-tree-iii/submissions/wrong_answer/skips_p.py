@@ -1,4 +1,4 @@
-# Wrong: doesn't count p as its own ancestor.
+# Wrong: doesn't count `p` as its own ancestor.
 class Solution:
     def lowest_common_ancestor(self, p, q):
         ancestors = set()

@@ -1,4 +1,4 @@
-// Wrong: chooses a side by comparing values, but the tree isn't sorted.
+// Wrong: assumes that the tree is a binary search tree.
 class Solution {
     TreeNode lowestCommonAncestor(TreeNode root, TreeNode p, TreeNode q) {
         if (root.left != null && p.val < root.val && q.val < root.val) {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: returns what the left side found without searching the right side.
+// Wrong: returns whichever of `p` and `q` it finds first, without looking for the other.
 func lowestCommonAncestor(root *TreeNode, p *TreeNode, q *TreeNode) *TreeNode {
 	if root == nil || root == p || root == q {
 		return root

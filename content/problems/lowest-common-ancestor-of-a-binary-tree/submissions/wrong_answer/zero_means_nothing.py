@@ -1,4 +1,4 @@
-# Wrong: passes values up, and can't tell the value 0 from finding nothing.
+# Wrong: treats a node with the value 0 as not found.
 class Solution:
     def lowest_common_ancestor(self, root: TreeNode, p: TreeNode, q: TreeNode) -> TreeNode:
         nodes = {0: root}

@@ -3,8 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: compares boxed numbers by ==, which asks for the same object; only small numbers are
-// always the same.
+// Wrong: compares values by identity instead of equality, which only works for small integers.
 class Solution {
     int lowestCommonAncestor(TreeNode root, int p, int q) {
         Map<Integer, Integer> parents = new HashMap<>();

@@ -1,4 +1,4 @@
-// Wrong: goes down as in a search tree, but the numbers are not sorted.
+// Wrong: assumes that the tree is a binary search tree.
 class Solution {
     int lowestCommonAncestor(TreeNode root, int p, int q) {
         TreeNode node = root;

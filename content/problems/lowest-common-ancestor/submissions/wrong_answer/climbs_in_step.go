@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: climbs from both nodes in step, and misses where they meet if one of them is deeper.
+// Wrong: climbs from both nodes in lockstep, although they may be at different depths.
 func lowestCommonAncestor(root *TreeNode, p int, q int) int {
 	parent := map[int]int{root.Val: root.Val}
 	queue := []*TreeNode{root}

@@ -1,4 +1,4 @@
-# Wrong: keeps the list of the current way instead of a copy; both ways are the same list, and empty in the end.
+# Wrong: loses track of the paths to `p` and `q`, so it always returns the root's value.
 class Solution:
     def lowest_common_ancestor(self, root: TreeNode, p: int, q: int) -> int:
         ways: dict[int, list[int]] = {}

@@ -1,4 +1,4 @@
-# Wrong: begins with the parents, so a node never contains itself.
+# Wrong: doesn't count a node as its own ancestor.
 class Solution:
     def lowest_common_ancestor(self, root: TreeNode, p: int, q: int) -> int:
         parent = {root.val: root.val}

@@ -1,7 +1,6 @@
 package solution
 
-// Wrong: numbers the places as in a heap, 2i and 2i+1 below i, so that halving leads up; after 64 levels the numbers are
-// zero.
+// Wrong: numbers the nodes like a binary heap, which overflows in trees deeper than 64 levels.
 func lowestCommonAncestor(root *TreeNode, p int, q int) int {
 	type place struct {
 		node *TreeNode

@@ -1,7 +1,7 @@
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-// Wrong: evicts in the order of writing, as if a read were no use.
+// Wrong: doesn't count a successful `get` as using the entry.
 class LRUCache {
     private final Map<Integer, Integer> values;
 

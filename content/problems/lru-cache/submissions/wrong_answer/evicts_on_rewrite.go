@@ -4,7 +4,7 @@ import "container/list"
 
 type entry struct{ key, value int }
 
-// Wrong: makes room before it looks whether the key is kept already, so rewriting a key in a full cache evicts another entry.
+// Wrong: evicts an entry from a full cache even when `put` only updates an existing key.
 type LRUCache struct {
 	capacity int
 	used     *list.List

@@ -4,7 +4,7 @@ import "container/list"
 
 type entry struct{ key, value int }
 
-// Wrong: takes the evicted entry out of the chain but leaves it in the map, so it can still be read.
+// Wrong: still returns the values of keys that it should have evicted.
 type LRUCache struct {
 	capacity int
 	used     *list.List

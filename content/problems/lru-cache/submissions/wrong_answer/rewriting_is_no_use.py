@@ -1,7 +1,7 @@
 from collections import OrderedDict
 
 
-# Wrong: writing a key that is kept changes its value but not its place in the order.
+# Wrong: doesn't count a `put` on an existing key as using the entry.
 class LRUCache:
     def __init__(self, capacity: int):
         self.capacity = capacity

@@ -1,7 +1,7 @@
 from collections import OrderedDict
 
 
-# Wrong: takes the value 0 for a miss, because 0 counts as false.
+# Wrong: treats a stored value of 0 as a cache miss.
 class LRUCache:
     def __init__(self, capacity: int):
         self.capacity = capacity

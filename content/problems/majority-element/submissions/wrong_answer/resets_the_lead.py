@@ -1,4 +1,4 @@
-# Wrong: a single different value takes away the whole lead instead of one vote.
+# Wrong: resets the candidate's vote count on a different value instead of subtracting 1.
 class Solution:
     def majority_element(self, nums: list[int]) -> int:
         candidate = nums[0]

@@ -1,4 +1,4 @@
-# Wrong: counts an island once for each side that it touches.
+# Wrong: counts an island more than once when it touches the new land cell on several sides.
 from itertools import product
 
 

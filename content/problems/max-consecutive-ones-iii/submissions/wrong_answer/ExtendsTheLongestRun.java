@@ -1,4 +1,4 @@
-// Wrong: adds k to the longest run, but flips can also join runs.
+// Wrong: adds `k` to the longest run, although flips can also join runs.
 class Solution {
     int longestOnes(int[] nums, int k) {
         int longest = 0;

@@ -1,6 +1,6 @@
 import java.util.HashMap;
 
-// Wrong: 0.0 and -0.0 are different keys, which splits a horizontal line.
+// Wrong: treats 0.0 and -0.0 as different slopes, which splits a horizontal line in two.
 class Solution {
     int maxPoints(int[][] points) {
         int best = 1;

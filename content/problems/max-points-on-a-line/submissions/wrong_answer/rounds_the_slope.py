@@ -1,4 +1,4 @@
-# Wrong: rounding merges slopes that are only nearly equal.
+# Wrong: rounds slopes, so it treats nearly equal ones as equal.
 from collections import Counter
 
 

@@ -1,4 +1,4 @@
-# Wrong: counts the two sides of the anchor separately.
+# Wrong: treats opposite directions from a point as two different lines.
 from collections import Counter
 from math import gcd
 

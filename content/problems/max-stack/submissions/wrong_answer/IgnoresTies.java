@@ -1,6 +1,6 @@
 import java.util.*;
 
-// Wrong: the heap returns equal values in no particular order.
+// Wrong: removes an arbitrary copy of the maximum instead of the one closest to the top.
 class MaxStack {
     private record Entry(int value, int id) {}
 

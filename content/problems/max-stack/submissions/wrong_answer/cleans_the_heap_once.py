@@ -1,4 +1,4 @@
-# Wrong: discards only one removed entry from the heap.
+# Wrong: can return a maximum that `pop` has already removed.
 import heapq
 
 

@@ -1,4 +1,4 @@
-# Wrong: discards only one removed entry from the stack.
+# Wrong: can return a top value that `popMax` has already removed.
 import heapq
 
 

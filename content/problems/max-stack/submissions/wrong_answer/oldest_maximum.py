@@ -1,4 +1,4 @@
-# Wrong: removes the lowest copy of the maximum.
+# Wrong: removes the copy of the maximum closest to the bottom instead of the top.
 import heapq
 
 

@@ -1,4 +1,4 @@
-# Wrong: pushes the values above the maximum back in reverse order.
+# Wrong: reverses the values above the maximum when `popMax` removes it.
 class MaxStack:
     def __init__(self):
         self.stack = []

@@ -1,4 +1,4 @@
-// Wrong: finds the largest sum of any run of values and ignores k.
+// Wrong: ignores `k` and finds the largest sum of a subarray of any length.
 class Solution {
     long maxWindowSum(int[] values, int k) {
         long endingHere = values[0];

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares the sums of the first values too, before k of them are in the window.
+// Wrong: also considers windows at the start that have fewer than `k` values.
 func maxWindowSum(values []int, k int) int64 {
 	sum := int64(values[0])
 	best := sum

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the loop ends one value early, so the last window is never compared.
+// Wrong: skips the window that ends at the last value.
 func maxWindowSum(values []int, k int) int64 {
 	var sum int64
 	for _, value := range values[:k] {

@@ -1,4 +1,4 @@
-# Wrong: the best sum starts at zero, which is too high when every window is negative.
+# Wrong: returns 0 when every window has a negative sum.
 class Solution:
     def max_window_sum(self, values: list[int], k: int) -> int:
         best = window = 0

@@ -1,4 +1,4 @@
-// Wrong: cells in the first row and column never update the maximum.
+// Wrong: returns 0 when all the ones are in the first row or column.
 class Solution {
     int maximalSquare(String[] matrix) {
         int[][] sides = new int[matrix.length][matrix[0].length()];

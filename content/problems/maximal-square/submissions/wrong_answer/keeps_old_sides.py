@@ -1,4 +1,4 @@
-# Wrong: a zero keeps the side length from the row above.
+# Wrong: lets a `0` cell inherit the square size from the cell above instead of resetting it.
 class Solution:
     def maximal_square(self, matrix: list[str]) -> int:
         sides, longest = [0] * (len(matrix[0]) + 1), 0

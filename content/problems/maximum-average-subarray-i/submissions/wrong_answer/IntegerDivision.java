@@ -1,4 +1,4 @@
-// Wrong: divides two integers, which drops the fraction.
+// Wrong: computes the average with integer division, which drops the fraction.
 class Solution {
     double findMaxAverage(int[] nums, int k) {
         int sum = 0;

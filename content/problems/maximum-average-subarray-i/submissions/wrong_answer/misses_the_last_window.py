@@ -1,4 +1,4 @@
-# Wrong: stops one value early.
+# Wrong: skips the window that ends at the last value.
 class Solution:
     def find_max_average(self, nums: list[int], k: int) -> float:
         window = best = sum(nums[i] for i in range(k))

@@ -1,4 +1,4 @@
-# Wrong: compares a window only after sliding it.
+# Wrong: skips the window that starts at the first value.
 class Solution:
     def find_max_average(self, nums: list[int], k: int) -> float:
         best = -10_000 * k

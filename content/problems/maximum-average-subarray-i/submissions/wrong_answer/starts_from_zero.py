@@ -1,4 +1,4 @@
-# Wrong: the best sum starts at zero, which is too high when every window is negative.
+# Wrong: returns 0 when every window has a negative average.
 class Solution:
     def find_max_average(self, nums: list[int], k: int) -> float:
         best = window = 0

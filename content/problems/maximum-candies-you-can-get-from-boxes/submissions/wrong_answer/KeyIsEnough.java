@@ -1,4 +1,4 @@
-// Wrong: opens a box without having found it.
+// Wrong: opens a locked box as soon as it has the key, even without having the box.
 import java.util.*;
 
 class Solution {

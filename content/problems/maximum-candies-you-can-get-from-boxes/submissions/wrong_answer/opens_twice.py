@@ -1,4 +1,4 @@
-# Wrong: a second key opens the same box again.
+# Wrong: opens a box again when it finds a second key to it.
 from collections import deque
 
 

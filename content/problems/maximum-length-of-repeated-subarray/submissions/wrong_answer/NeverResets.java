@@ -1,4 +1,4 @@
-// Wrong: keeps an old length in the row after a mismatch.
+// Wrong: doesn't reset the match length after a mismatch, so a match can skip values in `nums1`.
 class Solution {
     int findLength(int[] nums1, int[] nums2) {
         int[] run = new int[nums2.length + 1];

@@ -1,4 +1,4 @@
-# Wrong: computes the longest common subsequence.
+# Wrong: finds the longest common subsequence, which doesn't have to be contiguous.
 class Solution:
     def find_length(self, nums1: list[int], nums2: list[int]) -> int:
         previous = [0] * (len(nums2) + 1)

@@ -1,4 +1,4 @@
-# Wrong: searches text, where "1,2" is part of "11,22".
+# Wrong: compares the arrays as text, so `1,2` matches part of `11,22`.
 class Solution:
     def find_length(self, nums1: list[int], nums2: list[int]) -> int:
         text = ",".join(map(str, nums2))

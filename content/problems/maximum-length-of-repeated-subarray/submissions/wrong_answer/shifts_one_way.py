@@ -1,4 +1,4 @@
-# Wrong: misses matches that start later in nums2 than in nums1.
+# Wrong: misses matches that start later in `nums2` than in `nums1`.
 class Solution:
     def find_length(self, nums1: list[int], nums2: list[int]) -> int:
         longest = 0

@@ -1,4 +1,5 @@
-// Wrong: keeps only the largest product, as if these were sums.
+// Wrong: tracks only the largest running product, although a negative number can turn the smallest
+// one into the largest.
 class Solution {
     int maxProduct(int[] nums) {
         int largest = nums[0];

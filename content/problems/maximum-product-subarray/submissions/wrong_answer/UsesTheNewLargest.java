@@ -1,4 +1,5 @@
-// Wrong: updates the largest product before it computes the smallest.
+// Wrong: computes the smallest running product from the already updated largest one, so it can use
+// an element twice.
 class Solution {
     int maxProduct(int[] nums) {
         int largest = nums[0];

@@ -1,4 +1,4 @@
-# Wrong: chooses any elements, so they may not be adjacent.
+# Wrong: multiplies elements that aren't adjacent.
 class Solution:
     def max_product(self, nums: list[int]) -> int:
         smallest = largest = nums[0]

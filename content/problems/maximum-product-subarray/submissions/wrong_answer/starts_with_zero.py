@@ -1,4 +1,4 @@
-# Wrong: starts with a best product of 0, which no subarray may have.
+# Wrong: returns 0 when the largest product is negative.
 class Solution:
     def max_product(self, nums: list[int]) -> int:
         best = 0

@@ -1,4 +1,4 @@
-# Wrong: takes the best-paid jobs first.
+# Wrong: greedily takes the highest-paying jobs first.
 class Solution:
     def job_scheduling(self, start_time: list[int], end_time: list[int], profit: list[int]) -> int:
         taken, total = [], 0

@@ -1,4 +1,5 @@
-# Wrong: always takes the current job.
+# Wrong: always precedes a job with the latest one that ends in time, even if skipping that one pays
+# more.
 from bisect import bisect_right
 
 

@@ -1,4 +1,4 @@
-# Wrong: sorts by start time, but searches the end times.
+# Wrong: sorts the jobs by start time, but searches their end times as if those were sorted.
 from bisect import bisect_right
 
 

@@ -1,4 +1,4 @@
-// Wrong: leaves out the whole array if all values are negative.
+// Wrong: allows an empty subarray, so it returns 0 when all values are negative.
 class Solution {
     int maxSubarraySumCircular(int[] nums) {
         int total = 0;

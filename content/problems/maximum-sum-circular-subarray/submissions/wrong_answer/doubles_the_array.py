@@ -1,4 +1,4 @@
-# Wrong: can use a position twice.
+# Wrong: lets a subarray wrap around far enough to use a position twice.
 class Solution:
     def max_subarray_sum_circular(self, nums):
         best, ending = nums[0], 0

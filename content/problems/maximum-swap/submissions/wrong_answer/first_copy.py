@@ -1,4 +1,4 @@
-# Wrong: swaps with the first copy of the largest digit.
+# Wrong: swaps with the first occurrence of the largest remaining digit instead of the last.
 class Solution:
     def maximum_swap(self, num: int) -> int:
         digits = list(str(num))

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: a room that becomes free when a meeting starts isn't reused.
+// Wrong: doesn't reuse a room that frees up exactly when the next meeting starts.
 class Solution {
     int minMeetingRooms(int[][] intervals) {
         int[] starts = Arrays.stream(intervals).mapToInt(meeting -> meeting[0]).sorted().toArray();

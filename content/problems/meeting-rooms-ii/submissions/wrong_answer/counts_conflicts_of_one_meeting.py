@@ -1,4 +1,4 @@
-# Wrong: counts how many others a meeting overlaps, but they may take place one after another.
+# Wrong: counts all the meetings that overlap one meeting, although they may not overlap each other.
 class Solution:
     def min_meeting_rooms(self, intervals: list[list[int]]) -> int:
         return max(

@@ -1,7 +1,7 @@
 import java.util.HashSet;
 import java.util.Set;
 
-// Wrong: only finds meetings that start at the same time.
+// Wrong: only detects an overlap when two meetings start at the same time.
 class Solution {
     boolean canAttendMeetings(int[][] intervals) {
         Set<Integer> starts = new HashSet<>();

@@ -1,7 +1,7 @@
 import java.util.Arrays;
 import java.util.Comparator;
 
-// Wrong: a meeting can't start when another one ends.
+// Wrong: treats back-to-back meetings as overlapping.
 class Solution {
     boolean canAttendMeetings(int[][] intervals) {
         Arrays.sort(intervals, Comparator.comparingInt(meeting -> meeting[0]));

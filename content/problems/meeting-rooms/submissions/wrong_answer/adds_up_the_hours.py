@@ -1,4 +1,4 @@
-# Wrong: checks whether there's enough time in total, even if two meetings overlap.
+# Wrong: only checks whether there's enough time in total, not whether any two meetings overlap.
 class Solution:
     def can_attend_meetings(self, intervals: list[list[int]]) -> bool:
         if not intervals:

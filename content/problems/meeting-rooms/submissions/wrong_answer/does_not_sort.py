@@ -1,4 +1,4 @@
-# Wrong: compares neighbors of the list without sorting it first.
+# Wrong: only compares meetings that are adjacent in the unsorted input.
 class Solution:
     def can_attend_meetings(self, intervals: list[list[int]]) -> bool:
         for (start, end), (next_start, next_end) in zip(intervals, intervals[1:]):

@@ -3,7 +3,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-// Wrong: takes the end of the interval that came last, which can lie inside an earlier one.
+// Wrong: uses the later interval's end when merging, even if the earlier interval extends further.
 class Solution {
     int[][] merge(int[][] intervals) {
         int[][] byStart = intervals.clone();

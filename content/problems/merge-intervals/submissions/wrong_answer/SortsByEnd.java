@@ -3,7 +3,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-// Wrong: sorts by the end, so an interval that starts early but ends late does not join all it
+// Wrong: merges in order of end instead of start, so a long interval doesn't absorb all the ones it
 // covers.
 class Solution {
     int[][] merge(int[][] intervals) {

@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: combines intervals with a gap of 1 between them.
+// Wrong: merges intervals that have a gap of 1 between them.
 func merge(intervals [][]int) [][]int {
 	sort.Slice(intervals, func(i, j int) bool { return intervals[i][0] < intervals[j][0] })
 	merged := [][]int{}

@@ -1,4 +1,5 @@
-# Wrong: compares with the interval before in sorted order, which may end earlier than another.
+# Wrong: checks for overlap with the previous interval instead of the merged one, which may extend
+# further.
 class Solution:
     def merge(self, intervals: list[list[int]]) -> list[list[int]]:
         intervals.sort()

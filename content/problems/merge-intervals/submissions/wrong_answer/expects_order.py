@@ -1,4 +1,4 @@
-# Wrong: combines neighbours of the list as it comes, without sorting it first.
+# Wrong: only merges intervals that are adjacent in the unsorted input.
 class Solution:
     def merge(self, intervals: list[list[int]]) -> list[list[int]]:
         merged: list[list[int]] = []

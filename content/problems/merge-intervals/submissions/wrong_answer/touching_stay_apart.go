@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: intervals that only touch are not combined.
+// Wrong: doesn't merge intervals that only touch.
 func merge(intervals [][]int) [][]int {
 	sort.Slice(intervals, func(i, j int) bool { return intervals[i][0] < intervals[j][0] })
 	merged := [][]int{}

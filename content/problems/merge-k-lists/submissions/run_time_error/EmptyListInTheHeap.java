@@ -2,7 +2,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-// Fails: puts empty lists into the heap as well, which can't hold null.
+// Wrong: crashes when one of the lists is empty.
 class Solution {
     ListNode mergeKLists(ListNode[] lists) {
         var fronts = new PriorityQueue<ListNode>(Comparator.comparingInt(node -> node.val));

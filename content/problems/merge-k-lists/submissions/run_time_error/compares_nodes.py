@@ -1,7 +1,7 @@
 from heapq import heapify, heappop, heappush
 
 
-# Fails: when two values are equal, the tuples are compared by their nodes, which have no order.
+# Wrong: crashes when it has to break a tie between two nodes with equal values.
 class Solution:
     def merge_k_lists(self, lists: list[ListNode | None]) -> ListNode | None:
         fronts = [(head.val, head) for head in lists if head]

@@ -2,7 +2,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;
 
-// Wrong: sorts the lists by their fronts and puts one whole list behind the other.
+// Wrong: concatenates the lists in order of their first values instead of merging them.
 class Solution {
     ListNode mergeKLists(ListNode[] lists) {
         ListNode before = new ListNode();

@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-// Wrong: takes the fronts of all lists in rounds and sorts only inside each round.
+// Wrong: takes one node from each list per round and only sorts within that round.
 class Solution {
     ListNode mergeKLists(ListNode[] lists) {
         ListNode before = new ListNode();

@@ -1,7 +1,7 @@
 from heapq import heapify, heappop, heappush
 
 
-# Wrong: ends when one of the lists has run out, although others still have nodes.
+# Wrong: stops as soon as one list runs out and drops the rest of the others.
 class Solution:
     def merge_k_lists(self, lists: list[ListNode | None]) -> ListNode | None:
         fronts = [(head.val, i, head) for i, head in enumerate(lists) if head]

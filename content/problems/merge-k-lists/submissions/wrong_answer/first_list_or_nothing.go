@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes the answer for complete when the first list is empty.
+// Wrong: returns an empty list whenever the first list is empty.
 func mergeKLists(lists []*ListNode) *ListNode {
 	if len(lists) == 0 || lists[0] == nil {
 		return nil

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: with an odd number of lists, the one without a partner is dropped.
+// Wrong: merges the lists in pairs and drops the leftover one when their count is odd.
 func mergeKLists(lists []*ListNode) *ListNode {
 	if len(lists) == 0 {
 		return nil

@@ -1,4 +1,4 @@
-# Wrong: keeps the nodes in a dictionary by their value, so of equal ones only one stays.
+# Wrong: drops duplicate values.
 class Solution:
     def merge_k_lists(self, lists: list[ListNode | None]) -> ListNode | None:
         by_second: dict[int, ListNode] = {}

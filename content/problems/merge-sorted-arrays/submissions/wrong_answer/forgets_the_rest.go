@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: stops when the first array is used up, and forgets what is left of the second.
+// Wrong: stops when the values of `nums1` run out and never copies the rest of `nums2`.
 func merge(first []int, count int, second []int) {
 	i, j := count, len(second)
 	for i > 0 && j > 0 {

@@ -1,4 +1,4 @@
-# Wrong: writes the smaller number to the front and overwrites what is still to be read.
+# Wrong: overwrites values in `nums1` before it has merged them.
 class Solution:
     def merge(self, first: list[int], count: int, second: list[int]) -> None:
         i = j = 0

@@ -1,4 +1,4 @@
-# Wrong: makes the name first mean a new list; the caller's list stays as it was.
+# Wrong: leaves the caller's `nums1` unchanged instead of modifying it in place.
 class Solution:
     def merge(self, first: list[int], count: int, second: list[int]) -> None:
         first = sorted(first[:count] + second)

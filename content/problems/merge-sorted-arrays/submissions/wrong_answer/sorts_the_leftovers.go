@@ -2,7 +2,8 @@ package solution
 
 import "sort"
 
-// Wrong: sorts the leftovers in as if they were zeros in front, and replaces the smallest numbers.
+// Wrong: assumes that the placeholder zeros sort to the front of `nums1`, so it overwrites negative
+// values.
 func merge(first []int, count int, second []int) {
 	sort.Ints(first)
 	copy(first, second)

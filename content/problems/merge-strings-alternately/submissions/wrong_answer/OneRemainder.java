@@ -1,4 +1,4 @@
-// Wrong: forgets the rest of the first word.
+// Wrong: drops the rest of `word1` when it's the longer word.
 class Solution {
     String mergeAlternately(String word1, String word2) {
         int shared = Math.min(word1.length(), word2.length());

@@ -1,4 +1,4 @@
-# Wrong: max picks the alphabetically later word, not the longer one.
+# Wrong: appends the rest of the alphabetically later word instead of the longer one.
 class Solution:
     def merge_alternately(self, word1: str, word2: str) -> str:
         shared = min(len(word1), len(word2))

@@ -1,4 +1,5 @@
-# Wrong: compares whole lists, which stops at the first position that differs.
+# Wrong: compares each triplet with `target` lexicographically, so it misses a value that's too
+# large in a later position.
 class Solution:
     def merge_triplets(self, triplets: list[list[int]], target: list[int]) -> bool:
         merged = [0, 0, 0]

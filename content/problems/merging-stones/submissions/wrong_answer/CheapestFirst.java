@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-// Wrong: always merges the k neighbours with the smallest sum.
+// Wrong: greedily merges the `k` adjacent piles with the smallest sum.
 class Solution {
     int mergeStones(int[] stones, int k) {
         List<Integer> files = new ArrayList<>(Arrays.stream(stones).boxed().toList());

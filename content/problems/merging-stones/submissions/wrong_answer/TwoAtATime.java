@@ -1,4 +1,4 @@
-// Wrong: tests whether k fits, but then merges by twos.
+// Wrong: computes the cost of merging two piles at a time instead of `k`.
 class Solution {
     int mergeStones(int[] stones, int k) {
         int n = stones.length;

@@ -2,7 +2,7 @@ package solution
 
 import "math"
 
-// Wrong: adds the sum of every stretch, also of those that can't become one file.
+// Wrong: charges for merging a range of piles even when it can't become a single pile.
 func mergeStones(stones []int, k int) int {
 	n := len(stones)
 	if (n-1)%(k-1) != 0 {

@@ -1,7 +1,7 @@
 import heapq
 
 
-# Wrong: merges the k smallest files, wherever they lie.
+# Wrong: merges the `k` smallest piles even if they aren't adjacent.
 class Solution:
     def merge_stones(self, stones: list[int], k: int) -> int:
         if (len(stones) - 1) % (k - 1):

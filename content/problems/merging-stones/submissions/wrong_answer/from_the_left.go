@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: merges the first k files each time.
+// Wrong: always merges the first `k` piles.
 func mergeStones(stones []int, k int) int {
 	if (len(stones)-1)%(k-1) != 0 {
 		return -1

@@ -1,7 +1,7 @@
 from functools import cache
 
 
-# Wrong: takes it for possible if the number of files is divisible by k, or one.
+# Wrong: decides whether merging is possible by checking if the number of piles is divisible by `k`.
 class Solution:
     def merge_stones(self, stones: list[int], k: int) -> int:
         n = len(stones)

@@ -1,4 +1,4 @@
-// Fails: takes two steps at once although with an even number of nodes the second leads nowhere.
+// Wrong: runs past the end of a list with an even number of nodes.
 class Solution {
     ListNode middleNode(ListNode head) {
         if (head == null) {

@@ -1,4 +1,4 @@
-// Wrong: stops one step early, so of two nodes in the middle it is the earlier one.
+// Wrong: returns the first of two middle nodes instead of the second.
 class Solution {
     ListNode middleNode(ListNode head) {
         if (head == null) {

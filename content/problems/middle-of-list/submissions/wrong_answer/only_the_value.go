@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: returns a new node with the right value instead of the node, so the rest of the queue is lost.
+// Wrong: returns the middle value in a detached node, so the rest of the list is missing.
 func middleNode(head *ListNode) *ListNode {
 	var values []int
 	for node := head; node != nil; node = node.Next {

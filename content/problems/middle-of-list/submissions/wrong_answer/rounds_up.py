@@ -1,4 +1,4 @@
-# Wrong: rounds half of the length up, so with an odd number of nodes it goes one too far.
+# Wrong: goes one node too far when the list has an odd length.
 class Solution:
     def middle_node(self, head: ListNode | None) -> ListNode | None:
         length, node = 0, head

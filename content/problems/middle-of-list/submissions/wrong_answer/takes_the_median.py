@@ -1,4 +1,4 @@
-# Wrong: takes the middle of the values in order, the median, instead of the middle of the list.
+# Wrong: returns the node with the median value instead of the one in the middle.
 class Solution:
     def middle_node(self, head: ListNode | None) -> ListNode | None:
         nodes = []

@@ -1,4 +1,5 @@
-# Wrong: always continues from the newest point.
+# Wrong: always runs the next cable from the point it connected last, so it builds a path instead of
+# a tree.
 import math
 
 

@@ -1,4 +1,4 @@
-# Wrong: lets the two differences cancel out.
+# Wrong: adds the `x` and `y` differences before taking the absolute value, so they can cancel out.
 import math
 
 

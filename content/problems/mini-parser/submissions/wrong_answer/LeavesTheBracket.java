@@ -1,4 +1,4 @@
-// Wrong: doesn't move past a closing bracket, so it ends every open list.
+// Wrong: ends every open list at the first closing bracket.
 class Solution {
     private int position;
 

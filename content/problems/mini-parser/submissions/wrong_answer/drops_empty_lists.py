@@ -1,4 +1,4 @@
-# Wrong: an empty list is an element, too.
+# Wrong: drops empty lists that are nested inside another list.
 class Solution:
     def deserialize(self, s: str) -> NestedInteger:
         position = 0

@@ -1,4 +1,4 @@
-# Wrong: uses 0 to mean that no number is waiting.
+# Wrong: drops zeros from lists.
 class Solution:
     def deserialize(self, s):
         if s[0] != "[":

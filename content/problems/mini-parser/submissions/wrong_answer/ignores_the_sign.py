@@ -1,4 +1,4 @@
-# Wrong: the pattern leaves out minus signs.
+# Wrong: ignores minus signs.
 import re
 
 

@@ -1,4 +1,4 @@
-# Wrong: treats a previous value of 0 as missing.
+# Wrong: skips the difference between 0 and the next larger value.
 class Solution:
     def get_minimum_difference(self, root: TreeNode) -> int:
         best = 10**9

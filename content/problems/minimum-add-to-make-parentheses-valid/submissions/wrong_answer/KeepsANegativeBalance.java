@@ -1,4 +1,4 @@
-// Wrong: doesn't reset the balance after an insertion.
+// Wrong: leaves the balance negative after inserting a `(` for an unmatched `)`.
 class Solution {
     int minAddToMakeValid(String s) {
         int balance = 0;

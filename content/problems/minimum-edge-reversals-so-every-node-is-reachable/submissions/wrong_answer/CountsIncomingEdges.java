@@ -1,4 +1,4 @@
-// Wrong: only reverses the edges that point directly at the start.
+// Wrong: only reverses the edges that point directly at node `i`.
 class Solution {
     int[] minEdgeReversals(int n, int[][] edges) {
         int[] answer = new int[n];

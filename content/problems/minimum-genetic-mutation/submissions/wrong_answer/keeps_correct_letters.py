@@ -1,4 +1,4 @@
-# Wrong: never changes a letter that already matches.
+# Wrong: never changes a letter that already matches `endGene`.
 from collections import deque
 
 

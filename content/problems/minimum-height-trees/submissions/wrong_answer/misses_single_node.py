@@ -1,4 +1,4 @@
-# Wrong: finds no leaf in a tree with one node.
+# Wrong: returns no roots for a tree with a single node.
 class Solution:
     def find_min_height_trees(self, n: int, edges: list[list[int]]) -> list[int]:
         neighbors: list[set[int]] = [set() for _ in range(n)]

@@ -1,4 +1,4 @@
-# Wrong: stops while three nodes remain.
+# Wrong: stops removing leaves when three nodes remain.
 class Solution:
     def find_min_height_trees(self, n: int, edges: list[list[int]]) -> list[int]:
         neighbors: list[set[int]] = [set() for _ in range(n)]

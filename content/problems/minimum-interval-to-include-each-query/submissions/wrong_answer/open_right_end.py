@@ -1,4 +1,4 @@
-# Wrong: drops an interval at its right end, which it still contains.
+# Wrong: doesn't count `right` as part of its interval.
 from heapq import heappop, heappush
 
 

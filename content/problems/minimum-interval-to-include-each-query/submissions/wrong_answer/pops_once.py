@@ -1,4 +1,4 @@
-# Wrong: removes at most one expired interval.
+# Wrong: discards at most one interval per query, so it can pick one that has already ended.
 from heapq import heappop, heappush
 
 

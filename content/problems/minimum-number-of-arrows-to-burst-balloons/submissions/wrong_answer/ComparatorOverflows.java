@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: the subtraction in the comparator overflows.
+// Wrong: compares coordinates by subtracting them, which overflows and breaks the sort.
 class Solution {
     int findMinArrowShots(int[][] points) {
         Arrays.sort(points, (a, b) -> a[1] - b[1]);

@@ -1,4 +1,5 @@
-# Wrong: counts merged blocks, whose balloons may not share a point.
+# Wrong: uses one arrow for a chain of overlapping balloons, although they may not all share a
+# point.
 class Solution:
     def find_min_arrow_shots(self, points: list[list[int]]) -> int:
         arrows, last = 0, float("-inf")

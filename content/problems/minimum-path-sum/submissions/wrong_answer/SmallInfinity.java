@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: a real sum can exceed the value that stands for infinity.
+// Wrong: uses 10,000 as infinity, although real path sums can be larger.
 class Solution {
     int minPathSum(int[][] grid) {
         int[] best = new int[grid[0].length];

@@ -1,4 +1,4 @@
-# Wrong: doesn't add up the first column.
+# Wrong: lets the path start anywhere in the first column.
 from math import inf
 
 

@@ -1,4 +1,4 @@
-# Wrong: evens out the counts without looking at the order.
+# Wrong: evens out the numbers of `(` and `)` without checking their order.
 class Solution:
     def min_remove_to_make_valid(self, s):
         surplus = s.count("(") - s.count(")")

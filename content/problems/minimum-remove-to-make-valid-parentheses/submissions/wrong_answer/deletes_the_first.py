@@ -1,4 +1,4 @@
-# Wrong: deletes the first opening parentheses, which may have partners.
+# Wrong: deletes the leftmost opening parentheses instead of the unmatched ones.
 class Solution:
     def min_remove_to_make_valid(self, s):
         kept = []

@@ -1,4 +1,4 @@
-# Wrong: each deletion shifts the indices that are still on the stack.
+# Wrong: deletes characters by index, forgetting that each deletion shifts the later ones.
 class Solution:
     def min_remove_to_make_valid(self, s):
         result = ""

@@ -1,4 +1,4 @@
-# Wrong: uses the array's length to mean that there's no answer.
+# Wrong: returns 0 when it takes the whole array to reach `target`.
 class Solution:
     def min_sub_array_len(self, target: int, nums: list[int]) -> int:
         shortest = len(nums)

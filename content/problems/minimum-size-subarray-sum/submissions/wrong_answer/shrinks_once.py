@@ -1,4 +1,4 @@
-# Wrong: drops at most one number per step.
+# Wrong: shrinks the window by at most one element per step.
 class Solution:
     def min_sub_array_len(self, target: int, nums: list[int]) -> int:
         shortest = len(nums) + 1

@@ -1,4 +1,4 @@
-# Wrong: answers the total of a forest when not all nodes can be connected.
+# Wrong: returns a price instead of -1 when it can't connect all data centers.
 class Solution:
     def spanning_weight(self, nodes: int, edges: list[list[int]]) -> int:
         parent = list(range(nodes))

@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: keeps one price for each pair of nodes, the one that is listed last.
+// Wrong: keeps the last edge between two data centers instead of the cheapest.
 func spanningWeight(nodes int, edges [][]int) int64 {
 	priceOf := map[[2]int]int{}
 	for _, edge := range edges {

@@ -1,7 +1,8 @@
 from heapq import heappop, heappush
 
 
-# Wrong: marks a node when the first edge to it enters the heap, so a cheaper edge that is found later is ignored.
+# Wrong: commits to the first edge it finds to each data center, even if a cheaper one turns up
+# later.
 class Solution:
     def spanning_weight(self, nodes: int, edges: list[list[int]]) -> int:
         neighbours: list[list[tuple[int, int]]] = [[] for _ in range(nodes)]

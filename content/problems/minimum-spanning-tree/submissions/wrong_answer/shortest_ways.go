@@ -6,7 +6,7 @@ type reached struct {
 	node, distance, price int
 }
 
-// Wrong: takes the node that is nearest to node 0 next, not the one with the cheapest edge. That is Dijkstra's tree.
+// Wrong: builds the shortest-path tree from data center 0 instead of the minimum spanning tree.
 func spanningWeight(nodes int, edges [][]int) int64 {
 	neighbours := make([][]reached, nodes)
 	for _, e := range edges {

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: looks for a gap in the sorted list and answers 0 if there is none; then n is missing.
+// Wrong: returns 0 when the missing number is n.
 class Solution {
     int missingNumber(int[] nums) {
         Arrays.sort(nums);

@@ -1,4 +1,4 @@
-# Wrong: looks only between two neighbours, so a gap in front of the first number is not found.
+# Wrong: returns n when the missing number is 0.
 class Solution:
     def missing_number(self, nums: list[int]) -> int:
         nums.sort()

@@ -1,4 +1,4 @@
-# Wrong: takes the largest number for n, but n itself can be the missing one.
+# Wrong: assumes that n is in the array, although it can be the missing number.
 class Solution:
     def missing_number(self, nums: list[int]) -> int:
         n = max(nums)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: combines the indexes 0 to n-1 with the list but never n.
+// Wrong: leaves n out when it XORs the expected numbers with the array.
 func missingNumber(nums []int) int {
 	missing := 0
 	for i, num := range nums {

@@ -1,7 +1,8 @@
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-// Wrong: a float rounds large sums, and the error stays after the large values leave.
+// Wrong: keeps the running sum in single precision, so rounding errors remain after large values
+// leave the window.
 class MovingAverage {
     private final Queue<Integer> window = new ArrayDeque<>();
     private final int size;

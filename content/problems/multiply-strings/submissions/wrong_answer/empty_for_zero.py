@@ -1,4 +1,4 @@
-# Wrong: strips the only digit of zero.
+# Wrong: returns an empty string when the product is 0.
 class Solution:
     def multiply(self, num1: str, num2: str) -> str:
         digits = [0] * (len(num1) + len(num2))

@@ -1,4 +1,4 @@
-# Wrong: overwrites a slot with the carry instead of adding to it.
+# Wrong: overwrites the next digit with the carry instead of adding to it.
 class Solution:
     def multiply(self, num1: str, num2: str) -> str:
         digits = [0] * (len(num1) + len(num2))

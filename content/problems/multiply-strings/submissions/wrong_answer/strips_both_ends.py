@@ -1,4 +1,4 @@
-# Wrong: also strips trailing zeros.
+# Wrong: strips trailing zeros along with the leading ones.
 class Solution:
     def multiply(self, num1: str, num2: str) -> str:
         digits = [0] * (len(num1) + len(num2))

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: only looks for diagonal attacks from the row above.
+// Wrong: only checks for diagonal attacks between adjacent rows.
 class Solution {
     private final List<List<String>> boards = new ArrayList<>();
 

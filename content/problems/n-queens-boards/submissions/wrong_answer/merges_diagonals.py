@@ -1,4 +1,5 @@
-# Wrong: abs(row - column) gives two different diagonals the same number.
+# Wrong: identifies a diagonal by the absolute difference between row and column, which confuses two
+# different diagonals.
 class Solution:
     def solve_n_queens(self, n: int) -> list[list[str]]:
         boards: list[list[int]] = [[]]

@@ -1,4 +1,4 @@
-# Wrong: mirrors the boards that start in the middle column, too, so they appear twice.
+# Wrong: lists a board twice when its top queen is in the middle column.
 class Solution:
     def solve_n_queens(self, n: int) -> list[list[str]]:
         boards = [[column] for column in range((n + 1) // 2)]

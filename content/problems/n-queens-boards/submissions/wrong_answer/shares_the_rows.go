@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: stores the slice that it keeps changing, so all boards end up the same.
+// Wrong: stores each board without copying it, so they all end up the same.
 func solveNQueens(n int) [][]string {
 	var boards [][]string
 	rows := make([]string, n)

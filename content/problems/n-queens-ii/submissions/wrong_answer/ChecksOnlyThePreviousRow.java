@@ -1,4 +1,4 @@
-// Wrong: forgets a queen's diagonals after one row.
+// Wrong: only checks for diagonal attacks between adjacent rows.
 class Solution {
     int totalNQueens(int n) {
         return count((1 << n) - 1, 0, 0);

@@ -1,4 +1,4 @@
-// Wrong: marks columns and diagonals as taken but frees only the column when it steps back.
+// Wrong: frees a queen's column when it backtracks, but not its diagonals.
 class Solution {
     int nQueens(int n, int[][] blocked) {
         boolean[][] isBlocked = new boolean[n][n];

@@ -1,4 +1,4 @@
-// Wrong: knows the diagonals by row minus column only, so queens may attack along the others.
+// Wrong: checks diagonals in only one direction.
 class Solution {
     int nQueens(int n, int[][] blocked) {
         boolean[][] isBlocked = new boolean[n][n];

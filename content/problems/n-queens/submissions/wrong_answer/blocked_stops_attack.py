@@ -1,4 +1,4 @@
-# Wrong: a blocked square stops the attacks that go across it, as if it were a wall.
+# Wrong: treats blocked squares as walls that stop a queen's attack.
 class Solution:
     def n_queens(self, n: int, blocked: list[list[int]]) -> int:
         closed = {(row, column) for row, column in blocked}

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: lets the first queen stand in the left half only and doubles, as if the blocked squares were symmetric too; and for odd n it leaves out the middle column.
+// Wrong: doubles the count for the first row's left half, ignoring asymmetric blocked squares and
+// the middle column when `n` is odd.
 func nQueens(n int, blocked [][]int) int {
 	closed := map[[2]int]bool{}
 	for _, square := range blocked {

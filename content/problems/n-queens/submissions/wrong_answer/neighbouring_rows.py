@@ -1,4 +1,4 @@
-# Wrong: compares diagonals with the queen of the row above only, so queens further up attack unseen.
+# Wrong: only checks for diagonal attacks between adjacent rows.
 class Solution:
     def n_queens(self, n: int, blocked: list[list[int]]) -> int:
         closed = {(row, column) for row, column in blocked}

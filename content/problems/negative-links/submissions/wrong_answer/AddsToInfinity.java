@@ -1,8 +1,8 @@
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-// Wrong: a large number stands for "not reached" and takes part in the sums, so a negative link
-// makes exchanges seem reached which nothing leads to.
+// Wrong: follows negative links out of exchanges it hasn't reached, so unreachable exchanges look
+// reachable.
 class Solution {
     private static final long NOT_REACHED = Long.MAX_VALUE / 2;
 

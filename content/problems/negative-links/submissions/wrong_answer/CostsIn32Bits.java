@@ -1,7 +1,7 @@
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-// Wrong: adds the costs in 32 bits.
+// Wrong: adds up costs in 32-bit integers, which overflow.
 class Solution {
     private static final int NOT_REACHED = Integer.MAX_VALUE;
 

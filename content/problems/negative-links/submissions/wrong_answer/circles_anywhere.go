@@ -2,7 +2,7 @@ package solution
 
 import "math"
 
-// Wrong: looks for a circle that earns from all exchanges at once, and so finds those which the source can't reach.
+// Wrong: returns an empty list for any negative cycle, even one that's unreachable from `source`.
 func negativeLinks(nodes int, links [][]int, source int) [][]int64 {
 	relax := func(cost []int64) bool {
 		lowered := false

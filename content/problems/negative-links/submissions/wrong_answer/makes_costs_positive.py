@@ -1,7 +1,8 @@
 from heapq import heappop, heappush
 
 
-# Wrong: adds a constant to all costs to make them non-negative and takes it off again afterwards; but it favours ways of few links.
+# Wrong: shifts every cost by a constant to avoid negative ones, which changes which path is
+# cheapest.
 class Solution:
     def negative_links(self, nodes: int, links: list[list[int]], source: int) -> list[list[int]]:
         more = max((-cost for _, _, cost in links), default=0)

@@ -1,7 +1,8 @@
 from heapq import heappop, heappush
 
 
-# Wrong: settles the cheapest exchange for good, though a link that earns may still make it cheaper; and never sees a circle.
+# Wrong: finalizes costs as Dijkstra's algorithm does, so it misses negative cycles and later
+# savings from negative links.
 class Solution:
     def negative_links(self, nodes: int, links: list[list[int]], source: int) -> list[list[int]]:
         leaving: list[list[tuple[int, int]]] = [[] for _ in range(nodes)]

@@ -2,7 +2,7 @@ package solution
 
 import "math"
 
-// Wrong: takes a change in pass number nodes - 1 for a circle, though the longest way may need that pass.
+// Wrong: runs one Bellman-Ford pass too few, so it mistakes a long path for a negative cycle.
 func negativeLinks(nodes int, links [][]int, source int) [][]int64 {
 	cost := make([]int64, nodes)
 	for node := range cost {

@@ -1,4 +1,4 @@
-// Wrong: resets the running sum after each level, so every weight is 1.
+// Wrong: gives every integer a weight of 1.
 import java.util.*;
 
 class Solution {

@@ -1,4 +1,4 @@
-# Wrong: doubles the earlier weights at each level instead of adding 1.
+# Wrong: doubles the weight with each level up instead of adding 1.
 class Solution:
     def depth_sum_inverse(self, nested_list: list[NestedInteger]) -> int:
         total = 0

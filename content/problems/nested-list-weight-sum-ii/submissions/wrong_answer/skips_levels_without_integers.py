@@ -1,4 +1,4 @@
-# Wrong: a level that has only lists still adds to the weights above it.
+# Wrong: doesn't count levels that contain only lists when it computes the weights.
 class Solution:
     def depth_sum_inverse(self, nested_list: list[NestedInteger]) -> int:
         total = 0

@@ -1,4 +1,4 @@
-# Wrong: weighs each list by its own height, although another branch may be deeper.
+# Wrong: weights each integer by its own list's height, although another branch may be deeper.
 class Solution:
     def depth_sum_inverse(self, nested_list):
         def visit(elements):

@@ -1,4 +1,4 @@
-// Wrong: the depth stays higher after an inner list ends.
+// Wrong: doesn't restore the depth after an inner list ends.
 import java.util.*;
 
 class Solution {

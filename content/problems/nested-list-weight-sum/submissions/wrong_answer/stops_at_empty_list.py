@@ -1,4 +1,4 @@
-# Wrong: skips everything that follows an empty list.
+# Wrong: skips the rest of a list after finding an empty list inside it.
 class Solution:
     def depth_sum(self, nested_list: list[NestedInteger]) -> int:
         def weighted_sum(elements: list[NestedInteger], depth: int) -> int:

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-// Wrong: orders the heap by node instead of by time.
+// Wrong: visits the lowest-numbered node next instead of the one the signal reaches first.
 class Solution {
     private record Arrival(int node, int time) {}
 

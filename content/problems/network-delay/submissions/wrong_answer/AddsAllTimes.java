@@ -3,8 +3,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-// Wrong: adds up the delays of the links over which the update came first, as if they were used one
-// after the other.
+// Wrong: adds up the delays of all the links it uses, although the message travels over different
+// branches at once.
 class Solution {
     private record Arrival(int node, long time, int delay) {}
 

@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: takes the way of the fewest links to each node, and only then adds the delays.
+# Wrong: takes the path with the fewest links to each node instead of the fastest one.
 class Solution:
     def network_delay(self, nodes: int, links: list[list[int]], source: int) -> int:
         leaving: list[list[tuple[int, int]]] = [[] for _ in range(nodes)]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: lets the update run backwards over links as well.
+// Wrong: treats one-way links as two-way.
 func networkDelay(nodes int, links [][]int, source int) int64 {
 	const never = int64(1) << 60
 	earliest := make([]int64, nodes)

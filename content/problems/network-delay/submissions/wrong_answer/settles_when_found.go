@@ -20,7 +20,8 @@ func (a *arrivals) Pop() any {
 	return popped
 }
 
-// Wrong: fixes the time of a node when a link to it is seen for the first time, so a faster way found later does not count.
+// Wrong: finalizes a node's time as soon as it finds any path there, even if a faster one turns up
+// later.
 func networkDelay(nodes int, links [][]int, source int) int64 {
 	leaving := make([][][]int, nodes)
 	for _, link := range links {

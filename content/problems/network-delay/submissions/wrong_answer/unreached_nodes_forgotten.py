@@ -1,7 +1,7 @@
 from heapq import heappop, heappush
 
 
-# Wrong: looks for the last arrival among the nodes that were reached, and forgets the others.
+# Wrong: returns a time instead of -1 when some nodes are unreachable.
 class Solution:
     def network_delay(self, nodes: int, links: list[list[int]], source: int) -> int:
         leaving: list[list[tuple[int, int]]] = [[] for _ in range(nodes)]

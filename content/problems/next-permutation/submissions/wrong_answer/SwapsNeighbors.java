@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: swaps the pivot with its neighbor, which is the largest value in the suffix.
+// Wrong: swaps the pivot with the largest value after it instead of the next larger one.
 class Solution {
     void nextPermutation(int[] nums) {
         int i = nums.length - 1;

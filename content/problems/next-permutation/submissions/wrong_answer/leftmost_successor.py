@@ -1,4 +1,5 @@
-# Wrong: picks the leftmost of several equal successors, so reversing doesn't sort the suffix.
+# Wrong: swaps the pivot with the leftmost copy of the next larger value, so reversing the suffix
+# doesn't sort it.
 class Solution:
     def next_permutation(self, nums: list[int]) -> None:
         for i in reversed(range(len(nums) - 1)):

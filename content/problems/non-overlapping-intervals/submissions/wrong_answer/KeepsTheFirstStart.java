@@ -1,7 +1,8 @@
 import java.util.Arrays;
 import java.util.Comparator;
 
-// Wrong: sorts by start, so a long interval that starts early blocks all the others.
+// Wrong: keeps whichever overlapping interval starts first, even if it's long and blocks several
+// others.
 class Solution {
     int eraseOverlapIntervals(int[][] intervals) {
         Arrays.sort(intervals, Comparator.comparingInt(interval -> interval[0]));

@@ -5,7 +5,7 @@ import (
 	"sort"
 )
 
-// Wrong: removes intervals that only touch the last one.
+// Wrong: treats intervals that only touch as overlapping.
 func eraseOverlapIntervals(intervals [][]int) int {
 	sort.Slice(intervals, func(i, j int) bool { return intervals[i][1] < intervals[j][1] })
 	kept, lastEnd := 0, math.MinInt

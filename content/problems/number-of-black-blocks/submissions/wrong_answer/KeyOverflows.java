@@ -1,7 +1,8 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: computes the key in 32 bits, so distant blocks collide.
+// Wrong: encodes a block's position in a 32-bit integer, which overflows and makes distant blocks
+// collide.
 class Solution {
     long[] countBlackBlocks(int m, int n, int[][] coordinates) {
         Map<Long, Integer> blackCells = new HashMap<>();

@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: computes the number of blocks in 32 bits.
+// Wrong: computes the total number of blocks in a 32-bit integer, which overflows.
 class Solution {
     long[] countBlackBlocks(int m, int n, int[][] coordinates) {
         Map<Long, Integer> blackCells = new HashMap<>();

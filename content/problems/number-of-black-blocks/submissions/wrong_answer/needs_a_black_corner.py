@@ -1,4 +1,4 @@
-# Wrong: only finds blocks whose top left cell is black.
+# Wrong: only looks at the top-left cell of each block.
 from collections import defaultdict
 
 

@@ -1,4 +1,4 @@
-# Wrong: cells with different parents can still have the same root.
+# Wrong: compares two cells' parents instead of their roots, so it can merge an island with itself.
 class Solution:
     def num_islands2(self, m: int, n: int, positions: list[list[int]]) -> list[int]:
         parent = {}

@@ -1,4 +1,4 @@
-// Fails: asks for the node after the head although there may be no head.
+// Wrong: crashes on an empty list.
 class Solution {
     ListNode oddEvenList(ListNode head) {
         ListNode odd = head;

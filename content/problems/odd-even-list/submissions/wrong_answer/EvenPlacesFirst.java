@@ -1,4 +1,4 @@
-// Wrong: counts places from 0, so the second, the fourth and so on come first.
+// Wrong: puts the nodes at even positions first.
 class Solution {
     ListNode oddEvenList(ListNode head) {
         ListNode odds = new ListNode();

@@ -1,5 +1,4 @@
-// Wrong: doesn't end the second group, so with an odd number of nodes its last one leads back into
-// the first group.
+// Wrong: doesn't terminate the even group, which creates a cycle when the list has an odd length.
 class Solution {
     ListNode oddEvenList(ListNode head) {
         ListNode odds = new ListNode();

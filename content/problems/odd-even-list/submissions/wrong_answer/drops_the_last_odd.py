@@ -1,4 +1,4 @@
-# Wrong: goes on only while a whole pair is left and so loses the last node of an odd number.
+# Wrong: drops the last node when the list has an odd length.
 class Solution:
     def odd_even_list(self, head: ListNode | None) -> ListNode | None:
         if head is None or head.next is None:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: exchanges the second node of each four with the third, which is right up to four nodes only.
+// Wrong: only reorders within each group of four nodes instead of across the whole list.
 func oddEvenList(head *ListNode) *ListNode {
 	for node := head; node != nil && node.Next != nil && node.Next.Next != nil; {
 		second, third := node.Next, node.Next.Next

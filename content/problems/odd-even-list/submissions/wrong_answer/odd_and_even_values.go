@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: groups by odd and even values instead of places.
+// Wrong: groups the nodes by odd and even values instead of positions.
 func oddEvenList(head *ListNode) *ListNode {
 	odd, even := &ListNode{}, &ListNode{}
 	oddTail, evenTail := odd, even

@@ -1,4 +1,4 @@
-# Wrong: puts each node at an even place in front of the second group, which turns its order around.
+# Wrong: reverses the order of the nodes at even positions.
 class Solution:
     def odd_even_list(self, head: ListNode | None) -> ListNode | None:
         front = odd = ListNode()

@@ -1,4 +1,4 @@
-// Wrong: accepts zero edits.
+// Wrong: returns `true` when the strings are equal.
 class Solution {
     boolean isOneEditDistance(String s, String t) {
         int sEnd = s.length();

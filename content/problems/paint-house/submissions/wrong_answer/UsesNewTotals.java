@@ -1,4 +1,5 @@
-// Wrong: builds on totals that already include this house.
+// Wrong: computes a house's green total from its own red and blue totals instead of the previous
+// house's.
 class Solution {
     int minCost(int[][] costs) {
         int[] best = new int[3];

@@ -1,4 +1,4 @@
-# Wrong: leaves green out of the final minimum.
+# Wrong: never paints the last house green.
 class Solution:
     def min_cost(self, costs: list[list[int]]) -> int:
         red = blue = green = 0

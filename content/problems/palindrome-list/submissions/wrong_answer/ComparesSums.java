@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: compares the sums of both halves, which may be equal although the ids are not.
+// Wrong: compares the sums of the two halves instead of their individual values.
 class Solution {
     boolean isPalindrome(ListNode head) {
         List<Integer> ids = new ArrayList<>();

@@ -1,7 +1,8 @@
 from collections import Counter
 
 
-# Wrong: only asks whether the ids could be put into such an order, not whether they are in it.
+# Wrong: checks whether the values can be rearranged into a palindrome, not whether they already
+# form one.
 class Solution:
     def is_palindrome(self, head: ListNode | None) -> bool:
         counts: Counter[int] = Counter()

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: doesn't leave out the middle node, so odd lengths are compared with one place of difference.
+// Wrong: doesn't skip the middle node of an odd-length list, so the two halves are misaligned.
 func isPalindrome(head *ListNode) bool {
 	var reversed *ListNode
 	rest, fast := head, head

@@ -1,7 +1,7 @@
 package solution
 
-// Wrong: reverses the list in place and compares it with itself; from the old head, now the last
-// node, there is only one step left, so only the first and the last id are compared.
+// Wrong: only compares the first and last values, as happens after reversing the whole list in
+// place.
 func isPalindrome(head *ListNode) bool {
 	var reversed *ListNode
 	for node := head; node != nil; {

@@ -1,4 +1,5 @@
-# Wrong: the positions of each value can be balanced around the middle without being symmetric, as in 1 2 2 2 1 1 2.
+# Wrong: only checks that each value's positions average out to the middle, so it accepts
+# `[1,2,2,2,1,1,2]`.
 from collections import defaultdict
 class Solution:
     def isPalindrome(self, head):

@@ -1,4 +1,4 @@
-// Wrong: trailing zeros vanish from the reversed half.
+// Wrong: accepts some numbers that end in 0, such as 10.
 class Solution {
     boolean isPalindrome(int x) {
         if (x < 0) {

@@ -1,4 +1,4 @@
-# Wrong: removing the first digit also removes the zeros after it.
+# Wrong: loses the zeros that follow the first digit when it removes that digit.
 class Solution:
     def is_palindrome(self, x):
         while x >= 10:

@@ -1,4 +1,4 @@
-# Wrong: always drops a middle digit, even if there is none.
+# Wrong: rejects palindromes with an even number of digits.
 class Solution:
     def is_palindrome(self, x: int) -> bool:
         if x < 0 or (x % 10 == 0 and x != 0):

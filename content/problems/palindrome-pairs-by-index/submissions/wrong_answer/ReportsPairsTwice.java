@@ -1,4 +1,4 @@
-// Wrong: finds pairs of equal length from both sides.
+// Wrong: lists a pair twice when both words have the same length.
 import java.util.*;
 
 class Solution {

@@ -1,4 +1,5 @@
-# Wrong: compares only the first and last letters of the middle part.
+# Wrong: treats the longer word's leftover part as a palindrome whenever its first and last letters
+# match.
 class Solution:
     def palindrome_pairs(self, words: list[str]) -> list[list[int]]:
         partner = {word[::-1]: i for i, word in enumerate(words)}

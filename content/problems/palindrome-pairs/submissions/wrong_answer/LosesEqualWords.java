@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: the map keeps one position for each text, so of equal words only the last is a partner.
+// Wrong: considers only one copy of a repeated word as a partner.
 class Solution {
     long palindromePairs(String[] words) {
         Map<String, Integer> positions = new HashMap<>();

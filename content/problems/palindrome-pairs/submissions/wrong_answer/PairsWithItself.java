@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: a palindrome finds itself in the map and is counted as its own partner.
+// Wrong: pairs a word with itself when it's a palindrome.
 class Solution {
     long palindromePairs(String[] words) {
         Map<String, Integer> counts = new HashMap<>();

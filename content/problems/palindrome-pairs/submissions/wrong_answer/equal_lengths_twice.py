@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: uses both rules at every cut, so words of equal length that mirror each other are counted twice.
+# Wrong: counts a pair twice when one word is the reverse of the other.
 class Solution:
     def palindrome_pairs(self, words: list[str]) -> int:
         counts = Counter(words)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: cuts words only between two letters or at the end, and misses the empty word as a partner.
+// Wrong: never pairs the empty string with a nonempty palindrome.
 func palindromePairs(words []string) int64 {
 	counts := map[string]int64{}
 	for _, word := range words {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks for partners that follow a word, never for those that go in front of a longer one.
+// Wrong: misses pairs in which the first word is shorter than the second.
 func palindromePairs(words []string) int64 {
 	counts := map[string]int64{}
 	for _, word := range words {

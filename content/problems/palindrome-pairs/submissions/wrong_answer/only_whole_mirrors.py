@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: looks for words that are the whole word reversed, and misses partners of another length.
+# Wrong: only pairs a word with its exact reverse, so it misses pairs with different lengths.
 class Solution:
     def palindrome_pairs(self, words: list[str]) -> int:
         counts = Counter(words)

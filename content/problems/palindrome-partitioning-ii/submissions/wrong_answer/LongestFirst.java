@@ -1,4 +1,4 @@
-// Wrong: cuts off the longest palindrome at the beginning, again and again.
+// Wrong: greedily cuts off the longest palindromic prefix each time.
 class Solution {
     int minCut(String s) {
         int pieces = 0;

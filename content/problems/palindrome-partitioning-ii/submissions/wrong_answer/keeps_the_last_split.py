@@ -1,4 +1,4 @@
-# Wrong: overwrites a better split of the same prefix.
+# Wrong: keeps the last split it finds for each prefix instead of the best one.
 class Solution:
     def min_cut(self, s: str) -> int:
         n = len(s)

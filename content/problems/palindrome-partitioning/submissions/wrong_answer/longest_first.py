@@ -1,4 +1,4 @@
-# Wrong: always takes the longest palindrome, so it returns a single way.
+# Wrong: always takes the longest palindromic prefix, so it returns only one partition.
 class Solution:
     def partition(self, s: str) -> list[list[str]]:
         pieces = []

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: stores the slice without copying it, so later pieces overwrite the stored ones.
+// Wrong: stores each partition without copying it, so later ones overwrite its pieces.
 func partition(s string) [][]string {
 	ways := [][]string{}
 	pieces := make([]string, 0, len(s))

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: answers the number of cuts, which is one less than the number of pieces.
+// Wrong: returns the number of cuts instead of the number of pieces.
 class Solution {
     int palindromePartitions(String text) {
         int n = text.length();

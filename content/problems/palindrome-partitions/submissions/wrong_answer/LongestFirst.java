@@ -1,4 +1,4 @@
-// Wrong: cuts off the longest palindrome at the beginning, again and again.
+// Wrong: greedily cuts off the longest palindromic prefix each time.
 class Solution {
     int palindromePartitions(String text) {
         int pieces = 0;

@@ -1,4 +1,4 @@
-# Wrong: takes the longest palindrome anywhere and goes on with what is left of it and right of it.
+# Wrong: greedily cuts out the longest palindrome, then repeats on both sides of it.
 class Solution:
     def palindrome_partitions(self, text: str) -> int:
         for length in range(len(text), 0, -1):

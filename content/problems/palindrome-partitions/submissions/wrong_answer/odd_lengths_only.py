@@ -1,4 +1,4 @@
-# Wrong: grows palindromes around letters only and so misses all of even length.
+# Wrong: misses palindromes of even length.
 class Solution:
     def palindrome_partitions(self, text: str) -> int:
         n = len(text)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes every stretch whose first and last letter agree for a palindrome.
+// Wrong: treats a substring as a palindrome whenever its first and last letters match.
 func palindromePartitions(text string) int {
 	fewest := make([]int, len(text)+1)
 	for end := 1; end <= len(text); end++ {

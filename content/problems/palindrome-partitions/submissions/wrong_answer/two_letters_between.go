@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks at the stretch between two equal letters only if it has more than two letters, so "abca" counts as a palindrome.
+// Wrong: treats any four letters with equal ends, such as `abca`, as a palindrome.
 func palindromePartitions(text string) int {
 	n := len(text)
 	fewest := make([]int, n+1)

@@ -1,4 +1,4 @@
-# Wrong: collects the palindromes in a set, so equal ones at different positions count once.
+# Wrong: counts equal palindromes at different positions only once.
 class Solution:
     def count_substrings(self, s: str) -> int:
         found = set()

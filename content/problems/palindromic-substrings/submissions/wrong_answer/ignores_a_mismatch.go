@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: continues after a mismatch, so it only checks the ends of each substring.
+// Wrong: counts every substring whose first and last letters match, without checking the rest.
 func countSubstrings(s string) int {
 	count := 0
 	for left := range s {

@@ -1,4 +1,5 @@
-# Wrong: takes the prerequisites one after another.
+# Wrong: adds up the finish times of a course's prerequisites, although you can take them in
+# parallel.
 class Solution:
     def minimum_time(self, n: int, relations: list[list[int]], time: list[int]) -> int:
         dependents = [[] for _ in range(n)]

@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: spends a semester on each course.
+// Wrong: takes only one course per semester.
 class Solution {
     int minimumSemesters(int n, int[][] relations) {
         Map<Integer, List<Integer>> unlocks = new HashMap<>();

@@ -1,4 +1,5 @@
-# Wrong: extends a piece once, and misses the letters that this adds.
+# Wrong: extends each piece only once, without checking whether the added letters appear again
+# later.
 class Solution:
     def partition_labels(self, s: str) -> list[int]:
         lengths, start = [], 0

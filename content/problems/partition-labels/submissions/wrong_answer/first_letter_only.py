@@ -1,4 +1,5 @@
-# Wrong: only looks at the first letter of each piece.
+# Wrong: ends each piece at the last occurrence of its first letter, ignoring the other letters in
+# it.
 class Solution:
     def partition_labels(self, s: str) -> list[int]:
         last = {letter: i for i, letter in enumerate(s)}

@@ -1,4 +1,5 @@
-# Wrong: lets a letter that ends early shorten the piece.
+# Wrong: ends a piece at any letter's last occurrence, even if other letters in it appear again
+# later.
 class Solution:
     def partition_labels(self, s: str) -> list[int]:
         last = {letter: i for i, letter in enumerate(s)}

@@ -1,4 +1,4 @@
-// Wrong: swapping as in quicksort changes the order of the second group.
+// Wrong: doesn't preserve the order of the values that are at least `x`.
 class Solution {
     ListNode partition(ListNode head, int x) {
         ListNode boundary = head;

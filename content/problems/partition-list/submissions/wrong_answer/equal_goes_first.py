@@ -1,4 +1,4 @@
-# Wrong: puts values equal to x in the first group.
+# Wrong: puts values equal to `x` in the first group.
 class Solution:
     def partition(self, head: ListNode | None, x: int) -> ListNode | None:
         low = low_dummy = ListNode()

@@ -1,4 +1,4 @@
-# Wrong: moves values equal to x ahead of larger ones.
+# Wrong: moves values equal to `x` ahead of larger ones.
 class Solution:
     def partition(self, head: ListNode | None, x: int) -> ListNode | None:
         values = []

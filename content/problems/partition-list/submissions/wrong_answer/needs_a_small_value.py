@@ -1,4 +1,4 @@
-# Wrong: saves the new head before joining, which loses the list if no value is below x.
+# Wrong: returns an empty list when no value is below `x`.
 class Solution:
     def partition(self, head: ListNode | None, x: int) -> ListNode | None:
         low = low_dummy = ListNode()

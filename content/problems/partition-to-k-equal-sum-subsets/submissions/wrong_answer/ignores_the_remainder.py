@@ -1,4 +1,4 @@
-# Wrong: rounds the target down, which can produce more than k groups.
+# Wrong: rounds each group's sum down instead of checking that the total is divisible by `k`.
 class Solution:
     def can_partition_k_subsets(self, nums: list[int], k: int) -> bool:
         target = sum(nums) // k

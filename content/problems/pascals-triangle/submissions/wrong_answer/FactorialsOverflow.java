@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: 21! doesn't fit in a long.
+// Wrong: computes entries from factorials, which overflow a 64-bit integer at `21!`.
 class Solution {
     List<List<Integer>> generate(int numRows) {
         List<List<Integer>> triangle = new ArrayList<>();

@@ -1,4 +1,4 @@
-# Wrong: adds a neighbor that it has already overwritten.
+# Wrong: adds the entry at `j - 1` from the current row instead of the previous one.
 class Solution:
     def generate(self, num_rows):
         triangle = []

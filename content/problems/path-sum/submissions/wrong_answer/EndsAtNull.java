@@ -1,4 +1,4 @@
-// Wrong: lets a path end at any missing child.
+// Wrong: lets a path end at any missing child, not just at a leaf.
 class Solution {
     boolean hasPathSum(TreeNode root, int targetSum) {
         if (root == null) {

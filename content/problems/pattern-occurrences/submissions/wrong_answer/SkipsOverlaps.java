@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: goes on searching behind the end of each occurrence, so those that overlap it are lost.
+// Wrong: misses occurrences that overlap the previous one.
 class Solution {
     int[] occurrences(String text, String pattern) {
         List<Integer> found = new ArrayList<>();

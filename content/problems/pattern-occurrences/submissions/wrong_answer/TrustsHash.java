@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: takes an equal polynomial hash, modulo 2^32, for an equal string.
+// Wrong: assumes that strings with the same 32-bit hash are equal.
 class Solution {
     int[] occurrences(String text, String pattern) {
         int size = pattern.length();

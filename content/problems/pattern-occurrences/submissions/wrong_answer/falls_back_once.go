@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: falls back only once on a mismatch, both in the table and in the search, where several steps may be needed.
+// Wrong: falls back to a shorter prefix of `pattern` only once after a mismatch.
 func occurrences(text string, pattern string) []int {
 	border := make([]int, len(pattern)+1)
 	length := 0

@@ -1,4 +1,4 @@
-# Wrong: stops one position early, so an occurrence at the very end of the text is missed.
+# Wrong: misses an occurrence at the very end of `text`.
 class Solution:
     def occurrences(self, text: str, pattern: str) -> list[int]:
         return [

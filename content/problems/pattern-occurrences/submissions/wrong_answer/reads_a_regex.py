@@ -1,7 +1,7 @@
 import re
 
 
-# Wrong: reads the pattern as a regular expression, in which dots, stars and brackets have a meaning of their own.
+# Wrong: treats `pattern` as a regular expression instead of literal text.
 class Solution:
     def occurrences(self, text: str, pattern: str) -> list[int]:
         try:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: on a mismatch forgets everything that matched and never looks back, so an occurrence that began inside the failed attempt is lost.
+// Wrong: misses an occurrence that starts inside an earlier partial or complete match.
 func occurrences(text string, pattern string) []int {
 	found := []int{}
 	matched := 0

@@ -1,4 +1,4 @@
-// Wrong: is content with one of the required permissions, and refuses an empty requirement.
+// Wrong: checks whether the user has any of the required permissions instead of all of them.
 class PermissionTable {
     private final long[] masks;
 

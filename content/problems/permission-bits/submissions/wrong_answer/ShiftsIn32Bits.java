@@ -1,4 +1,4 @@
-// Wrong: shifts a 32-bit one, so permission 32 sets bit 0 and permission 31 sets all upper bits.
+// Wrong: builds each mask with a 32-bit shift, which breaks permissions 31 and up.
 class PermissionTable {
     private final long[] masks;
 

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares the masked bit with 1, which only bit 0 is worth.
+// Wrong: returns `false` from `check` for every permission except 0.
 type PermissionTable struct {
 	masks []int64
 }

@@ -1,4 +1,4 @@
-# Wrong: adds the bit's worth even if the bit is set, which carries into the next permission.
+# Wrong: grants a permission by addition, so granting it twice carries into the next bit.
 class PermissionTable:
     def __init__(self, users: int):
         self._masks = [0] * users

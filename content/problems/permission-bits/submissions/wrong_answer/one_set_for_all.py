@@ -1,4 +1,4 @@
-# Wrong: the list repeats one and the same set, so all users share their permissions.
+# Wrong: shares one set of permissions among all users.
 class PermissionTable:
     def __init__(self, users: int):
         self._granted: list[set[int]] = [set()] * users

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: revokes by flipping the bit, which grants what the user did not have.
+// Wrong: flips the bit in `revoke`, which grants the permission if the user didn't have it.
 type PermissionTable struct {
 	masks []int64
 }

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: treats equal numbers as different, so equal orders are listed several times.
+// Wrong: treats equal numbers as distinct, so it lists the same permutation several times.
 class Solution {
     List<List<Integer>> permuteUnique(int[] nums) {
         List<List<Integer>> orders = new ArrayList<>();

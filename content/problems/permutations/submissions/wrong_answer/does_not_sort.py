@@ -1,5 +1,4 @@
-# Wrong: skips a number that equals its left neighbour, but does not sort first, so equal numbers that stand apart are
-# told apart.
+# Wrong: only skips duplicates that are adjacent in the input, so it still repeats permutations.
 class Solution:
     def permute_unique(self, nums: list[int]) -> list[list[int]]:
         orders: list[list[int]] = []

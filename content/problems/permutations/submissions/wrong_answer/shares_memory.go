@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: stores the slice it works on, and later exchanges change every order that was stored.
+// Wrong: stores each permutation without copying it, so they all end up the same.
 func permuteUnique(nums []int) [][]int {
 	var orders [][]int
 	var arrange func(at int)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: steps to ever larger orders from the given one instead of the smallest, so all smaller orders are missing.
+// Wrong: misses the permutations that come before the input in lexicographic order.
 func permuteUnique(nums []int) [][]int {
 	orders := [][]int{append([]int(nil), nums...)}
 	for {

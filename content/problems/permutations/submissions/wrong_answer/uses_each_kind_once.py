@@ -1,4 +1,4 @@
-# Wrong: asks whether the number, instead of its copy, is in the order already, so repeated numbers never come in again.
+# Wrong: uses each distinct value only once, even if it appears several times.
 class Solution:
     def permute_unique(self, nums: list[int]) -> list[list[int]]:
         kinds = sorted(set(nums))

@@ -1,4 +1,4 @@
-// Wrong: does not look whether the total can be reached; who finds no number left counts as beaten.
+// Wrong: declares a winner even when the numbers run out before the sum reaches `desiredTotal`.
 class Solution {
     boolean canIWin(int maxChoosableInteger, int desiredTotal) {
         return wins(0, desiredTotal, maxChoosableInteger, new Boolean[1 << maxChoosableInteger]);

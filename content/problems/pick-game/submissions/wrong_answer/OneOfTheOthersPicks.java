@@ -1,5 +1,4 @@
-// Wrong: a pick counts as good if the other player has some answer after which one can win, as if
-// the other one helped.
+// Wrong: checks whether the first player can win against some reply instead of every reply.
 class Solution {
     boolean canIWin(int maxChoosableInteger, int desiredTotal) {
         return maxChoosableInteger * (maxChoosableInteger + 1) / 2 >= desiredTotal

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: a pick wins only if it brings the sum beyond the total, not if it hits the total.
+// Wrong: only counts a win when the sum exceeds `desiredTotal`, not when it equals it.
 func canIWin(maxChoosableInteger int, desiredTotal int) bool {
 	if maxChoosableInteger*(maxChoosableInteger+1)/2 < desiredTotal {
 		return false

@@ -1,4 +1,4 @@
-# Wrong: remembers results by the missing sum alone, though other numbers may be left.
+# Wrong: memoizes results by the sum alone, ignoring which numbers are still available.
 class Solution:
     def can_i_win(self, max_choosable_integer: int, desired_total: int) -> bool:
         if max_choosable_integer * (max_choosable_integer + 1) // 2 < desired_total:

@@ -1,4 +1,4 @@
-// Wrong: converts the number to a long, which overflows if there are more than 18 digits.
+// Wrong: converts the digits to a 64-bit integer, which overflows.
 class Solution {
     int[] plusOne(int[] digits) {
         long number = 0;

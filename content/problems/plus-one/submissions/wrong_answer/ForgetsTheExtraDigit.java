@@ -1,4 +1,4 @@
-// Wrong: returns as many digits as before, so 99 becomes 00.
+// Wrong: drops the final carry, so `[9,9]` becomes `[0,0]`.
 class Solution {
     int[] plusOne(int[] digits) {
         for (int i = digits.length - 1; i >= 0; i--) {

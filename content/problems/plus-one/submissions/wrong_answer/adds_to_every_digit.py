@@ -1,4 +1,4 @@
-# Wrong: keeps going after the carry is used up, so it also changes nines further left.
+# Wrong: turns every 9 into a 0, even where the carry doesn't reach.
 class Solution:
     def plus_one(self, digits: list[int]) -> list[int]:
         added = False

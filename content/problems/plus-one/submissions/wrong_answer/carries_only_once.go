@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: carries to the digit before the last one, but no further.
+// Wrong: carries into the tens digit, but no further.
 func plusOne(digits []int) []int {
 	last := len(digits) - 1
 	digits[last]++

@@ -1,4 +1,4 @@
-# Wrong: follows next pointers in the right subtree before they're set.
+# Wrong: follows `next` pointers in the right subtree before they're set.
 class Solution:
     def connect(self, root):
         if not root:

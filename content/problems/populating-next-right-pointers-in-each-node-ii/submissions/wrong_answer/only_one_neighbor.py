@@ -1,4 +1,4 @@
-# Wrong: gives up if the parent's neighbor has no children.
+# Wrong: stops looking for a node's `next` when its parent's neighbor has no children.
 class Solution:
     def connect(self, root):
         if not root:

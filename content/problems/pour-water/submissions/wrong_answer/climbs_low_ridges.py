@@ -1,4 +1,4 @@
-# Wrong: crosses any ridge that's no higher than column k.
+# Wrong: lets a drop move uphill over any ridge that's no higher than column `k`.
 class Solution:
     def pour_water(self, heights: list[int], volume: int, k: int) -> list[int]:
         for _ in range(volume):

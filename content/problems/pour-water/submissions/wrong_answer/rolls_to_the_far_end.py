@@ -1,4 +1,4 @@
-# Wrong: settles at the far end of a flat valley.
+# Wrong: settles a drop at the farthest of the lowest columns instead of the closest.
 class Solution:
     def pour_water(self, heights: list[int], volume: int, k: int) -> list[int]:
         for _ in range(volume):

@@ -1,4 +1,4 @@
-# Wrong: never crosses level ground.
+# Wrong: never lets a drop cross level ground.
 class Solution:
     def pour_water(self, heights: list[int], volume: int, k: int) -> list[int]:
         for _ in range(volume):

@@ -1,7 +1,7 @@
 import math
 
 
-# Wrong: the quotient for 2 to the power of 29 is 29.000000000000004.
+# Wrong: relies on floating-point logarithms, whose rounding errors make it reject 2²⁹.
 class Solution:
     def is_power_of_two(self, n: int) -> bool:
         return n > 0 and (math.log(n) / math.log(2)).is_integer()

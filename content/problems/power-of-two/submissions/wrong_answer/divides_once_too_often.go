@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: asks for at least one factor of 2, so 1 does not count.
+// Wrong: rejects 1, which is 2⁰.
 func isPowerOfTwo(n int64) bool {
 	if n <= 0 || n%2 != 0 {
 		return false

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: 0 has no bit to lose, so it passes too.
+// Wrong: accepts 0 as a power of two.
 func isPowerOfTwo(n int64) bool {
 	return n >= 0 && n&(n-1) == 0
 }

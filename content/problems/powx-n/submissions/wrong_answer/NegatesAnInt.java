@@ -1,4 +1,4 @@
-// Wrong: the smallest int stays negative, so the loop never runs.
+// Wrong: returns 1 when `n` is -2³¹, whose absolute value overflows a 32-bit integer.
 class Solution {
     double myPow(double x, int n) {
         double base = n < 0 ? 1 / x : x;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: an odd, negative exponent has the remainder -1, so its factor is lost.
+// Wrong: returns 1 for every negative exponent.
 func myPow(x float64, n int) float64 {
 	if n < 0 {
 		x = 1 / x

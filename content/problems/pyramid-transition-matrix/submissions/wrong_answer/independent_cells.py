@@ -1,4 +1,5 @@
-# Wrong: tracks the possible letters of each block separately, so a block can act as two letters.
+# Wrong: tracks each position's possible letters separately, so one position can act as two
+# different letters.
 class Solution:
     def pyramid_transition(self, bottom: str, allowed: list[str]) -> bool:
         row = [{letter} for letter in bottom]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: size counts the incoming stack only and forgets the values that wait to leave.
+// Wrong: counts only the input stack in `size`, so it misses values waiting in the output stack.
 type StackQueue struct {
 	incoming, outgoing []int
 }

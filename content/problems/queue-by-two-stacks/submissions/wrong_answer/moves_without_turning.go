@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: moves the incoming values in one go, without turning their order around, so the last of a batch leaves first.
+// Wrong: moves values to the output stack without reversing them, so the newest of each batch
+// leaves first.
 type StackQueue struct {
 	incoming, outgoing []int
 }

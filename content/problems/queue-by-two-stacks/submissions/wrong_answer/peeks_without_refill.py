@@ -1,4 +1,4 @@
-# Wrong: peek looks at the outgoing stack only, so a queue whose values have not been moved yet seems empty.
+# Wrong: returns -1 from `peek` when all the values are still in the input stack.
 class StackQueue:
     def __init__(self):
         self.incoming: list[int] = []

@@ -1,4 +1,4 @@
-// Wrong: the first index gets one ticket too many, and the last gets one too few.
+// Wrong: gives the first index one extra unit of weight, and the last index one too few.
 import java.util.*;
 
 class Solution {

@@ -1,4 +1,4 @@
-# Wrong: randint includes both ends, so index 0 gets an extra ticket.
+# Wrong: gives index 0 one extra unit of weight.
 import random
 from bisect import bisect_left
 from itertools import accumulate

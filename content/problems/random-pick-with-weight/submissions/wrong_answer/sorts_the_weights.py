@@ -1,4 +1,4 @@
-# Wrong: sorting moves the weights to other indices.
+# Wrong: sorts the weights, so they no longer match their indices.
 import random
 from bisect import bisect_right
 from itertools import accumulate

@@ -1,4 +1,4 @@
-# Wrong: the frequencies are right, but the picks aren't random.
+# Wrong: cycles through the indices in a fixed order instead of picking at random.
 from bisect import bisect_right
 from itertools import accumulate
 

@@ -1,4 +1,5 @@
-# Wrong: rounds down to whole percentages, so a light index never comes up.
+# Wrong: rounds probabilities down to whole percentages, so it never picks an index with a tiny
+# weight.
 import random
 from bisect import bisect_right
 from itertools import accumulate

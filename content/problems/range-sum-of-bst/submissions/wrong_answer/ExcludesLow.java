@@ -1,4 +1,4 @@
-// Wrong: leaves out a value that equals low.
+// Wrong: leaves out a value that equals `low`.
 class Solution {
     int rangeSumBST(TreeNode root, int low, int high) {
         if (root == null) {

@@ -1,4 +1,4 @@
-# Wrong: leaves out a value that equals high.
+# Wrong: leaves out a value that equals `high`.
 class Solution:
     def range_sum_bst(self, root: TreeNode, low: int, high: int) -> int:
         total = 0

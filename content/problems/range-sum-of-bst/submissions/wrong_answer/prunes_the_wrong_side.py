@@ -1,4 +1,4 @@
-# Wrong: looks for larger values on the left.
+# Wrong: goes left instead of right when a node's value is below `low`.
 class Solution:
     def range_sum_bst(self, root: TreeNode, low: int, high: int) -> int:
         total = 0

@@ -1,4 +1,4 @@
-// Wrong: answers the total up to the value before the last one.
+// Wrong: leaves out the value at index `right`.
 class NumArray {
     private final long[] before;
 

@@ -1,7 +1,7 @@
 from itertools import accumulate
 
 
-# Wrong: takes away the total up to the first value, which belongs to the range.
+# Wrong: leaves out the value at index `left`.
 class NumArray:
     def __init__(self, nums: list[int]):
         self._totals = list(accumulate(nums))

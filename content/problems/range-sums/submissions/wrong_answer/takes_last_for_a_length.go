@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: right stands for the length of the range instead of its end.
+// Wrong: treats `right` as the range's length instead of its last index.
 type NumArray struct {
 	before []int64
 }

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: keeps the totals as floats of 32 bits, which hold 24 bits exactly.
+// Wrong: keeps sums in 32-bit floats, which can't hold large integers exactly.
 type NumArray struct {
 	before []float32
 }

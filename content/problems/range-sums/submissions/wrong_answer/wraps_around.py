@@ -1,7 +1,7 @@
 from itertools import accumulate
 
 
-# Wrong: from index 0 on it takes away the entry at -1, which is the last one in Python.
+# Wrong: subtracts the sum of the whole array when `left` is 0.
 class NumArray:
     def __init__(self, nums: list[int]):
         self._totals = list(accumulate(nums))

@@ -1,4 +1,4 @@
-// Wrong: looks for the letters in the order of the note, and never goes back in the magazine.
+// Wrong: requires the note's letters to appear in the same order in the magazine.
 class Solution {
     boolean canConstruct(String ransomNote, String magazine) {
         int found = 0;

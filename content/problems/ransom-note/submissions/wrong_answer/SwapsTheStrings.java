@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: cuts the letters of the magazine out of the note.
+// Wrong: tries to build the magazine from the note instead of the other way around.
 class Solution {
     boolean canConstruct(String ransomNote, String magazine) {
         Map<Character, Integer> available = new HashMap<>();

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: requires equal counts, so nothing may be left over in the magazine.
+// Wrong: requires the note to use every letter in the magazine.
 func canConstruct(ransomNote string, magazine string) bool {
 	counts := map[rune]int{}
 	for _, letter := range magazine {

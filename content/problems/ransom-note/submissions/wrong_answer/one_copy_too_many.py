@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: allows a letter to be missing once, because it compares before it subtracts.
+# Wrong: lets the note use one more copy of each letter than the magazine has.
 class Solution:
     def can_construct(self, ransom_note: str, magazine: str) -> bool:
         available = Counter(magazine)

@@ -1,8 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: adds the window to a time in 32 bits; the sum turns negative and the request leaves at
-// once.
+// Wrong: overflows a 32-bit integer when it adds `window` to a time, so requests expire early.
 class RecentRequests {
     private final int window;
     private final Deque<Integer> times = new ArrayDeque<>();

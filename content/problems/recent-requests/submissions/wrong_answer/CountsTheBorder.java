@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: a request that is exactly as old as the window still counts.
+// Wrong: still counts a request that's exactly `window` milliseconds old.
 class RecentRequests {
     private final int window;
     private final Deque<Integer> times = new ArrayDeque<>();

@@ -1,7 +1,7 @@
 from collections import OrderedDict
 
 
-# Wrong: stores times as keys, so requests of the same millisecond count once.
+# Wrong: counts several requests in the same millisecond as one.
 class RecentRequests:
     def __init__(self, window: int) -> None:
         self.window = window

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts in fixed windows that begin at multiples of the length, and forgets everything when a new one begins.
+// Wrong: resets the count at each multiple of `window` instead of using a sliding window.
 type RecentRequests struct {
 	window, current, count int
 }

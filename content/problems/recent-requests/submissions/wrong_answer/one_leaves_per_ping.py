@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: lets at most one request leave with each ping.
+# Wrong: removes at most one expired request per call.
 class RecentRequests:
     def __init__(self, window: int) -> None:
         self.window = window

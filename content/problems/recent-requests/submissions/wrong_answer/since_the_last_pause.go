@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares a request with the one before it only, so the count goes on as long as there is no pause of a whole window.
+// Wrong: only expires requests after a pause of at least `window` milliseconds.
 type RecentRequests struct {
 	window, last, count int
 }

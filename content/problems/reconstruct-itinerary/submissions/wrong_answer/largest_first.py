@@ -1,4 +1,4 @@
-# Wrong: sorts in ascending order, but takes tickets from the end.
+# Wrong: returns the trip that comes last alphabetically instead of first.
 from collections import defaultdict
 
 

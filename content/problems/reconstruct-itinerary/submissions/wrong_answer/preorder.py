@@ -1,4 +1,4 @@
-# Wrong: writes down each airport on arrival.
+# Wrong: adds each airport to the trip on arrival, even if it's a dead end that has to come last.
 from collections import defaultdict
 
 

@@ -1,4 +1,5 @@
-# Wrong: always takes the smallest ticket, and stops at the first dead end.
+# Wrong: always flies to the smallest airport code and stops at the first dead end, even with
+# tickets left.
 from collections import defaultdict
 
 

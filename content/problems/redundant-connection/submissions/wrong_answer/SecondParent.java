@@ -1,4 +1,4 @@
-// Wrong: reads edges as arrows and removes the one that gives a node its second parent.
+// Wrong: treats the edges as directed and returns the first one that gives a node a second parent.
 class Solution {
     int[] findRedundantConnection(int[][] edges) {
         int[] parent = new int[edges.length + 1];

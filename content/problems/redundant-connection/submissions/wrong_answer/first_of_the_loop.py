@@ -1,4 +1,4 @@
-# Wrong: adds the edges from the end of the list, so it answers the first edge of the loop instead of the last.
+# Wrong: returns the cycle's edge that's listed first instead of last.
 class Solution:
     def find_redundant_connection(self, edges: list[list[int]]) -> list[int]:
         parent = list(range(len(edges) + 1))

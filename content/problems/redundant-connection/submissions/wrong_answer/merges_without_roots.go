@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: hangs one node under the other instead of root under root, which tears a node out of its group.
+// Wrong: links two nodes instead of their roots, which can detach a node from its component.
 func findRedundantConnection(edges [][]int) []int {
 	parent := make([]int, len(edges)+1)
 	for node := range parent {

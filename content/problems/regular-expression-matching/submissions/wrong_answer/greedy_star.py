@@ -1,4 +1,4 @@
-# Wrong: lets a star take every letter it can.
+# Wrong: lets `*` consume every letter it can and never backtracks.
 class Solution:
     def is_match(self, s: str, p: str) -> bool:
         n, m = len(s), len(p)

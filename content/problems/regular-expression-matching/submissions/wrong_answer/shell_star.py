@@ -1,4 +1,4 @@
-# Wrong: lets a star match any letters, as in a shell.
+# Wrong: lets `a*` match any letters, not just copies of `a`.
 class Solution:
     def is_match(self, s: str, p: str) -> bool:
         n, m = len(s), len(p)

@@ -1,4 +1,4 @@
-# Wrong: lets a star match at most one letter.
+# Wrong: lets `a*` match at most one letter.
 class Solution:
     def is_match(self, s: str, p: str) -> bool:
         n, m = len(s), len(p)

@@ -1,4 +1,4 @@
-// Wrong: compares with the last kept value.
+// Wrong: keeps only one copy of each value after the first two positions.
 class Solution {
     int removeDuplicates(int[] nums) {
         int kept = 0;

@@ -1,4 +1,5 @@
-# Wrong: looks back from the read position, where values may have changed.
+# Wrong: compares each value with the one two positions earlier, which it may have already
+# overwritten.
 class Solution:
     def remove_duplicates(self, nums: list[int]) -> int:
         kept = 0

@@ -1,4 +1,4 @@
-# Wrong: compares the second element with the last one.
+# Wrong: drops the second element when it equals the last one.
 class Solution:
     def remove_duplicates(self, nums: list[int]) -> int:
         kept = 0

@@ -1,4 +1,4 @@
-# Wrong: keeps the node after a run without checking it.
+# Wrong: keeps the node after a run of duplicates without checking whether it starts another run.
 class Solution:
     def delete_duplicates(self, head: ListNode | None) -> ListNode | None:
         dummy = ListNode(0, head)

@@ -1,4 +1,4 @@
-# Wrong: treats a leading 0 as a duplicate of the dummy node.
+# Wrong: treats a lone 0 as a duplicate when it would be the new head.
 class Solution:
     def delete_duplicates(self, head: ListNode | None) -> ListNode | None:
         dummy = ListNode(0, head)

@@ -1,6 +1,6 @@
 package solution
 
-// Fails: reads the next node of the head without checking that there is a head.
+// Wrong: crashes on an empty list.
 func deleteDuplicates(head *ListNode) *ListNode {
 	node := head
 	for node.Next != nil {

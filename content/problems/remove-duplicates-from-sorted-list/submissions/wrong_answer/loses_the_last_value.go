@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: appends a value when the next one is different, so the last value is never appended.
+// Wrong: drops the last distinct value.
 func deleteDuplicates(head *ListNode) *ListNode {
 	dummy := &ListNode{}
 	last := dummy

@@ -1,4 +1,4 @@
-# Wrong: starts with 0 as the previous value, so a list that begins with 0 loses it.
+# Wrong: treats a 0 at the head of the list as a duplicate and drops it.
 class Solution:
     def delete_duplicates(self, head: ListNode | None) -> ListNode | None:
         dummy = last = ListNode()

@@ -1,4 +1,4 @@
-// Wrong: counts the different numbers but leaves them where they are.
+// Wrong: counts the distinct values, but leaves the caller's array unchanged.
 class Solution {
     int removeDuplicates(int[] nums) {
         int different = 0;

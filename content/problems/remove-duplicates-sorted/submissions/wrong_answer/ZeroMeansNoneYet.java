@@ -1,4 +1,4 @@
-// Wrong: zero stands for "nothing kept yet", so an array that begins with the value 0 loses it.
+// Wrong: treats a 0 at the start of the array as a duplicate and drops it.
 class Solution {
     int removeDuplicates(int[] nums) {
         int write = 0;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares each number with the next one and so never keeps the last.
+// Wrong: drops the last distinct value.
 func removeDuplicates(nums []int) int {
 	write := 0
 	for i := 0; i+1 < len(nums); i++ {

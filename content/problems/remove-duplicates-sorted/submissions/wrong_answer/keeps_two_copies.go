@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares with the number two places back, so two copies of each value stay.
+// Wrong: keeps up to two copies of each value instead of one.
 func removeDuplicates(nums []int) int {
 	write := 0
 	for _, num := range nums {

@@ -1,4 +1,4 @@
-# Wrong: makes the name nums mean a new list; the caller's list stays as it was.
+# Wrong: counts the distinct values, but leaves the caller's array unchanged.
 class Solution:
     def remove_duplicates(self, nums: list[int]) -> int:
         nums = sorted(set(nums))

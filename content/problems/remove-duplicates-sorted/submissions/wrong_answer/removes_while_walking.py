@@ -1,4 +1,4 @@
-# Wrong: removes from the list it walks over, so the number after each removed one is skipped.
+# Wrong: skips the element after each one it removes, so some duplicates remain.
 class Solution:
     def remove_duplicates(self, nums: list[int]) -> int:
         for i, num in enumerate(nums):

@@ -1,4 +1,4 @@
-// Wrong: doesn't check the element that it moves into the gap.
+// Wrong: fills a gap with the last element without checking whether that one equals `val`, too.
 class Solution {
     int removeElement(int[] nums, int val) {
         int length = nums.length;

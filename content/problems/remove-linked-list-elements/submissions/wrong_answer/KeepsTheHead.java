@@ -1,4 +1,4 @@
-// Wrong: only ever checks the next node, so the head always stays.
+// Wrong: never removes the head.
 class Solution {
     ListNode removeElements(ListNode head, int val) {
         ListNode node = head;

@@ -1,4 +1,4 @@
-// Wrong: uses a dummy node but returns the old head, which may have been removed.
+// Wrong: returns the original head even if it was removed.
 class Solution {
     ListNode removeElements(ListNode head, int val) {
         ListNode dummy = new ListNode();

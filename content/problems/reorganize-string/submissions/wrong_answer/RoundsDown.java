@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: rejects a letter that fills every even position of an odd length.
+// Wrong: gives up when one letter fills just over half of an odd-length string, as in `aba`.
 class Solution {
     String reorganizeString(String s) {
         Map<Character, Integer> counts = new HashMap<>();

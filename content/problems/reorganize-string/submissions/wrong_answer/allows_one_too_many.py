@@ -1,4 +1,4 @@
-# Wrong: allows one copy too many if the length is even.
+# Wrong: allows one too many copies of the most frequent letter when the length is even.
 from collections import Counter
 
 

@@ -1,4 +1,5 @@
-# Wrong: sorting by count alone doesn't keep equal letters together.
+# Wrong: sorts the letters by count alone, which mixes up different letters that have the same
+# count.
 from collections import Counter
 
 

@@ -1,4 +1,4 @@
-// Wrong: shifts after adding a bit instead of before, so everything ends up one bit too high.
+// Wrong: puts every reversed bit one position too high.
 class Solution {
     int reverseBits(int n) {
         int reversed = 0;

@@ -1,4 +1,4 @@
-// Wrong: takes 31 steps, because the sign bit is always 0. But it has to be moved, too.
+// Wrong: reverses 31 bits instead of 32, so every bit ends up one position too low.
 class Solution {
     int reverseBits(int n) {
         int reversed = 0;

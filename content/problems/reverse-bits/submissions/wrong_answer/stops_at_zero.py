@@ -1,4 +1,4 @@
-# Wrong: stops when n is 0, so the leading zeros are missing at the end of the result.
+# Wrong: ignores the leading zeros of `n`, which should become trailing zeros.
 class Solution:
     def reverse_bits(self, n: int) -> int:
         reversed_bits = 0

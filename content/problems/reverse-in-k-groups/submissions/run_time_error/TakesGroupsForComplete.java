@@ -1,4 +1,4 @@
-// Fails: takes the last group for complete and steps off the end of the list.
+// Wrong: runs past the end of the list when the last group has fewer than `k` nodes.
 class Solution {
     ListNode reverseKGroup(ListNode head, int k) {
         ListNode front = new ListNode(0, head);

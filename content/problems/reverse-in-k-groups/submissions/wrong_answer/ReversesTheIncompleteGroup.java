@@ -1,4 +1,4 @@
-// Wrong: reverses the nodes at the end too, although they don't fill a group.
+// Wrong: reverses the last group even when it has fewer than `k` nodes.
 class Solution {
     ListNode reverseKGroup(ListNode head, int k) {
         ListNode front = new ListNode(0, head);

@@ -1,4 +1,4 @@
-# Wrong: links the end of a group to the old first node of the next one, so the others get lost.
+# Wrong: links each group to the next group's old first node, which drops the rest of that group.
 class Solution:
     def reverse_k_group(self, head: ListNode | None, k: int) -> ListNode | None:
         answer = None

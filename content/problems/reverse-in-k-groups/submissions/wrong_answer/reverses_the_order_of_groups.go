@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: puts each group as a whole in front of those before it, instead of reversing inside.
+// Wrong: reverses the order of the groups instead of the nodes within each group.
 func reverseKGroup(head *ListNode, k int) *ListNode {
 	var values []int
 	for node := head; node != nil; node = node.Next {

@@ -1,4 +1,4 @@
-# Wrong: rejects results that just fit.
+# Wrong: returns 0 for results that just barely fit in a signed 32-bit integer.
 class Solution:
     def reverse(self, x: int) -> int:
         rest, result = abs(x), 0

@@ -1,4 +1,4 @@
-# Wrong: never checks the range of the result.
+# Wrong: never checks whether the result fits in a signed 32-bit integer.
 class Solution:
     def reverse(self, x: int) -> int:
         rest, result = abs(x), 0

@@ -1,4 +1,4 @@
-# Wrong: uses the limit of an unsigned integer.
+# Wrong: checks for overflow against the unsigned 32-bit limit instead of the signed one.
 class Solution:
     def reverse(self, x: int) -> int:
         rest, result = abs(x), 0

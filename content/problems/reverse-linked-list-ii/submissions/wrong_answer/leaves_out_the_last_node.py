@@ -1,4 +1,4 @@
-# Wrong: makes one move too few, as if position right weren't included.
+# Wrong: leaves the node at position `right` out of the reversal.
 class Solution:
     def reverse_between(self, head: ListNode | None, left: int, right: int) -> ListNode | None:
         dummy = before = ListNode(0, head)

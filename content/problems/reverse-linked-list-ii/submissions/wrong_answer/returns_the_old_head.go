@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: returns the old head, which is in the middle of the list if left is 1.
+// Wrong: returns the original head, which is no longer first when `left` is 1.
 func reverseBetween(head *ListNode, left int, right int) *ListNode {
 	before := &ListNode{Next: head}
 	for i := 1; i < left; i++ {

@@ -1,6 +1,6 @@
 import java.util.*;
 
-// Wrong: a single replacement doesn't collapse three or more spaces.
+// Wrong: collapses two spaces into one, but leaves extra spaces in runs of three or more.
 class Solution {
     String reverseWords(String s) {
         List<String> words = Arrays.asList(s.trim().replace("  ", " ").split(" "));

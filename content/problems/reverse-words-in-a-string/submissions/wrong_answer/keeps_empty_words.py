@@ -1,4 +1,4 @@
-# Wrong: splitting at every single space produces empty words.
+# Wrong: keeps the extra spaces between words.
 class Solution:
     def reverse_words(self, s: str) -> str:
         return " ".join(reversed(s.strip().split(" ")))

@@ -1,4 +1,4 @@
-// Wrong: checks only north and south.
+// Wrong: ignores drift to the east or west.
 class Solution {
     boolean isRobotBounded(String instructions) {
         int[] steps = new int[4];

@@ -1,4 +1,4 @@
-// Wrong: the smaller symbol was already added, so it has to be subtracted twice.
+// Wrong: counts a pair like `IV` as just its larger symbol, so it gets 5 instead of 4.
 class Solution {
     int romanToInt(String s) {
         int[] values = {1, 5, 10, 50, 100, 500, 1000};

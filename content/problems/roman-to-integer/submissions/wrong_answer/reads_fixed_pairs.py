@@ -1,4 +1,4 @@
-# Wrong: only notices pairs that start at an even index.
+# Wrong: only recognizes pairs like `IV` when they start at an even index.
 class Solution:
     def roman_to_int(self, s: str) -> int:
         values = dict(I=1, V=5, X=10, L=50, C=100, D=500, M=1000)

@@ -1,4 +1,5 @@
-// Wrong: misses positions if k and the length share a factor.
+// Wrong: follows only one cycle of moves, so it misses positions when `k` and the length share a
+// factor.
 class Solution {
     void rotate(int[] nums, int k) {
         int index = 0;

@@ -1,4 +1,4 @@
-# Wrong: nums[-0:] is the whole list, so a full turn doubles it.
+# Wrong: doubles the array when `k` is a multiple of its length.
 class Solution:
     def rotate(self, nums: list[int], k: int) -> None:
         k %= len(nums)

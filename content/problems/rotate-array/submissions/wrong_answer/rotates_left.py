@@ -1,4 +1,4 @@
-# Wrong: rotates to the left.
+# Wrong: rotates left instead of right.
 class Solution:
     def rotate(self, nums: list[int], k: int) -> None:
         k %= len(nums)

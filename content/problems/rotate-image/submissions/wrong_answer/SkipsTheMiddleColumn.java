@@ -1,4 +1,4 @@
-// Wrong: divides an odd number of rows by two without rounding up, so the middle column stays.
+// Wrong: doesn't rotate the middle row and column when the size is odd.
 class Solution {
     void rotate(int[][] matrix) {
         int last = matrix.length - 1;

@@ -1,7 +1,7 @@
 import java.util.Arrays;
 import java.util.Collections;
 
-// Wrong: transposes before it reverses the rows, which rotates counterclockwise.
+// Wrong: rotates counterclockwise instead of clockwise.
 class Solution {
     void rotate(int[][] matrix) {
         for (int row = 0; row < matrix.length; row++) {

@@ -1,4 +1,4 @@
-# Wrong: assigns a new matrix to the parameter, so the caller's matrix stays the same.
+# Wrong: leaves the caller's matrix unchanged instead of modifying it in place.
 class Solution:
     def rotate(self, matrix: list[list[int]]) -> None:
         matrix = [list(column) for column in zip(*reversed(matrix))]

@@ -1,4 +1,4 @@
-# Wrong: copies pixels within the matrix, so it reads some that it has already overwritten.
+# Wrong: overwrites pixels before it has moved them.
 class Solution:
     def rotate(self, matrix: list[list[int]]) -> None:
         last = len(matrix) - 1

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: swaps each pixel with its partner twice, so the matrix is only turned upside down.
+// Wrong: only flips the matrix upside down, as happens when a transpose swaps every pair twice.
 func rotate(matrix [][]int) {
 	for top, bottom := 0, len(matrix)-1; top < bottom; top, bottom = top+1, bottom-1 {
 		matrix[top], matrix[bottom] = matrix[bottom], matrix[top]

@@ -1,4 +1,4 @@
-# Fails: computes the remainder before it checks whether the list is empty.
+# Wrong: crashes on an empty list.
 class Solution:
     def rotate_right(self, head: ListNode | None, k: int) -> ListNode | None:
         values: list[int] = []

@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-// Wrong: reverses everything and then the first k values, but forgets to reverse the others back.
+// Wrong: moves the correct nodes to the front, but reverses the rest of the list.
 class Solution {
     ListNode rotateRight(ListNode head, int k) {
         List<Integer> values = new ArrayList<>();

@@ -1,4 +1,4 @@
-// Wrong: rotates to the left, so the k-th node from the front becomes the last one.
+// Wrong: rotates left instead of right.
 class Solution {
     ListNode rotateRight(ListNode head, int k) {
         if (head == null) {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts the links instead of the nodes, so the length is one too small.
+// Wrong: undercounts the list's length by one.
 func rotateRight(head *ListNode, k int) *ListNode {
 	if head == nil || head.Next == nil {
 		return head

@@ -1,4 +1,4 @@
-# Wrong: returns the list unchanged if k is larger than the length.
+# Wrong: returns the list unchanged when `k` is larger than its length.
 class Solution:
     def rotate_right(self, head: ListNode | None, k: int) -> ListNode | None:
         ahead = head

@@ -1,4 +1,4 @@
-# Wrong: values[-0:] is the whole list, so if nothing has to move, every value appears twice.
+# Wrong: doubles the list when `k` is a multiple of its length.
 class Solution:
     def rotate_right(self, head: ListNode | None, k: int) -> ListNode | None:
         values: list[int] = []

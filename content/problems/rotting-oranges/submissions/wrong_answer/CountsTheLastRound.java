@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: counts a last minute in which nothing rots.
+// Wrong: counts an extra minute at the end, in which nothing rots.
 class Solution {
     private static final int FRESH = 1;
     private static final int ROTTEN = 2;

@@ -1,7 +1,7 @@
 FRESH, ROTTEN = 1, 2
 
 
-# Wrong: starts from the first rotten orange only.
+# Wrong: only spreads the rot from the first rotten orange.
 class Solution:
     def oranges_rotting(self, grid: list[list[int]]) -> int:
         rows, columns = len(grid), len(grid[0])

@@ -1,4 +1,4 @@
-# Wrong: rules out a middle that could be the answer.
+# Wrong: discards the middle index during binary search, although it may be the answer.
 class Solution:
     def search_insert(self, nums: list[int], target: int) -> int:
         low, high = 0, len(nums)

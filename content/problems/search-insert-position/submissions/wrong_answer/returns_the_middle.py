@@ -1,4 +1,4 @@
-# Wrong: the last middle is one too small if the search then moved right.
+# Wrong: returns the last index it checked, even when `target` belongs right after it.
 class Solution:
     def search_insert(self, nums: list[int], target: int) -> int:
         low, high = 0, len(nums)

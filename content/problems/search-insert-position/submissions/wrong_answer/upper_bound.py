@@ -1,4 +1,4 @@
-# Wrong: returns the index after an equal value.
+# Wrong: returns the index after `target` when it's present.
 class Solution:
     def search_insert(self, nums: list[int], target: int) -> int:
         low, high = 0, len(nums)

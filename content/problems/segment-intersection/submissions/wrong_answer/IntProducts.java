@@ -1,4 +1,4 @@
-// Wrong: multiplies 32-bit differences, and the products overflow.
+// Wrong: computes cross products in 32-bit integers, which overflow.
 class Solution {
     String[] kinds(int[][] pairs) {
         String[] kinds = new String[pairs.length];

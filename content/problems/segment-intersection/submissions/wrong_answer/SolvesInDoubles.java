@@ -1,4 +1,5 @@
-// Wrong: solves for the common point in doubles, and rounding moves it on or off a segment.
+// Wrong: computes the intersection in floating point, so rounding errors can move it on or off a
+// segment.
 class Solution {
     String[] kinds(int[][] pairs) {
         String[] kinds = new String[pairs.length];

@@ -1,4 +1,4 @@
-# Wrong: takes two sides of 0 for "all on one line", but a segment that is a point makes two of them 0 wherever it is.
+# Wrong: treats the segments as collinear whenever the second one is a single point.
 class Solution:
     def kinds(self, pairs: list[list[int]]) -> list[str]:
         return [self.kind(*pair) for pair in pairs]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares only the ranges of x of segments on one line, which says nothing on an upright one.
+// Wrong: compares only the x ranges of collinear segments, which fails for vertical ones.
 func kinds(pairs [][]int) []string {
 	kinds := make([]string, len(pairs))
 	for i, p := range pairs {

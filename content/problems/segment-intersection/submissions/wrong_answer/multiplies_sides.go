@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: multiplies two sides to compare their signs, and the product does not fit into 64 bits.
+// Wrong: multiplies two cross products to compare their signs, which overflows 64 bits.
 func kinds(pairs [][]int) []string {
 	kinds := make([]string, len(pairs))
 	for i, p := range pairs {

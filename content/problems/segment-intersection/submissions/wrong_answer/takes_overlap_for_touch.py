@@ -1,5 +1,4 @@
-# Wrong: as soon as an end lies on the other segment, it is taken for the only common point, though segments on one line
-# can share a stretch.
+# Wrong: returns `"touch"` for segments that overlap.
 class Solution:
     def kinds(self, pairs: list[list[int]]) -> list[str]:
         return [self.kind(*pair) for pair in pairs]

@@ -1,4 +1,4 @@
-// Wrong: writes values only and inserts them as into a binary search tree.
+// Wrong: rebuilds the tree as a binary search tree, which loses its original shape.
 class Solution {
     String serialize(TreeNode root) {
         return root == null ? "" : root.val + " " + serialize(root.left) + serialize(root.right);

@@ -1,4 +1,4 @@
-// Wrong: keeps the tree in a field, which another object doesn't have.
+// Wrong: doesn't recover the tree from the string, so `deserialize` always returns an empty tree.
 class Solution {
     private TreeNode kept;
 

@@ -1,4 +1,4 @@
-# Wrong: takes one character for each value, so 23 becomes 2 and 3, and a minus sign gets lost.
+# Wrong: reads one character per value, so it splits 23 into 2 and 3 and loses minus signs.
 class Solution:
     def serialize(self, root: TreeNode | None) -> str:
         if root is None:

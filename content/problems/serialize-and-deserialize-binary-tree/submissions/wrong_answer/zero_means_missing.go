@@ -1,4 +1,4 @@
-// Wrong: writes 0 for a missing child, so nodes with the value 0 disappear.
+// Wrong: treats a node with the value 0 as a missing child.
 package solution
 
 import (

@@ -1,4 +1,5 @@
-// Wrong: clears the first row before the others, and with it the flags of the columns.
+// Wrong: clears the first row too early, then treats those new zeros as a reason to clear their
+// columns.
 class Solution {
     void setZeroes(int[][] matrix) {
         boolean clearsFirstColumn = false;

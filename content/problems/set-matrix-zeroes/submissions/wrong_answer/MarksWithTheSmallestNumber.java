@@ -1,4 +1,4 @@
-// Wrong: marks elements with the smallest number, which the matrix can contain itself.
+// Wrong: marks elements to clear with the smallest 32-bit integer, which can also be a real value.
 class Solution {
     void setZeroes(int[][] matrix) {
         for (int i = 0; i < matrix.length; i++) {

@@ -1,4 +1,4 @@
-# Wrong: clears rows and columns while it's still looking for zeros, and then finds its own ones.
+# Wrong: treats the zeros it writes as original zeros, so it clears too much.
 class Solution:
     def set_zeroes(self, matrix: list[list[int]]) -> None:
         for i, row in enumerate(matrix):

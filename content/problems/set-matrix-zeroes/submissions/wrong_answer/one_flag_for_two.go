@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the top left corner is the flag for both the first row and the first column.
+// Wrong: clears both the first row and the first column when only one of them contains a 0.
 func setZeroes(matrix [][]int) {
 	for _, row := range matrix {
 		for column := range row {

@@ -1,7 +1,7 @@
 import java.util.Arrays;
 import java.util.PriorityQueue;
 
-// Wrong: puts the heaviest packages first, each on the emptiest day, and so ignores the order.
+// Wrong: loads the heaviest packages first instead of keeping them in order.
 class Solution {
     long shipWithinDays(int[] weights, int days) {
         int[] sorted = weights.clone();

@@ -1,4 +1,5 @@
-# Wrong: takes the average per day, though packages are shipped whole.
+# Wrong: assumes that the total weight can be spread evenly across the days, although you can't
+# split a package.
 class Solution:
     def ship_within_days(self, weights: list[int], days: int) -> int:
         return max(max(weights), -(-sum(weights) // days))

@@ -1,4 +1,4 @@
-# Wrong: counts a day when it is full and so forgets the last one.
+# Wrong: doesn't count the last day, so it allows one day too many.
 class Solution:
     def ship_within_days(self, weights: list[int], days: int) -> int:
         low, high = max(weights), sum(weights)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: a package that fills the day exactly is left for the next one.
+// Wrong: leaves a package for the next day when it would fill the ship exactly.
 func shipWithinDays(weights []int, days int) int64 {
 	low := int64(largest(weights))
 	var high int64

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: also tries capacities below the largest weight, and ships a package that does not fit on a day of its own.
+// Wrong: accepts a capacity that's smaller than the heaviest package.
 func shipWithinDays(weights []int, days int) int64 {
 	var low, high int64 = 1, 0
 	for _, size := range weights {

@@ -1,4 +1,4 @@
-# Wrong: enters the water before it has seen the whole first island.
+# Wrong: starts crossing the water before it has found the whole first island.
 from collections import deque
 
 

@@ -1,4 +1,4 @@
-# Wrong: assumes that a search from the top never has to move up.
+# Wrong: only searches left, right, and down, never up.
 from collections import deque
 
 

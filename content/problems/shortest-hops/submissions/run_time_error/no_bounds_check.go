@@ -1,6 +1,6 @@
 package solution
 
-// Fails: looks at neighbours without asking whether there are any; at the edge the index leaves the mesh.
+// Wrong: reads past the edge of the mesh when it checks a core's neighbors.
 func shortestHops(mesh []string) int {
 	hops := map[[2]int]int{{0, 0}: 0}
 	queue := [][2]int{{0, 0}}

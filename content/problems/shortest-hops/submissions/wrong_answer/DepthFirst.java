@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: takes the cores from a stack, and the first way that arrives need not be the shortest.
+// Wrong: searches depth first, so the first path it finds may not be the shortest.
 class Solution {
     int shortestHops(String[] mesh) {
         int rows = mesh.length;

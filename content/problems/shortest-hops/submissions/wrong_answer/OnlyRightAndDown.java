@@ -1,5 +1,4 @@
-// Wrong: fills the mesh from the top left and looks only above and to the left, so it misses ways
-// that turn back.
+// Wrong: only hops right and down, so it misses paths that double back.
 class Solution {
     private static final int FAR = 1_000_000;
 

@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: answers the number of cores on the way, one more than the number of hops.
+# Wrong: counts the cores on the path instead of the hops between them.
 class Solution:
     def shortest_hops(self, mesh: list[str]) -> int:
         rows, columns = len(mesh), len(mesh[0])

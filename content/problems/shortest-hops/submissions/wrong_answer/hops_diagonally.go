@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes all eight cores around for neighbours.
+// Wrong: allows diagonal hops.
 func shortestHops(mesh []string) int {
 	rows, columns := len(mesh), len(mesh[0])
 	if mesh[0][0] == '#' {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: starts without asking whether the first core works.
+// Wrong: doesn't check whether the starting core works.
 func shortestHops(mesh []string) int {
 	rows, columns := len(mesh), len(mesh[0])
 	hops := map[[2]int]int{{0, 0}: 0}

@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: checks only the far bounds; index -1 is the last row or column in Python, so messages leave on one side and return on the other.
+# Wrong: lets a message wrap around from the top or left edge to the opposite side.
 class Solution:
     def shortest_hops(self, mesh: list[str]) -> int:
         rows, columns = len(mesh), len(mesh[0])

@@ -1,4 +1,4 @@
-# Wrong: uses a stack, so the first path it finds may not be the shortest.
+# Wrong: searches depth first, so the first path it finds may not be the shortest.
 class Solution:
     def shortest_path_binary_matrix(self, grid: list[list[int]]) -> int:
         if grid[0][0]:

@@ -1,4 +1,4 @@
-// Wrong: visits no node twice, and answers one step for each node where that is impossible.
+// Wrong: never revisits a node, and falls back to the number of nodes when no such walk exists.
 class Solution {
     int shortestPathLength(int[][] graph) {
         for (int start = 0; start < graph.length; start++) {

@@ -1,4 +1,4 @@
-# Wrong: twice the links of a spanning tree minus the longest distance: right for trees only.
+# Wrong: uses a formula based on the graph's diameter that's only guaranteed to work for trees.
 class Solution:
     def shortest_path_length(self, graph: list[list[int]]) -> int:
         longest = 0

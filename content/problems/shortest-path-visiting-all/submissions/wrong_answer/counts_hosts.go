@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts the nodes on the way instead of the steps between them.
+// Wrong: counts the nodes on the walk instead of the edges.
 func shortestPathLength(graph [][]int) int {
 	type state struct{ host, visited int }
 	all := 1<<len(graph) - 1

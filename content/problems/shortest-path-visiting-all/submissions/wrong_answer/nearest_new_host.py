@@ -1,4 +1,4 @@
-# Wrong: from every start, goes on to the nearest node not yet visited, again and again.
+# Wrong: greedily moves to the nearest unvisited node each time.
 class Solution:
     def shortest_path_length(self, graph: list[list[int]]) -> int:
         return min(self.walk(graph, start) for start in range(len(graph)))

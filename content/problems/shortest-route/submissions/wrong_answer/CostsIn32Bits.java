@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-// Wrong: adds costs up in 32 bits, so a dear route becomes negative and wins.
+// Wrong: adds up costs in 32-bit integers, so an expensive path can overflow and look cheapest.
 class Solution {
     int[] shortestRoute(int nodes, int[][] edges, int source, int target) {
         List<List<int[]>> leaving = new ArrayList<>();

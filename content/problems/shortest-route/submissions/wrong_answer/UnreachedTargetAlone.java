@@ -4,8 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-// Wrong: walks back from the target without asking whether it was reached, and answers the target
-// alone.
+// Wrong: returns `[target]` instead of an empty list when there's no path.
 class Solution {
     private record Way(int node, long cost) {}
 

@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: a breadth-first search, which finds the route with the fewest links and never looks at costs.
+# Wrong: finds the path with the fewest edges instead of the lowest cost.
 class Solution:
     def shortest_route(
         self, nodes: int, edges: list[list[int]], source: int, target: int

@@ -2,7 +2,7 @@ from heapq import heappop, heappush
 from math import inf
 
 
-# Wrong: keeps one cost for each pair of ends, that of the link listed last, even where an earlier one was cheaper.
+# Wrong: keeps the last of several parallel edges instead of the cheapest.
 class Solution:
     def shortest_route(
         self, nodes: int, edges: list[list[int]], source: int, target: int

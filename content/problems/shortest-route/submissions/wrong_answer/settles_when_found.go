@@ -18,7 +18,7 @@ func (w *ways) Pop() any {
 	return last
 }
 
-// Wrong: marks a node as done when it is found first instead of when it leaves the heap, so a cheaper way found later is ignored.
+// Wrong: commits to the first path it finds to each node, even if a cheaper one turns up later.
 func shortestRoute(nodes int, edges [][]int, source int, target int) []int {
 	leaving := make([][][]int, nodes)
 	for _, edge := range edges {

@@ -19,7 +19,7 @@ func (w *ways) Pop() any {
 	return last
 }
 
-// Wrong: enters each link at both of its ends, as if traffic could flow either way.
+// Wrong: treats the graph as undirected.
 func shortestRoute(nodes int, edges [][]int, source int, target int) []int {
 	neighbours := make([][]way, nodes)
 	for _, edge := range edges {

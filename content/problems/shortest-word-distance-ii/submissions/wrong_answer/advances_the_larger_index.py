@@ -1,4 +1,4 @@
-# Wrong: moves the pointer that's already ahead.
+# Wrong: advances past the later of the two words' occurrences instead of the earlier one.
 class WordDistance:
     def __init__(self, words_dict: list[str]) -> None:
         self._indices: dict[str, list[int]] = {}

@@ -1,4 +1,4 @@
-# Wrong: remembers only one index per word.
+# Wrong: remembers only the last index of each word.
 class WordDistance:
     def __init__(self, words_dict: list[str]) -> None:
         self._indices: dict[str, list[int]] = {}

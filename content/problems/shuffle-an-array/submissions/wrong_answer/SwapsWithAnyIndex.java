@@ -1,4 +1,5 @@
-// Wrong: swapping with any index makes some orders more likely than others.
+// Wrong: swaps each element with any index in the array, which makes some orders more likely than
+// others.
 import java.util.*;
 
 class Solution {

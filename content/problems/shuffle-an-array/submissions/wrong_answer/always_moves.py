@@ -1,4 +1,4 @@
-# Wrong: no value can stay where it is.
+# Wrong: never leaves a value in its original position.
 import random
 
 

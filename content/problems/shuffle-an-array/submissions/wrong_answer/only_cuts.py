@@ -1,4 +1,4 @@
-# Wrong: each value is equally likely at each index, but most orders never come up.
+# Wrong: only rotates the array, so most orders never come up.
 import random
 
 

@@ -1,4 +1,4 @@
-# Wrong: loses the original order.
+# Wrong: loses the original order, so `reset` can't restore it.
 import random
 
 

@@ -1,4 +1,4 @@
-// Wrong: cuts deposits down to 32 bits.
+// Wrong: truncates deposits to 32 bits.
 class Bank {
     private final long[] balance;
 

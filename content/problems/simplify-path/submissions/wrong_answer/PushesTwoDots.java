@@ -1,6 +1,6 @@
 import java.util.ArrayDeque;
 
-// Wrong: treats two dots as a name when the stack is empty.
+// Wrong: treats `..` as an ordinary name at the root.
 class Solution {
     String simplifyPath(String path) {
         var names = new ArrayDeque<String>();

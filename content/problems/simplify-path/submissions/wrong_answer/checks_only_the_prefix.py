@@ -1,4 +1,4 @@
-# Wrong: goes up for any name that starts with two dots.
+# Wrong: moves to the parent directory for any name that starts with `..`.
 class Solution:
     def simplify_path(self, path: str) -> str:
         names = []

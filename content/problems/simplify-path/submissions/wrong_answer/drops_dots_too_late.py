@@ -1,4 +1,4 @@
-# Wrong: two dots can cancel a single dot instead of a name.
+# Wrong: lets `..` cancel a preceding `.` instead of a directory name.
 class Solution:
     def simplify_path(self, path: str) -> str:
         names = []

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: twice the answer may not fit in 32 bits.
+// Wrong: computes twice the answer in a 32-bit integer, which can overflow.
 class Solution {
     int singleNumber(int[] nums) {
         return (3 * Arrays.stream(nums).distinct().sum() - Arrays.stream(nums).sum()) / 2;

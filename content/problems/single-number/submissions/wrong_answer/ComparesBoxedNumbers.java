@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: != on Integer compares objects, and equal numbers above 127 are different objects.
+// Wrong: compares values by identity instead of equality, which only works for small integers.
 class Solution {
     int singleNumber(int[] nums) {
         Integer[] sorted = Arrays.stream(nums).boxed().toArray(Integer[]::new);

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: puts the number together from 31 bits and loses the sign.
+// Wrong: drops the sign bit, so a negative answer comes out wrong.
 func singleNumber(nums []int) int {
 	single := 0
 	for bit := 0; bit < 31; bit++ {

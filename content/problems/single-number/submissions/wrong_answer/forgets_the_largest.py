@@ -1,4 +1,4 @@
-# Wrong: looks at sorted pairs only; if the single id is the largest, none of them differs.
+# Wrong: misses the single value when it's the largest one.
 class Solution:
     def single_number(self, nums: list[int]) -> int:
         nums.sort()

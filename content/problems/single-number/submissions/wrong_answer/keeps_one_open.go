@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: keeps only one open request, so another one that arrives meanwhile is lost.
+// Wrong: tracks only one unpaired value at a time and ignores any others until it finds the second
+// copy.
 func singleNumber(nums []int) int {
 	open := 0
 	for _, num := range nums {

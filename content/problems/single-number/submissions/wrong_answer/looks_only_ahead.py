@@ -1,4 +1,4 @@
-# Wrong: looks for a partner only further ahead, so the second entry of a pair seems single.
+# Wrong: only looks for a duplicate to the right, so the second copy of a pair looks unique.
 class Solution:
     def single_number(self, nums: list[int]) -> int:
         for i, num in enumerate(nums):

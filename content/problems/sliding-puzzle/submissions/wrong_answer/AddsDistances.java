@@ -1,4 +1,4 @@
-// Wrong: the tiles' distances are only a lower bound, because tiles block each other.
+// Wrong: adds up each tile's distance from its goal, ignoring that tiles block each other.
 class Solution {
     int slidingPuzzle(int[][] board) {
         int moves = 0;

@@ -1,4 +1,5 @@
-# Wrong: only climbs from region1, so region2 can't be more than one level below the answer.
+# Wrong: only climbs from `region1`, so it assumes that `region2` is at most one level below the
+# answer.
 class Solution:
     def find_smallest_region(self, regions: list[list[str]], region1: str, region2: str) -> str:
         rows = {child: row for row in regions for child in row[1:]}

@@ -1,4 +1,4 @@
-# Wrong: forgets that region1 contains itself.
+# Wrong: forgets that `region1` contains itself.
 class Solution:
     def find_smallest_region(self, regions: list[list[str]], region1: str, region2: str) -> str:
         parent = {child: row[0] for row in regions for child in row[1:]}

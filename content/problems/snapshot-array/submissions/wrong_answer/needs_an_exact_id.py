@@ -1,4 +1,4 @@
-# Wrong: forgets values that were set before an earlier snapshot.
+# Wrong: doesn't carry unchanged values over from one snapshot to the next.
 class SnapshotArray:
     def __init__(self, length):
         self.changes = [{}]

@@ -1,4 +1,4 @@
-# Wrong: every snapshot refers to the same list.
+# Wrong: lets later writes change earlier snapshots.
 class SnapshotArray:
     def __init__(self, length):
         self.values, self.snapshots = [0] * length, []

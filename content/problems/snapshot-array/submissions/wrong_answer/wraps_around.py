@@ -1,7 +1,8 @@
 from bisect import bisect_left
 
 
-# Wrong: for a snapshot before the first write, index -1 returns the newest value.
+# Wrong: returns the newest value instead of 0 for a snapshot taken before the first write to that
+# index.
 class SnapshotArray:
     def __init__(self, length):
         self.histories = [[] for _ in range(length)]

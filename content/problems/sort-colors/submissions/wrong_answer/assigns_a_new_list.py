@@ -1,4 +1,4 @@
-# Wrong: assigns a new list to the name, so the caller's list doesn't change.
+# Wrong: leaves the caller's array unchanged instead of sorting it in place.
 class Solution:
     def sort_colors(self, nums: list[int]) -> None:
         nums = [0] * nums.count(0) + [1] * nums.count(1) + [2] * nums.count(2)

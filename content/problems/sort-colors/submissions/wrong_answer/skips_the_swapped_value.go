@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: moves on after a swap with the back, without checking the value that it got.
+// Wrong: swaps a 2 to the back, then moves on without checking the value it swapped in.
 func sortColors(nums []int) {
 	low, high := 0, len(nums)
 	for next := 0; next < high; next++ {

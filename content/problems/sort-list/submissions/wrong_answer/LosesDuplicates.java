@@ -1,6 +1,6 @@
 import java.util.TreeSet;
 
-// Wrong: a set stores equal values only once.
+// Wrong: drops duplicate values.
 class Solution {
     ListNode sortList(ListNode head) {
         TreeSet<Integer> values = new TreeSet<>();

@@ -1,4 +1,4 @@
-# Wrong: advances both pointers on a tie but adds only one value.
+# Wrong: keeps only one copy when the two ends of the remaining range give the same result.
 class Solution:
     def sort_transformed_array(self, nums: list[int], a: int, b: int, c: int) -> list[int]:
         values = [a * x * x + b * x + c for x in nums]

@@ -1,4 +1,4 @@
-# Wrong: treats a = 0 inconsistently.
+# Wrong: returns the results in descending order when `a` is 0.
 class Solution:
     def sort_transformed_array(self, nums: list[int], a: int, b: int, c: int) -> list[int]:
         values = [a * x * x + b * x + c for x in nums]

@@ -1,4 +1,4 @@
-# Wrong: stops when the pointers meet.
+# Wrong: leaves out the last remaining value, where the two pointers meet.
 class Solution:
     def sort_transformed_array(self, nums: list[int], a: int, b: int, c: int) -> list[int]:
         values = [a * x * x + b * x + c for x in nums]

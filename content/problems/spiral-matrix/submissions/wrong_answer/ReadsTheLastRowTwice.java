@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: goes back without checking whether a row is left, so it reads the last one twice.
+// Wrong: repeats elements when the innermost layer is a single row or column.
 class Solution {
     List<Integer> spiralOrder(int[][] matrix) {
         List<Integer> order = new ArrayList<>();

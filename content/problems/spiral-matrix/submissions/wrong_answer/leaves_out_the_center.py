@@ -1,4 +1,4 @@
-# Wrong: rounds the number of layers down, so a single row or column in the middle is left out.
+# Wrong: skips the innermost layer when it's a single row or column.
 class Solution:
     def spiral_order(self, matrix: list[list[int]]) -> list[int]:
         order = []

@@ -1,4 +1,4 @@
-# Wrong: marks visited elements with 0, but the matrix can contain 0 itself.
+# Wrong: treats elements that equal 0 as already visited.
 class Solution:
     def spiral_order(self, matrix: list[list[int]]) -> list[int]:
         rows, columns = len(matrix), len(matrix[0])

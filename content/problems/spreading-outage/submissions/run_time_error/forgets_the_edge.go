@@ -1,6 +1,6 @@
 package solution
 
-// Fails: looks for neighbours beyond the edge of the hall.
+// Wrong: reads past the edge of the grid when it checks a host's neighbors.
 func minutesToSpread(grid []string) int {
 	hall := [][]byte{}
 	last := [][2]int{}

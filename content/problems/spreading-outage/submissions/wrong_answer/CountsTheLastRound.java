@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-// Wrong: counts every round of the queue, and in the last one nothing goes down any more.
+// Wrong: counts an extra minute at the end, in which no host goes down.
 class Solution {
     int minutesToSpread(String[] grid) {
         char[][] hall = new char[grid.length][];

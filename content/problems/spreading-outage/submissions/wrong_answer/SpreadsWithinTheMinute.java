@@ -1,5 +1,4 @@
-// Wrong: takes hosts down while it goes over the hall, and these take their neighbours down in the
-// same minute.
+// Wrong: lets a host that just went down take down its neighbors in the same minute.
 class Solution {
     int minutesToSpread(String[] grid) {
         char[][] hall = new char[grid.length][];

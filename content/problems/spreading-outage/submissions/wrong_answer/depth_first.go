@@ -1,7 +1,6 @@
 package solution
 
-// Wrong: follows one way to its end before it tries the next, and keeps the time at which it first came to a host, which
-// need not be the shortest.
+// Wrong: searches depth first, so the time it records for a host may not be the earliest.
 func minutesToSpread(grid []string) int {
 	minuteOf := make([][]int, len(grid))
 	for row := range grid {

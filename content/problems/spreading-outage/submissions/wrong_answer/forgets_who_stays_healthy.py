@@ -1,4 +1,4 @@
-# Wrong: answers when the outage ends, even if some hosts stay healthy.
+# Wrong: returns a time instead of -1 when some hosts stay healthy forever.
 class Solution:
     def minutes_to_spread(self, grid: list[str]) -> int:
         hall = [list(row) for row in grid]

@@ -1,4 +1,4 @@
-# Wrong: answers -1 when no host is down, even if no host is healthy either.
+# Wrong: returns -1 instead of 0 when the grid has no hosts at all.
 class Solution:
     def minutes_to_spread(self, grid: list[str]) -> int:
         hall = [list(row) for row in grid]

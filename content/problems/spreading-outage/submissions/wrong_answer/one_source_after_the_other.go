@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: lets the outage spread from one host until it ends, and only then from the next, instead of from all at once.
+// Wrong: spreads the outage from one failed host at a time instead of from all of them at once.
 func minutesToSpread(grid []string) int {
 	hall := [][]byte{}
 	for _, row := range grid {

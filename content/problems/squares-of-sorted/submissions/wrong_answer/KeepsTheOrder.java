@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: squares each number where it stands; the squares of negative numbers fall.
+// Wrong: keeps the squares in input order, although negative numbers can have the largest squares.
 class Solution {
     long[] sortedSquares(int[] nums) {
         return Arrays.stream(nums).mapToLong(num -> (long) num * num).toArray();

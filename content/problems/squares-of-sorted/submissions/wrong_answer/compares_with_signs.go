@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares the numbers themselves instead of their distance from zero.
+// Wrong: orders the squares by the original numbers instead of their absolute values.
 func sortedSquares(nums []int) []int64 {
 	squares := make([]int64, len(nums))
 	left, right := 0, len(nums)-1

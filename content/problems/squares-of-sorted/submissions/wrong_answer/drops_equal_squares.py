@@ -1,4 +1,4 @@
-# Wrong: lists equal squares once.
+# Wrong: drops duplicate squares.
 class Solution:
     def sorted_squares(self, nums: list[int]) -> list[int]:
         return sorted({num * num for num in nums})

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes the largest squares first and writes them from the front, so the answer descends.
+// Wrong: returns the squares in descending order.
 func sortedSquares(nums []int) []int64 {
 	squares := make([]int64, 0, len(nums))
 	for left, right := 0, len(nums)-1; left <= right; {

@@ -1,4 +1,4 @@
-# Wrong: stops when both ends meet, and the last number is left out.
+# Wrong: skips the smallest square and leaves a 0 in its place.
 class Solution:
     def sorted_squares(self, nums: list[int]) -> list[int]:
         squares = [0] * len(nums)

@@ -1,4 +1,4 @@
-// Wrong: clamps only at the end, when even a long may have overflowed.
+// Wrong: clamps only after reading every digit, when even a 64-bit integer may have overflowed.
 class Solution {
     int myAtoi(String s) {
         int i = 0;

@@ -1,4 +1,4 @@
-# Wrong: skips any number of signs.
+# Wrong: accepts more than one sign before the digits.
 class Solution:
     def my_atoi(self, s: str) -> int:
         i = 0

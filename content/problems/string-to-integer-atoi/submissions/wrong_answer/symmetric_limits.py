@@ -1,4 +1,4 @@
-# Wrong: uses the same magnitude for both limits.
+# Wrong: clamps negative numbers at -2,147,483,647 instead of -2,147,483,648.
 class Solution:
     def my_atoi(self, s: str) -> int:
         i = 0

@@ -1,4 +1,4 @@
-# Fails: only callers get a list of callees, but the search visits every service.
+# Wrong: crashes on a service that makes no calls or receives none.
 class Solution:
     def cyclic_groups(self, services: int, calls: list[list[int]]) -> list[list[int]]:
         callees: dict[int, list[int]] = {}

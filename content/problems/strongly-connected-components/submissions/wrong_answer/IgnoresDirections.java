@@ -3,7 +3,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: joins caller and callee whatever the direction, so a chain becomes a group.
+// Wrong: ignores the direction of the calls, so even a one-way chain becomes a group.
 class Solution {
     int[][] cyclicGroups(int services, int[][] calls) {
         int[] parent = new int[services];

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: a group is whatever can reach itself again, so a service that calls itself is one too.
+// Wrong: reports a service that calls itself as a group of one.
 class Solution {
     int[][] cyclicGroups(int services, int[][] calls) {
         boolean[][] reaches = new boolean[services][services];

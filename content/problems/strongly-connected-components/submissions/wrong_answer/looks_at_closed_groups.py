@@ -1,5 +1,5 @@
-# Wrong: takes over the number of a callee whose group is closed, so a service that calls into an older group is never
-# the first of its own.
+# Wrong: treats a call into an already completed group as part of a cycle, so it loses or merges
+# groups.
 class Solution:
     def cyclic_groups(self, services: int, calls: list[list[int]]) -> list[list[int]]:
         callees = [[] for _ in range(services)]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: joins services that call each other directly, and misses longer ways around.
+// Wrong: only groups services that call each other directly, so it misses longer cycles.
 func cyclicGroups(services int, calls [][]int) [][]int {
 	called := map[[2]int]bool{}
 	for _, call := range calls {

@@ -1,4 +1,4 @@
-# Wrong: answers groups and their members in the order in which the search closes them.
+# Wrong: doesn't sort the groups or their members.
 class Solution:
     def cyclic_groups(self, services: int, calls: list[list[int]]) -> list[list[int]]:
         callees = [[] for _ in range(services)]

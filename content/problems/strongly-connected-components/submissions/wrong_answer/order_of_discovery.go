@@ -2,8 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: in the second pass over the reversed calls, starts from services in the reverse order of their discovery
-// instead of the order in which the first pass left them.
+// Wrong: orders the second pass of Kosaraju's algorithm by discovery time instead of finish time.
 func cyclicGroups(services int, calls [][]int) [][]int {
 	callees := make([][]int, services)
 	callers := make([][]int, services)

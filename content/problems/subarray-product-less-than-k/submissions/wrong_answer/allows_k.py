@@ -1,4 +1,4 @@
-# Wrong: counts products that equal k.
+# Wrong: also counts subarrays whose product equals `k`.
 class Solution:
     def num_subarray_product_less_than_k(self, nums: list[int], k: int) -> int:
         count = left = 0

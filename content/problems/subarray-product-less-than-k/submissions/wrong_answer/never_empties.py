@@ -1,4 +1,4 @@
-# Wrong: keeps a single value even if it's too large.
+# Wrong: counts a one-element subarray even when its value is `k` or more.
 class Solution:
     def num_subarray_product_less_than_k(self, nums: list[int], k: int) -> int:
         count = left = 0

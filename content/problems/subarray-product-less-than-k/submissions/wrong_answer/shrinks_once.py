@@ -1,4 +1,4 @@
-# Wrong: removes at most one value per step.
+# Wrong: shrinks the window by at most one element per step.
 class Solution:
     def num_subarray_product_less_than_k(self, nums: list[int], k: int) -> int:
         count = left = 0

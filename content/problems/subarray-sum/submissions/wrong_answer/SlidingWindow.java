@@ -1,4 +1,4 @@
-// Wrong: moves a window as if a further number could only make the sum larger.
+// Wrong: uses a sliding window, which assumes that every number is positive.
 class Solution {
     long subarraySum(int[] nums, long k) {
         long count = 0;

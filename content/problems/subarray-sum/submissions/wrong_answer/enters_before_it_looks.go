@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: enters the new total before it looks for a partner, so with k = 0 every number finds the empty run.
+// Wrong: counts an empty subarray at every index when `k` is 0.
 func subarraySum(nums []int, k int64) int64 {
 	totals := map[int64]int64{0: 1}
 	var total, count int64

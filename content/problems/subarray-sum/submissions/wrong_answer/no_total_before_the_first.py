@@ -1,4 +1,4 @@
-# Wrong: leaves out the total before the first number, so runs that begin there are missed.
+# Wrong: misses subarrays that start at index 0.
 class Solution:
     def subarray_sum(self, nums: list[int], k: int) -> int:
         totals: dict[int, int] = {}

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks for the total plus k among the earlier ones, which counts runs of sum -k.
+// Wrong: counts the subarrays whose sum is `-k` instead of `k`.
 func subarraySum(nums []int, k int64) int64 {
 	totals := map[int64]int64{0: 1}
 	var total, count int64

@@ -1,4 +1,4 @@
-# Wrong: remembers which totals have occurred, not how often.
+# Wrong: counts at most one subarray ending at each index.
 class Solution:
     def subarray_sum(self, nums: list[int], k: int) -> int:
         totals = {0}

@@ -1,4 +1,4 @@
-# Wrong: allows each word only once.
+# Wrong: allows each word only once, even if `words` lists it several times.
 from collections import Counter
 
 

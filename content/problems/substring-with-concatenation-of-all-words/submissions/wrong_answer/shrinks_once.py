@@ -1,4 +1,4 @@
-# Wrong: drops only one word when the window has a surplus.
+# Wrong: shrinks the window by only one word when it has too many copies of some word.
 from collections import Counter
 
 

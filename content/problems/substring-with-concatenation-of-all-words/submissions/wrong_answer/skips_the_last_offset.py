@@ -1,4 +1,4 @@
-# Wrong: misses one of the alignments.
+# Wrong: misses matches that start one index before a multiple of the word length.
 from collections import Counter
 
 

@@ -1,8 +1,7 @@
 import java.util.Comparator;
 import java.util.stream.IntStream;
 
-// Wrong: carries the common length over to the next suffix without taking off the character that
-// was dropped.
+// Wrong: carries the common prefix length over to the next suffix without subtracting 1.
 class Solution {
     int[][] suffixArray(String text) {
         int n = text.length();

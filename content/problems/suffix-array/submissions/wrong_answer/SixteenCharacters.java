@@ -1,7 +1,7 @@
 import java.util.Comparator;
 import java.util.stream.IntStream;
 
-// Wrong: sorts by the first sixteen characters and takes what agrees so far for equal.
+// Wrong: sorts the suffixes by only their first 16 characters.
 class Solution {
     int[][] suffixArray(String text) {
         int n = text.length();

@@ -1,4 +1,4 @@
-# Wrong: gives each suffix what it shares with the one after it instead of the one before it.
+# Wrong: computes each LCP value with the next suffix instead of the previous one.
 class Solution:
     def suffix_array(self, text: str) -> list[list[int]]:
         order = sorted(range(len(text)), key=lambda i: text[i:])

@@ -1,4 +1,4 @@
-# Wrong: compares without regard to upper and lower case.
+# Wrong: sorts the suffixes case-insensitively instead of in ASCII order.
 class Solution:
     def suffix_array(self, text: str) -> list[list[int]]:
         order = sorted(range(len(text)), key=lambda i: text[i:].lower())

@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: a suffix that ends first is sorted behind the longer one.
+// Wrong: sorts a suffix after the longer ones that start with it instead of before them.
 func suffixArray(text string) [][]int {
 	n := len(text)
 	order := make([]int, n)

@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: sorts the rotations of the text, which go on at its start where a suffix ends.
+// Wrong: sorts the text's rotations instead of its suffixes.
 func suffixArray(text string) [][]int {
 	n := len(text)
 	twice := text + text

@@ -1,4 +1,4 @@
-// Wrong: adds all columns but ignores the carries.
+// Wrong: adds the bits, but ignores the carries.
 class Solution {
     int getSum(int a, int b) {
         return a ^ b;

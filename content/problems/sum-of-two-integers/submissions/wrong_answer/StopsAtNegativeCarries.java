@@ -1,4 +1,4 @@
-// Wrong: stops when the carries are negative, which only means that the highest one is set.
+// Wrong: stops early when `b` or the carry is negative.
 class Solution {
     int getSum(int a, int b) {
         while (b > 0) {

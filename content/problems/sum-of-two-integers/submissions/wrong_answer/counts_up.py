@@ -1,4 +1,4 @@
-# Wrong: moves one step at a time with __add__, which is just another way to write +.
+# Wrong: uses built-in addition, which the problem rules out.
 class Solution:
     def get_sum(self, a: int, b: int) -> int:
         step = 1 if b > 0 else -1

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: computes the carries from the new value of a.
+// Wrong: computes the carry from the updated partial sum instead of the previous one.
 func getSum(a int, b int) int {
 	for b != 0 {
 		a ^= b

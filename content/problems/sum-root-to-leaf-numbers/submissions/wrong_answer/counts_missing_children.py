@@ -1,4 +1,5 @@
-# Wrong: halving fixes the double count at leaves, but not at nodes with one child.
+# Wrong: counts a path at every missing child and halves the total, which fails for nodes with one
+# child.
 class Solution:
     def sum_numbers(self, root: TreeNode | None) -> int:
         def visit(node, number):

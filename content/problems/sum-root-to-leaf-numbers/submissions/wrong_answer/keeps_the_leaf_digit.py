@@ -1,4 +1,4 @@
-# Wrong: returns from a leaf without removing its digit from the shared number.
+# Wrong: doesn't remove a leaf's digit when it backtracks, so later paths have extra digits.
 class Solution:
     def sum_numbers(self, root: TreeNode | None) -> int:
         number = 0

@@ -1,4 +1,4 @@
-# Wrong: a set counts equal numbers only once.
+# Wrong: counts a number only once, even if several paths spell it.
 class Solution:
     def sum_numbers(self, root: TreeNode | None) -> int:
         numbers, stack = set(), [(root, 0)]

@@ -1,7 +1,8 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: a huge gap overflows and looks negative.
+// Wrong: subtracts neighbors in 32-bit integers, so a huge gap overflows and looks like part of a
+// run.
 class Solution {
     List<String> summaryRanges(int[] nums) {
         List<String> ranges = new ArrayList<>();

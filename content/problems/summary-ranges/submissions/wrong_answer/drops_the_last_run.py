@@ -1,4 +1,4 @@
-# Wrong: only writes a run when a gap follows it.
+# Wrong: drops the last run.
 class Solution:
     def summary_ranges(self, nums: list[int]) -> list[str]:
         ranges = []

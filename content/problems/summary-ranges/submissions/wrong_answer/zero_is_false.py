@@ -1,4 +1,4 @@
-# Wrong: treats a run that starts at 0 as not started.
+# Wrong: drops the 0 from a longer run that starts at 0.
 class Solution:
     def summary_ranges(self, nums: list[int]) -> list[str]:
         ranges = []

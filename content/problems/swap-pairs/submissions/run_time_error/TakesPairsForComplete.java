@@ -1,4 +1,4 @@
-// Fails: takes every node for the first of a pair, but with an odd number the last has no partner.
+// Wrong: runs past the end of a list with an odd number of nodes.
 class Solution {
     ListNode swapPairs(ListNode head) {
         for (ListNode node = head; node != null; node = node.next.next) {

@@ -1,4 +1,4 @@
-// Wrong: builds the answer pair by pair and forgets a last node without a partner.
+// Wrong: drops the last node when the list has an odd length.
 class Solution {
     ListNode swapPairs(ListNode head) {
         ListNode front = new ListNode();

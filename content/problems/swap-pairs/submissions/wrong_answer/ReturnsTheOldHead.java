@@ -1,4 +1,4 @@
-// Wrong: exchanges all pairs, then returns the node that was the head and is the second one now.
+// Wrong: returns the original head, which is the second node after the swap.
 class Solution {
     ListNode swapPairs(ListNode head) {
         ListNode before = new ListNode(0, head);

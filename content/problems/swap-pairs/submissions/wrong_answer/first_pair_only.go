@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: exchanges only the first pair.
+// Wrong: only swaps the first pair.
 func swapPairs(head *ListNode) *ListNode {
 	if head == nil || head.Next == nil {
 		return head

@@ -1,4 +1,4 @@
-# Wrong: exchanges a pair only if its first digit is the larger one, as a sort would.
+# Wrong: only swaps a pair when its first value is larger.
 class Solution:
     def swap_pairs(self, head: ListNode | None) -> ListNode | None:
         node = head

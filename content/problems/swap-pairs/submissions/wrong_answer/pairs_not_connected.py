@@ -1,4 +1,4 @@
-# Wrong: the link from a pair leads to the old first node of the next one, whose partner gets lost.
+# Wrong: links each pair to the next pair's old first node, which drops that node's partner.
 class Solution:
     def swap_pairs(self, head: ListNode | None) -> ListNode | None:
         if not head or not head.next:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: goes on one node later instead of two, so the first node wanders to the end.
+// Wrong: advances one node after each swap instead of two, which moves the first node to the end.
 func swapPairs(head *ListNode) *ListNode {
 	front := &ListNode{Next: head}
 	for before := front; before.Next != nil && before.Next.Next != nil; before = before.Next {

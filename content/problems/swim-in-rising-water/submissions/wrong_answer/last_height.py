@@ -1,4 +1,4 @@
-# Wrong: returns the height of the last cell instead of the highest one.
+# Wrong: returns the height of the bottom-right cell instead of the highest cell on the route.
 from heapq import heappop, heappush
 
 

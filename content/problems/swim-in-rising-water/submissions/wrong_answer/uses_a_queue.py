@@ -1,4 +1,4 @@
-# Wrong: visits cells in the order it finds them, not the lowest first.
+# Wrong: takes a route with the fewest steps instead of the one that needs the lowest water level.
 class Solution:
     def swim_in_water(self, grid: list[list[int]]) -> int:
         last = len(grid) - 1

@@ -1,4 +1,4 @@
-# Wrong: different shapes can have the same inorder values.
+# Wrong: only compares inorder values, which can mirror each other even when the shapes don't.
 class Solution:
     def is_symmetric(self, root: TreeNode) -> bool:
         def inorder(node):

@@ -1,4 +1,4 @@
-# Wrong: -1 marks a missing node, but it's also a possible value.
+# Wrong: can't tell a missing node from one with the value -1.
 class Solution:
     def is_symmetric(self, root: TreeNode) -> bool:
         level = [root]

@@ -1,4 +1,4 @@
-# Wrong: returns at the first pair of missing nodes, although other pairs are waiting.
+# Wrong: returns `true` at the first pair of missing nodes, without checking the rest of the tree.
 class Solution:
     def is_symmetric(self, root: TreeNode) -> bool:
         pairs = [(root.left, root.right)]

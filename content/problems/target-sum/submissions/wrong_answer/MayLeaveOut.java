@@ -1,4 +1,4 @@
-// Wrong: also leaves numbers out instead of giving each of them a sign.
+// Wrong: also counts ways that skip numbers instead of giving each one a sign.
 class Solution {
     int findTargetSumWays(int[] nums, int target) {
         return ways(nums, 0, target);

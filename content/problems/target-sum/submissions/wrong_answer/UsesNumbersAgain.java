@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: loops from low to high, so each number can be used several times.
+// Wrong: can use the same number more than once.
 class Solution {
     int findTargetSumWays(int[] nums, int target) {
         int twice = Arrays.stream(nums).sum() + target;

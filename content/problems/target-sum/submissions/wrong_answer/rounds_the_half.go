@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: rounds half of an odd number down instead of returning 0.
+// Wrong: rounds down instead of returning 0 when `target` plus the sum of `nums` is odd.
 func findTargetSumWays(nums []int, target int) int {
 	twice := target
 	for _, num := range nums {

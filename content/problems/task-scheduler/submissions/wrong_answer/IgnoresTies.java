@@ -1,4 +1,4 @@
-// Wrong: adds a single task after the last block, even if several types are tied.
+// Wrong: assumes that only one task type has the highest count.
 class Solution {
     int leastInterval(String tasks, int n) {
         int[] counts = new int[26];

@@ -1,7 +1,8 @@
 import java.util.Arrays;
 import java.util.Comparator;
 
-// Wrong: compares direct parents instead of roots.
+// Wrong: compares two people's union-find parents instead of their roots, so it can merge a group
+// with itself.
 class Solution {
     int earliestAcq(int[][] logs, int n) {
         Arrays.sort(logs, Comparator.comparingInt(log -> log[0]));

@@ -1,4 +1,4 @@
-# Wrong: processes the logs in input order.
+# Wrong: processes the logs in input order instead of by timestamp.
 class Solution:
     def earliest_acq(self, logs: list[list[int]], n: int) -> int:
         parent = list(range(n))

@@ -1,4 +1,4 @@
-# Wrong: counts a merge even within one group.
+# Wrong: counts every friendship as merging two groups, even if both people are already connected.
 class Solution:
     def earliest_acq(self, logs: list[list[int]], n: int) -> int:
         parent = list(range(n))

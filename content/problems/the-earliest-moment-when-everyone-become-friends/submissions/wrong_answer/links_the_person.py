@@ -1,4 +1,5 @@
-# Wrong: moves one person instead of the root of their group.
+# Wrong: merges two groups by relinking a person instead of their root, which leaves part of their
+# group behind.
 class Solution:
     def earliest_acq(self, logs: list[list[int]], n: int) -> int:
         parent = list(range(n))

@@ -1,4 +1,4 @@
-// Wrong: compares by difference, which overflows for numbers far apart.
+// Wrong: compares by subtraction, which overflows for numbers that are far apart.
 class Solution {
     void partition(int[] nums, int pivot) {
         int smaller = 0;

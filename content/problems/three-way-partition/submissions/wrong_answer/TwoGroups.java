@@ -1,4 +1,4 @@
-// Wrong: only separates the smaller keys from the others, so equal and larger ones are mixed.
+// Wrong: moves the smaller values to the front, but leaves the equal and larger ones mixed.
 class Solution {
     void partition(int[] nums, int pivot) {
         int smaller = 0;

@@ -1,4 +1,4 @@
-# Wrong: stops when one key has not been looked at yet.
+# Wrong: stops while one value is still unchecked.
 class Solution:
     def partition(self, nums: list[int], pivot: int) -> None:
         smaller = current = 0

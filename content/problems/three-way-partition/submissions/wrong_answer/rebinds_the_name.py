@@ -1,4 +1,4 @@
-# Wrong: makes the name nums mean a new list; the caller's list stays as it was.
+# Wrong: leaves the caller's array unchanged instead of modifying it in place.
 class Solution:
     def partition(self, nums: list[int], pivot: int) -> None:
         smaller = [num for num in nums if num < pivot]

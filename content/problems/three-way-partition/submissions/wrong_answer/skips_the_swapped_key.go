@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: moves on after swapping with the back, without looking at the key that has come from there.
+// Wrong: swaps a larger value to the back, then moves on without checking the value it swapped in.
 func partition(nums []int, pivot int) {
 	smaller, larger := 0, len(nums)
 	for next := 0; next < larger; next++ {

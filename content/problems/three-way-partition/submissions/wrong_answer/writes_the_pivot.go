@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: counts the groups as if there were three different keys, and writes keys that were never there.
+// Wrong: overwrites the smaller and larger values with `pivot - 1` and `pivot + 1` instead of
+// moving them.
 func partition(nums []int, pivot int) {
 	smaller, equal := 0, 0
 	for _, num := range nums {

@@ -3,8 +3,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 
-// Wrong: the heap drops the first in the alphabet of equally rare words, though the last must
-// go.
+// Wrong: keeps the alphabetically later words when several tie for the last spots.
 class Solution {
     String[] topKFrequent(String[] words, int k) {
         Map<String, Integer> counts = new HashMap<>();

@@ -2,8 +2,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: finds the right words but answers them in the order in which a heap gives them up, the
-// worst first.
+// Wrong: finds the right words, but returns them in reverse order.
 class Solution {
     String[] topKFrequent(String[] words, int k) {
         Map<String, Integer> counts = new HashMap<>();

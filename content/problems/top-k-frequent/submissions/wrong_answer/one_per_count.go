@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: keeps one word for each count, and loses those that occur as often as another.
+// Wrong: keeps only one word for each frequency.
 func topKFrequent(words []string, k int) []string {
 	counts := map[string]int{}
 	for _, message := range words {

@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: sorts by count and text and turns the result around, which turns the alphabet around too.
+# Wrong: breaks ties in reverse alphabetical order.
 class Solution:
     def top_k_frequent(self, words: list[str], k: int) -> list[str]:
         counts = Counter(words)

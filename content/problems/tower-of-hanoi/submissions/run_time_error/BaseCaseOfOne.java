@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Fails: the recursion ends at one crate only, so without crates it never ends.
+// Wrong: crashes when `crates` is 0.
 class Solution {
     private final List<int[]> moves = new ArrayList<>();
 

@@ -1,8 +1,8 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: puts all lighter crates on the third place one after the other, heavier ones on lighter
-// ones.
+// Wrong: moves the upper crates straight to the spare stack one by one, which puts heavier crates
+// on lighter ones.
 class Solution {
     int[][] towerMoves(int crates, int source, int target) {
         List<int[]> moves = new ArrayList<>();

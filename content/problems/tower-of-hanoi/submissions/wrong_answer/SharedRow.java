@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: puts the same array into the list for every move and changes it afterwards.
+// Wrong: stores each move without copying it, so they all end up the same.
 class Solution {
     private final int[] row = new int[2];
     private final List<int[]> moves = new ArrayList<>();

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes place 2 for the free one, whatever source and target are.
+// Wrong: assumes that stack 2 is the spare, even when it's `source` or `target`.
 func towerMoves(crates int, source int, target int) [][]int {
 	return move(crates, source, target, 2)
 }

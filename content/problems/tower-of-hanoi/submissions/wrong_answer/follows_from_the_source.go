@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: in the third part takes the lighter crates from the source, where they no longer are.
+// Wrong: takes the lighter crates from `source` again after it has moved them to the spare stack.
 func towerMoves(crates int, source int, target int) [][]int {
 	if crates == 0 {
 		return [][]int{}

@@ -1,4 +1,4 @@
-# Wrong: brings the lighter crates to the target first, where the heaviest would then land on them.
+# Wrong: first moves the lighter crates to `target` instead of the spare stack.
 class Solution:
     def tower_moves(self, crates: int, source: int, target: int) -> list[list[int]]:
         if crates == 0:

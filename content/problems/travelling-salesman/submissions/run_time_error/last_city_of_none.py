@@ -1,4 +1,4 @@
-# Fails: takes the minimum over all cities but the depot, and of a single city nothing is left.
+# Wrong: crashes when there's only one city.
 class Solution:
     def shortest_tour(self, dist: list[list[int]]) -> int:
         n = len(dist)

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: looks for the last city among the others only, so one city has no tour at all.
+// Wrong: returns a huge number instead of 0 when there's only one city.
 class Solution {
     int shortestTour(int[][] dist) {
         int n = dist.length;

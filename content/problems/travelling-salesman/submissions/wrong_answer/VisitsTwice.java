@@ -1,5 +1,4 @@
-// Wrong: first replaces every time by the fastest way through other cities, which then are passed
-// twice.
+// Wrong: takes shortcuts through other cities, so it can visit a city more than once.
 class Solution {
     int shortestTour(int[][] dist) {
         int n = dist.length;

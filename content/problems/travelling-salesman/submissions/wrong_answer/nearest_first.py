@@ -1,4 +1,4 @@
-# Wrong: goes to the nearest city that is left, again and again.
+# Wrong: greedily travels to the nearest unvisited city each time.
 class Solution:
     def shortest_tour(self, dist: list[list[int]]) -> int:
         left = set(range(1, len(dist)))

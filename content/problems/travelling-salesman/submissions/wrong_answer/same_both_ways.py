@@ -1,7 +1,7 @@
 from itertools import permutations
 
 
-# Wrong: reads every time from the lower city to the higher, as if both ways took the same.
+# Wrong: assumes that travel times are the same in both directions.
 class Solution:
     def shortest_tour(self, dist: list[list[int]]) -> int:
         n = len(dist)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: forgets the way back to the depot.
+// Wrong: leaves out the trip back to city 0.
 func shortestTour(dist [][]int) int {
 	n := len(dist)
 	const unknown = 1 << 40

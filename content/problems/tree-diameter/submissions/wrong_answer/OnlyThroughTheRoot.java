@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: adds the two longest arms of node 0, as if the longest way had to pass it.
+// Wrong: only considers paths through node 0.
 class Solution {
     private final List<List<Integer>> neighbours = new ArrayList<>();
 

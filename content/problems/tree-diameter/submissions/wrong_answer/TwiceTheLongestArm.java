@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: goes down the longest arm twice when no other arm is as long.
+// Wrong: doubles a node's longest branch instead of adding its two longest ones.
 class Solution {
     private final List<List<Integer>> neighbours = new ArrayList<>();
     private int longest;

@@ -1,4 +1,4 @@
-# Wrong: counts the nodes on the way instead of the hops between them.
+# Wrong: counts the nodes on the path instead of the edges.
 class Solution:
     def tree_diameter(self, edges: list[list[int]]) -> int:
         neighbours: list[list[int]] = [[] for _ in range(len(edges) + 1)]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: one search only, so it answers the distance of the farthest node from node 0.
+// Wrong: only considers paths that start at node 0.
 func treeDiameter(edges [][]int) int {
 	neighbours := make([][]int, len(edges)+1)
 	for _, edge := range edges {

@@ -1,4 +1,4 @@
-# Wrong: begins the only search at the node with the most links and doubles the distance.
+# Wrong: assumes that the node with the most neighbors is the midpoint of the longest path.
 class Solution:
     def tree_diameter(self, edges: list[list[int]]) -> int:
         neighbours: list[list[int]] = [[] for _ in range(len(edges) + 1)]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: follows each link only from its first node to its second.
+// Wrong: follows each edge only from its first node to its second.
 func treeDiameter(edges [][]int) int {
 	children := make([][]int, len(edges)+1)
 	for _, edge := range edges {

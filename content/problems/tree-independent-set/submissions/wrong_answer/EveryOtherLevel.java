@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 
-// Wrong: takes all switches at even depth or all at odd depth.
+// Wrong: only considers choosing all switches at even depths or all at odd depths.
 class Solution {
     long heaviestSet(int[][] edges, int[] weights) {
         List<List<Integer>> neighbours = new ArrayList<>();

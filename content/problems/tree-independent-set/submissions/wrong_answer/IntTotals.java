@@ -1,4 +1,4 @@
-// Wrong: totals are kept in 32 bits and overflow.
+// Wrong: keeps the total weight in a 32-bit integer, which overflows.
 class Solution {
     private int[][] edges;
     private int[] weights;

@@ -1,4 +1,4 @@
-# Wrong: reads every cable from parent to child, with switch 0 as the root.
+# Wrong: assumes that every edge lists the parent first, with switch 0 as the root.
 class Solution:
     def heaviest_set(self, edges: list[list[int]], weights: list[int]) -> int:
         children: list[list[int]] = [[] for _ in weights]

@@ -1,4 +1,4 @@
-# Wrong: takes the heaviest switch that is still possible, again and again.
+# Wrong: greedily chooses the heaviest switch that's still allowed.
 class Solution:
     def heaviest_set(self, edges: list[list[int]], weights: list[int]) -> int:
         neighbours: list[list[int]] = [[] for _ in weights]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: a switch that is left out has all its children taken, though leaving some out may be better.
+// Wrong: always chooses the children of a skipped switch, although skipping them too may be better.
 func heaviestSet(edges [][]int, weights []int) int64 {
 	neighbours := make([][]int, len(weights))
 	for _, edge := range edges {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers the best set that contains switch 0.
+// Wrong: always chooses switch 0.
 func heaviestSet(edges [][]int, weights []int) int64 {
 	neighbours := make([][]int, len(weights))
 	for _, edge := range edges {

@@ -1,6 +1,6 @@
 import java.util.List;
 
-// Wrong: overwrites a sum that it still needs.
+// Wrong: overwrites a path sum from the row below while it still needs it.
 class Solution {
     int minimumTotal(List<List<Integer>> triangle) {
         int[] best = new int[triangle.size() + 1];

@@ -1,4 +1,4 @@
-# Wrong: includes leftover sums from lower rows in the answer.
+# Wrong: also considers paths that start below the top, on the triangle's right edge.
 class Solution:
     def minimum_total(self, triangle: list[list[int]]) -> int:
         best = [0] * (len(triangle) + 1)

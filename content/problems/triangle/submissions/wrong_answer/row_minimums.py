@@ -1,4 +1,4 @@
-# Wrong: the smallest numbers of the rows may not form a path.
+# Wrong: adds up each row's smallest number, although those numbers may not form a path.
 class Solution:
     def minimum_total(self, triangle):
         return sum(min(row) for row in triangle)

@@ -1,8 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: delete cuts off the last node of the word, and with it all longer words that begin with
-// it.
+// Wrong: deletes a word along with every longer word that starts with it.
 class Trie {
     private static final class Node {
         final Map<Character, Node> children = new HashMap<>();

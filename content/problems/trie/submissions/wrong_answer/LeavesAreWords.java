@@ -1,8 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: takes a node without children for the end of a word, so a word inside a longer one is
-// never found.
+// Wrong: can't find a word that's a prefix of another word in the set.
 class Trie {
     private static final class Node {
         final Map<Character, Node> children = new HashMap<>();

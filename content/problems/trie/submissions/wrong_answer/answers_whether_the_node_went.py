@@ -1,5 +1,4 @@
-# Wrong: delete answers whether the first node of the word could be dropped, so a word deleted beside another that
-# begins alike is said not to have been there.
+# Wrong: returns `false` after deleting a word if another word starts with the same letter.
 class Trie:
     def __init__(self) -> None:
         self.root: dict = {}

@@ -1,4 +1,4 @@
-# Wrong: a second insert of a word raises the counts again, so one delete leaves a path without a word.
+# Wrong: still finds a deleted word's prefixes if the word was inserted more than once.
 class Node:
     def __init__(self) -> None:
         self.children: dict[str, Node] = {}

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: delete takes only the mark away. The nodes stay, so startsWith still finds what no word begins with.
+// Wrong: still finds a deleted word's prefixes, even when no other word starts with them.
 type Trie struct {
 	children map[rune]*Trie
 	isWord   bool

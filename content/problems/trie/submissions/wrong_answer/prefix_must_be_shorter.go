@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts only longer words, so a word does not begin with itself.
+// Wrong: doesn't count a word as a prefix of itself.
 type Trie struct {
 	words    map[string]bool
 	prefixes map[string]int

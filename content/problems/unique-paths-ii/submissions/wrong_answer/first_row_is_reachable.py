@@ -1,4 +1,4 @@
-# Wrong: gives every free cell in the first row one path, even behind an obstacle.
+# Wrong: treats every free cell in the first row as reachable, even past an obstacle.
 class Solution:
     def unique_paths_with_obstacles(self, obstacle_grid: list[list[int]]) -> int:
         paths = [1 - cell for cell in obstacle_grid[0]]

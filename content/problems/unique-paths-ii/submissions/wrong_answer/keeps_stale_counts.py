@@ -1,4 +1,4 @@
-# Wrong: skips an obstacle without clearing its count.
+# Wrong: lets an obstacle inherit the path count from the cell above instead of resetting it to 0.
 class Solution:
     def unique_paths_with_obstacles(self, obstacle_grid: list[list[int]]) -> int:
         paths = [0] * len(obstacle_grid[0])

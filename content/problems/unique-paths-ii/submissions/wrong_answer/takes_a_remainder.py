@@ -1,4 +1,4 @@
-# Wrong: reduces the answer by a modulus that nobody asked for.
+# Wrong: returns the count modulo 1,000,000,007 instead of the exact count.
 class Solution:
     def unique_paths_with_obstacles(self, obstacle_grid: list[list[int]]) -> int:
         paths = [0] * len(obstacle_grid[0])

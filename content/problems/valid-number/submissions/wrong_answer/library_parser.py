@@ -1,4 +1,4 @@
-# Wrong: float also accepts "inf" and "nan".
+# Wrong: accepts special floating-point values such as `inf` and `nan`.
 class Solution:
     def is_number(self, s):
         try:

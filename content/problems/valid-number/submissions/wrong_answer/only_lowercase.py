@@ -1,4 +1,4 @@
-# Wrong: forgets that a sign can follow an uppercase E.
+# Wrong: rejects a sign after an uppercase `E`.
 class Solution:
     def is_number(self, s: str) -> bool:
         has_digit = has_dot = has_exponent = False

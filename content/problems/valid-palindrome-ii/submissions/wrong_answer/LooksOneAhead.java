@@ -1,4 +1,5 @@
-// Wrong: commits to a side after looking only one character ahead.
+// Wrong: decides which character to remove by looking only one character ahead, and never tries the
+// other.
 class Solution {
     boolean validPalindrome(String s) {
         int left = 0;

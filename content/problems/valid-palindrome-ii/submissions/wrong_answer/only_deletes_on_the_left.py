@@ -1,4 +1,4 @@
-# Wrong: never tries to delete the right character of a mismatch.
+# Wrong: only tries removing the left character of a mismatched pair.
 class Solution:
     def valid_palindrome(self, s: str) -> bool:
         for i in range(len(s) // 2):

@@ -1,4 +1,4 @@
-// Wrong: uses each star to close a parenthesis if one is open, although a later one may need it.
+// Wrong: greedily uses each `*` as `)` when a parenthesis is open, and never as `(`.
 class Solution {
     boolean checkValidString(String s) {
         int open = 0;

@@ -1,4 +1,4 @@
-# Wrong: compares only the totals, so the stars may be in the wrong place.
+# Wrong: only compares the counts of `(`, `)`, and `*`, ignoring their order.
 class Solution:
     def check_valid_string(self, s: str) -> bool:
         return abs(s.count("(") - s.count(")")) <= s.count("*")

@@ -1,4 +1,4 @@
-# Wrong: lets the lowest number of open parentheses drop below 0, as if a star could close nothing.
+# Wrong: lets a `*` close a `(` that comes after it.
 class Solution:
     def check_valid_string(self, s: str) -> bool:
         lowest = highest = 0

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: closes the remaining parentheses with any stars, even if these come first.
+// Wrong: lets a `*` close a `(` that comes after it.
 func checkValidString(s string) bool {
 	open, stars := 0, 0
 	for _, character := range s {

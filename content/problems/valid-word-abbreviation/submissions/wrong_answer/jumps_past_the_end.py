@@ -1,4 +1,4 @@
-# Wrong: accepts a last number that's too large.
+# Wrong: accepts a final number that runs past the end of `word`.
 import re
 
 

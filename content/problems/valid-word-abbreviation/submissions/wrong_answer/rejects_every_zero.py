@@ -1,4 +1,4 @@
-# Wrong: also rejects the zero in 10.
+# Wrong: rejects any number that contains a 0, such as 10.
 import re
 
 

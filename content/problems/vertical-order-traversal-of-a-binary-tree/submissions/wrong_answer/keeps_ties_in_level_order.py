@@ -1,4 +1,4 @@
-# Wrong: lists nodes that share a position from left to right.
+# Wrong: lists nodes that share a position from left to right instead of by value.
 class Solution:
     def vertical_traversal(self, root: TreeNode | None) -> list[list[int]]:
         columns, queue = {}, [(root, 0)]

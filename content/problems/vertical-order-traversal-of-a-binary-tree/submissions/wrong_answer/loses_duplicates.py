@@ -1,4 +1,4 @@
-# Wrong: a set drops equal values at the same position.
+# Wrong: drops duplicate values that share a row and a column.
 class Solution:
     def vertical_traversal(self, root: TreeNode | None) -> list[list[int]]:
         columns, queue = {}, [(root, 0, 0)]

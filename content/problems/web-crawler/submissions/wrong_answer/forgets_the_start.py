@@ -1,4 +1,4 @@
-# Wrong: only includes the start if a page links to it.
+# Wrong: only includes `startUrl` if a page links to it.
 from collections import deque
 
 

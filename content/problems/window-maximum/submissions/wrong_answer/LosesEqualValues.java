@@ -1,8 +1,8 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: keeps values instead of places and drops equal ones, so a value that leaves takes its
-// younger twin with it.
+// Wrong: forgets the maximum when one copy leaves the window, although another copy is still
+// inside.
 class Solution {
     int[] maxSlidingWindow(int[] nums, int k) {
         int[] maximums = new int[nums.length - k + 1];

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: drops a place one step too late, so the window is one measurement too long.
+// Wrong: keeps each element in the window one step too long.
 class Solution {
     int[] maxSlidingWindow(int[] nums, int k) {
         int[] maximums = new int[nums.length - k + 1];

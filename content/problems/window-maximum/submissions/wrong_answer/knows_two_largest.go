@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: remembers the largest and the second largest only, so it is at a loss after both have left.
+// Wrong: only tracks the two largest values, so it loses the maximum after both leave the window.
 func maxSlidingWindow(nums []int, k int) []int {
 	maximums := []int{}
 	first, second := -1, -1 // places

@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: answers for a window only when the next measurement comes, so the last window is missing.
+# Wrong: leaves out the last window.
 class Solution:
     def max_sliding_window(self, nums: list[int], k: int) -> list[int]:
         maximums = []

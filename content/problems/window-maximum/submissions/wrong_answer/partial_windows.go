@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers for the windows at the beginning as well that are not complete yet.
+// Wrong: includes the incomplete windows at the start.
 func maxSlidingWindow(nums []int, k int) []int {
 	maximums := []int{}
 	candidates := []int{}

@@ -1,4 +1,4 @@
-# Wrong: looks for the maximum of a block from 0 on, so negative maximums become 0.
+# Wrong: returns 0 for a window whose maximum is negative.
 class Solution:
     def max_sliding_window(self, nums: list[int], k: int) -> list[int]:
         n = len(nums)

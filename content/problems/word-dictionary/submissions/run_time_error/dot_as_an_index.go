@@ -1,6 +1,6 @@
 package solution
 
-// Fails: takes the dot for a letter and reaches outside of the array of children.
+// Wrong: crashes when it reaches a dot in the pattern.
 type WordDictionary struct {
 	children [26]*WordDictionary
 	isWord   bool

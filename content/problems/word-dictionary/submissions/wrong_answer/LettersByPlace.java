@@ -3,8 +3,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-// Wrong: remembers which letters occur at which place of the words of a length, and mixes the
-// letters of different words.
+// Wrong: checks each position separately, so a match can combine letters from different words.
 class WordDictionary {
     private final List<List<Set<Character>>> lettersByLength = new ArrayList<>();
 

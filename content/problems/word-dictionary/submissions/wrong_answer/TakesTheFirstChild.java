@@ -1,7 +1,7 @@
 import java.util.Map;
 import java.util.TreeMap;
 
-// Wrong: a dot follows the first child only, and does not come back when that way fails.
+// Wrong: tries only the first possible letter for a dot and never backtracks.
 class WordDictionary {
     private static final class Node {
         final Map<Character, Node> children = new TreeMap<>();

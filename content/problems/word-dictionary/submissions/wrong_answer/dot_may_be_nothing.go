@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: a dot may also stand for no letter at all.
+// Wrong: lets a dot match no letter at all.
 type WordDictionary struct {
 	children map[byte]*WordDictionary
 	isWord   bool

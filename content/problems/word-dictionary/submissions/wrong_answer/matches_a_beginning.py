@@ -1,7 +1,7 @@
 import re
 
 
-# Wrong: re.match is content with a beginning of the word.
+# Wrong: accepts a pattern that only matches a prefix of a stored word.
 class WordDictionary:
     def __init__(self) -> None:
         self.words: set[str] = set()

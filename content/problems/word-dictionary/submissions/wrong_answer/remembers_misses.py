@@ -1,4 +1,4 @@
-# Wrong: remembers the answer to each pattern and keeps it when a word is added later.
+# Wrong: caches a failed search, so it still returns `false` after a matching word is added.
 class WordDictionary:
     def __init__(self) -> None:
         self.root: dict = {}

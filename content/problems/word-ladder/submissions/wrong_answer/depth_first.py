@@ -1,4 +1,4 @@
-# Wrong: takes the newest word first, so the first ladder isn't the shortest.
+# Wrong: searches depth first, so the first ladder it finds may not be the shortest.
 from collections import deque
 from string import ascii_lowercase
 

@@ -1,4 +1,4 @@
-# Wrong: accepts the last word even if it isn't in the list.
+# Wrong: accepts `endWord` even if it isn't in `wordList`.
 from collections import deque
 from string import ascii_lowercase
 

@@ -1,4 +1,4 @@
-# Wrong: only changes a letter to the one in the last word.
+# Wrong: only changes letters to match `endWord`, so it misses ladders that need a detour.
 from collections import deque
 
 

@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: compares boxed indices by identity, which fails for larger numbers.
+// Wrong: compares indices by identity instead of by value, which fails above index 127.
 class Solution {
     boolean wordPattern(String pattern, String s) {
         String[] words = s.split(" ");

@@ -1,4 +1,4 @@
-# Wrong: ignores extra words.
+# Wrong: ignores extra words past the end of `pattern`.
 class Solution:
     def word_pattern(self, pattern: str, s: str) -> bool:
         words = s.split()

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: doesn't mark the cells on the path, so it can use one twice.
+// Wrong: lets a path use the same cell twice.
 class Solution {
     List<String> findWords(String[] board, String[] words) {
         List<String> found = new ArrayList<>();

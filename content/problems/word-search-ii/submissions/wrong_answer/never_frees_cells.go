@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: cells stay marked after turning back, so other paths can't use them.
+// Wrong: leaves cells marked as visited after backtracking, so other paths can't use them.
 func findWords(board []string, words []string) []string {
 	found := []string{}
 	for _, word := range words {

@@ -1,4 +1,4 @@
-# Wrong: adds a word for each path that spells it.
+# Wrong: lists a word once for every path that spells it.
 class Solution:
     def find_words(self, board: list[str], words: list[str]) -> list[str]:
         root: dict = {}

@@ -1,4 +1,4 @@
-# Wrong: turns back after finding a word, so it misses longer words that start with it.
+# Wrong: stops a path as soon as it finds a word, so it misses longer words that start with it.
 class Solution:
     def find_words(self, board: list[str], words: list[str]) -> list[str]:
         root: dict = {}

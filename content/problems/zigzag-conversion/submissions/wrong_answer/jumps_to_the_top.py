@@ -1,4 +1,4 @@
-# Wrong: jumps back to the top instead of climbing.
+# Wrong: jumps from the bottom row straight to the top instead of moving back up.
 class Solution:
     def convert(self, s: str, num_rows: int) -> str:
         rows = [[] for _ in range(num_rows)]
