@@ -1,0 +1,10 @@
+class Solution:
+    def job_scheduling(self, start_time: list[int], end_time: list[int], profit: list[int]) -> int:
+        def best_from(time: int) -> int:
+            best = 0
+            for start, end, gain in zip(start_time, end_time, profit):
+                if start >= time:
+                    best = max(best, gain + best_from(end))
+            return best
+
+        return best_from(0)
