@@ -1,4 +1,4 @@
-// Wrong: returns -1 for an unbalanced subtree, but one level up, it counts as a height close to 0.
+// Wrong: marks an unbalanced subtree with -1, but then uses that marker as a height.
 class Solution {
     boolean isBalanced(TreeNode root) {
         return height(root) != -1;

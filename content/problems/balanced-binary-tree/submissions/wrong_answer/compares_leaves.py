@@ -1,4 +1,4 @@
-# Wrong: compares the depths of the nearest and the farthest missing child, which is too strict.
+# Wrong: compares the shortest and longest paths in the whole tree, which is too strict.
 class Solution:
     def is_balanced(self, root: TreeNode | None) -> bool:
         depths = []

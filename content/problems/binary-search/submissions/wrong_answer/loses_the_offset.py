@@ -1,4 +1,4 @@
-# Wrong: searches a slice on the right, but returns an index of the slice and not of the array.
+# Wrong: returns an index within a subarray instead of the whole array.
 class Solution:
     def search(self, nums: list[int], target: int) -> int:
         if not nums:

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: high is excluded at first, but then mid - 1 excludes an element that was never compared.
+// Wrong: mixes an exclusive upper bound with an inclusive one, so it skips an element that it never
+// compared.
 func search(nums []int, target int) int {
 	low, high := 0, len(nums)
 	for low < high {

@@ -1,7 +1,7 @@
 from bisect import bisect_left
 
 
-# Wrong: bisect_left returns where the target belongs, even if it isn't there.
+# Wrong: returns the insertion point instead of -1 when the target is missing.
 class Solution:
     def search(self, nums: list[int], target: int) -> int:
         return bisect_left(nums, target)

@@ -1,8 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: follows a single path, going left only where there's no right child. Other branches may
-// be deeper.
+// Wrong: follows a single path down, although other branches may be deeper.
 class Solution {
     List<Integer> rightSideView(TreeNode root) {
         List<Integer> visible = new ArrayList<>();

@@ -1,4 +1,4 @@
-# Wrong: follows only the right children, and misses what's visible behind them.
+# Wrong: only follows right children, so it misses deeper nodes on the left.
 class Solution:
     def right_side_view(self, root: TreeNode | None) -> list[int]:
         visible = []

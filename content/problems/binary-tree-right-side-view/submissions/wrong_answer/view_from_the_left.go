@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: visits left children first, so it returns the view from the left.
+// Wrong: returns the leftmost node of each level instead of the rightmost.
 func rightSideView(root *TreeNode) []int {
 	visible := []int{}
 	var visit func(node *TreeNode, depth int)

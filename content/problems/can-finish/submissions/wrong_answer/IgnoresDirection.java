@@ -1,5 +1,4 @@
-// Wrong: merges groups as if the prerequisites had no direction, and takes every pair inside one
-// group for a circle.
+// Wrong: ignores the direction of the prerequisites when it looks for a cycle.
 class Solution {
     boolean canFinish(int numCourses, int[][] prerequisites) {
         int[] parent = new int[numCourses];

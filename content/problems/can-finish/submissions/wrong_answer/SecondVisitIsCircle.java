@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: knows only visited and not visited, so two ways that meet look like a circle.
+// Wrong: reports a cycle whenever it reaches a course twice, even along two separate paths.
 class Solution {
     private final List<List<Integer>> required = new ArrayList<>();
 

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: reasons as for a tree, that without a circle there are fewer pairs than courses.
+// Wrong: only checks that there are fewer prerequisites than courses.
 func canFinish(numCourses int, prerequisites [][]int) bool {
 	return len(prerequisites) < numCourses
 }

@@ -1,4 +1,4 @@
-# Wrong: finds courses that require themselves or for each other directly, but no longer circles.
+# Wrong: finds cycles of one or two courses, but not longer ones.
 class Solution:
     def can_finish(self, num_courses: int, prerequisites: list[list[int]]) -> bool:
         pairs = {(job, required) for job, required in prerequisites}

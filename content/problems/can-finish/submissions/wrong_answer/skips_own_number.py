@@ -1,7 +1,7 @@
 from collections import deque
 
 
-# Wrong: drops pairs of a course with itself as if they were noise.
+# Wrong: ignores a course that requires itself.
 class Solution:
     def can_finish(self, num_courses: int, prerequisites: list[list[int]]) -> bool:
         waits_for = [0] * num_courses

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: searches only what course 0 requires; a circle elsewhere is never seen.
+// Wrong: only searches from course 0, so it misses cycles elsewhere.
 func canFinish(numCourses int, prerequisites [][]int) bool {
 	required := make([][]int, numCourses)
 	for _, pair := range prerequisites {

@@ -1,7 +1,7 @@
 import java.util.Comparator;
 import java.util.stream.IntStream;
 
-// Wrong: divides integers, so times that differ by less than an hour can be equal.
+// Wrong: rounds arrival times down to whole hours.
 class Solution {
     int carFleet(int target, int[] position, int[] speed) {
         int[] times =

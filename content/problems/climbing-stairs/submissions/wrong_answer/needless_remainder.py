@@ -1,4 +1,4 @@
-# Wrong: takes a remainder for 44 and 45 steps, where the exact count is required.
+# Wrong: returns the count modulo 1,000,000,007 where the exact count is required.
 MODULUS = 1_000_000_007
 
 

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: counts how many moves of two steps there can be and ignores their order.
+// Wrong: treats different orders of the same moves as one way.
 func climbStairs(n int) int {
 	return n/2 + 1
 }

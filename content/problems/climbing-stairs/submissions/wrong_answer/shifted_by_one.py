@@ -1,4 +1,4 @@
-# Wrong: begins the Fibonacci numbers one place too early.
+# Wrong: returns the count for `n - 1` steps.
 class Solution:
     def climb_stairs(self, n: int) -> int:
         before, ways = 1, 0

@@ -1,4 +1,4 @@
-# Wrong: keeps 45 counts, from 0 to 44, and returns the last one for 45 steps.
+# Wrong: returns the count for 44 steps when `n` is 45.
 class Solution:
     def climb_stairs(self, n: int) -> int:
         ways = [1, 1]

@@ -1,4 +1,4 @@
-# Fails: stores the copy after visiting the neighbors, which lead back to the node, so the recursion never ends.
+# Wrong: fails on every graph with an edge, for example because it keeps revisiting the same nodes.
 class Solution:
     def clone_graph(self, node: GraphNode | None) -> GraphNode | None:
         copies = {}

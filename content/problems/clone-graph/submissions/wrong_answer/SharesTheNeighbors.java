@@ -1,4 +1,4 @@
-// Wrong: only copies the given node, whose neighbors are still the original ones.
+// Wrong: fails on every graph with an edge, for example because the copy reuses original nodes.
 class Solution {
     GraphNode cloneGraph(GraphNode node) {
         return node == null ? null : new GraphNode(node.val, new ArrayList<>(node.neighbors));

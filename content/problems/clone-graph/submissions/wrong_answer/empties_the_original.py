@@ -1,4 +1,4 @@
-# Takes the neighbors out of the original while it copies them.
+# Wrong: fails on every graph with an edge, for example because it changes the original graph.
 from collections import deque
 
 class Solution:

@@ -1,4 +1,4 @@
-// Wrong: returns the original.
+// Wrong: fails on every nonempty graph, for example because it returns original nodes.
 package solution
 
 func cloneGraph(node *GraphNode) *GraphNode {

@@ -1,4 +1,4 @@
-// Marks visited nodes by changing the values of the original.
+// Wrong: fails on every nonempty graph, for example because it changes the original nodes.
 package solution
 
 func cloneGraph(node *GraphNode) *GraphNode {

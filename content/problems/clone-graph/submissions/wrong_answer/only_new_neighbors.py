@@ -1,4 +1,4 @@
-# Wrong: connects a node only to neighbors that it reaches first, so the copy is a tree.
+# Wrong: copies an edge only if it leads to an unvisited node, so the copy loses its cycles.
 class Solution:
     def clone_graph(self, node: GraphNode | None) -> GraphNode | None:
         if node is None:

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: marks unpayable amounts by the largest int, and one more than that is the smallest.
+// Wrong: adds 1 to the largest integer, which marks an impossible amount, and overflows.
 class Solution {
     int coinChange(int[] coins, int amount) {
         int[] fewest = new int[amount + 1];

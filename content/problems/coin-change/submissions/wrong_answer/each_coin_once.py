@@ -1,4 +1,4 @@
-# Wrong: walks the amounts downwards, so every coin is used at most once.
+# Wrong: uses each coin at most once.
 class Solution:
     def coin_change(self, coins: list[int], amount: int) -> int:
         unpayable = amount + 1

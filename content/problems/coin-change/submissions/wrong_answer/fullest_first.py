@@ -1,4 +1,5 @@
-# Wrong: prefers a fuller sum to fewer coins, so it forgets smaller sums that later coins need.
+# Wrong: keeps only one partial sum for each amount, so it loses sums that other coins would
+# complete.
 class Solution:
     def coinChange(self, coins, amount):
         # for each amount, the fullest sum so far, and then the fewest coins

@@ -2,7 +2,8 @@ package solution
 
 import "sort"
 
-// Wrong: tries the largest coins first and stops at the first selection that fits, which need not be the smallest.
+// Wrong: tries the largest coins first and returns the first combination that works, even if
+// another needs fewer coins.
 func coinChange(coins []int, amount int) int {
 	sort.Ints(coins)
 	for i, j := 0, len(coins)-1; i < j; i, j = i+1, j-1 {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers the marker itself for an amount that can't be paid.
+// Wrong: returns `amount + 1` instead of -1 when no combination works.
 func coinChange(coins []int, amount int) int {
 	fewest := make([]int, amount+1)
 	for sum := 1; sum <= amount; sum++ {

@@ -1,4 +1,4 @@
-# Wrong: takes a table entry of 0 for unpayable, so the amount 0 answers -1.
+# Wrong: returns -1 instead of 0 when the amount is 0.
 class Solution:
     def coin_change(self, coins: list[int], amount: int) -> int:
         fewest = [0] * (amount + 1)

@@ -1,4 +1,4 @@
-# Wrong: starts from the first candidate at every step, so it returns each order separately.
+# Wrong: returns different orders of the same numbers as separate combinations.
 class Solution:
     def combination_sum(self, candidates: list[int], target: int) -> list[list[int]]:
         combinations: list[list[int]] = []

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: stores the slice without copying it, so later choices overwrite the stored ones.
+// Wrong: stores combinations without copying them, so later choices overwrite them.
 func combinationSum(candidates []int, target int) [][]int {
 	combinations := [][]int{}
 	chosen := make([]int, 0, target)

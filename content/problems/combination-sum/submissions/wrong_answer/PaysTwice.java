@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-// Wrong: goes on from the same position, so one candidate can be used several times.
+// Wrong: can use the same element more than once.
 class Solution {
     private final List<List<Integer>> combinations = new ArrayList<>();
 

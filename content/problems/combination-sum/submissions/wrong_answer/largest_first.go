@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: takes the largest number that still fits, again and again, and so finds one combination at most.
+// Wrong: greedily takes the largest number that fits, so it finds at most one combination.
 func combinationSum2(candidates []int, target int) [][]int {
 	sorted := append([]int(nil), candidates...)
 	sort.Ints(sorted)

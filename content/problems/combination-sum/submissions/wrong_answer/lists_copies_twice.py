@@ -1,4 +1,4 @@
-# Wrong: does not notice that equal numbers lead to equal combinations, which are then listed several times.
+# Wrong: doesn't skip equal candidates, so it returns the same combination more than once.
 class Solution:
     def combination_sum2(self, candidates: list[int], target: int) -> list[list[int]]:
         candidates = sorted(candidates)

@@ -1,4 +1,4 @@
-# Wrong: skips a number that equals the one before it at every depth, so no combination uses a number twice.
+# Wrong: never uses two equal numbers in one combination.
 class Solution:
     def combination_sum2(self, candidates: list[int], target: int) -> list[list[int]]:
         candidates = sorted(candidates)

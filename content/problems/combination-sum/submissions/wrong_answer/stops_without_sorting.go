@@ -5,7 +5,7 @@ import (
 	"sort"
 )
 
-// Wrong: stops at the first number that is too large, which is right only if all behind it are at least as large; but the numbers are not sorted.
+// Wrong: stops at the first candidate that's too large, although the candidates aren't sorted.
 func combinationSum2(candidates []int, target int) [][]int {
 	combinations := [][]int{}
 	var extend func(chosen []int, start, left int)

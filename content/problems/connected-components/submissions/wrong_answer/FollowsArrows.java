@@ -3,7 +3,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-// Wrong: puts an edge into the list of its first node only, so a search can't walk it back.
+// Wrong: follows each edge in only one direction.
 class Solution {
     int countComponents(int n, int[][] edges) {
         List<List<Integer>> linked = new ArrayList<>();

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: merges properly, but then counts the different parents, and a node in the middle of a tree is a parent as well.
+// Wrong: counts distinct parents in the union-find structure instead of distinct roots.
 func countComponents(n int, edges [][]int) int {
 	parent := make([]int, n)
 	for account := range parent {

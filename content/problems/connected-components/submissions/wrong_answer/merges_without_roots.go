@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares and sets the parents of the nodes themselves instead of those of their roots.
+// Wrong: merges the parents of two nodes instead of their roots.
 func countComponents(n int, edges [][]int) int {
 	parent := make([]int, n)
 	for account := range parent {

@@ -1,4 +1,4 @@
-# Wrong: spreads labels in a single pass over the edges; a group that is joined later keeps its old label.
+# Wrong: relabels only the two ends of an edge instead of their whole components.
 class Solution:
     def count_components(self, n: int, edges: list[list[int]]) -> int:
         label = list(range(n))

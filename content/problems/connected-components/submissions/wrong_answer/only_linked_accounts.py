@@ -1,4 +1,4 @@
-# Wrong: knows only nodes that some edge names; those without edges are not counted.
+# Wrong: doesn't count nodes that have no edges.
 class Solution:
     def count_components(self, n: int, edges: list[list[int]]) -> int:
         linked: dict[int, list[int]] = {}

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: pops only one finished node, so a right child that's higher up ends up too low.
+// Wrong: attaches a right child too low when it belongs to a higher ancestor.
 class Solution {
     TreeNode buildTree(int[] preorder, int[] inorder) {
         TreeNode root = new TreeNode(preorder[0]);

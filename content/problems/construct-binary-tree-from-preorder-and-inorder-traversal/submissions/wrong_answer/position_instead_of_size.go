@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: uses the position in inorder as the size of the left subtree. That's only true for subtrees that start at position 0.
+// Wrong: uses the root's index in `inorder` as the size of its left subtree, even when the subtree
+// doesn't start at index 0.
 func buildTree(preorder []int, inorder []int) *TreeNode {
 	position := map[int]int{}
 	for i, value := range inorder {

@@ -1,4 +1,4 @@
-// Wrong: drops the higher wall of the pair, although the lower one limits it.
+// Wrong: moves the pointer at the taller wall, although the shorter wall limits the water.
 class Solution {
     long maxArea(int[] heights) {
         long most = 0;

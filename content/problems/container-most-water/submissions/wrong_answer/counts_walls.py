@@ -1,4 +1,4 @@
-# Wrong: takes the number of walls from one to the other for the distance, one too much.
+# Wrong: adds 1 to the distance between the walls.
 class Solution:
     def max_area(self, height: list[int]) -> int:
         most = 0

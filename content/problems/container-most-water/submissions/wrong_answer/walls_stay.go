@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: answers another problem, the rain that stays between all walls.
+// Wrong: adds up the rainwater trapped between all walls instead of choosing two.
 func maxArea(height []int) int64 {
 	var water int64
 	left, right := 0, len(height)-1

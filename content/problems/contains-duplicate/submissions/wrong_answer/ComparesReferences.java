@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: compares Integer objects with ==, which fails for values that Java doesn't cache.
+// Wrong: compares numbers by identity instead of value, so it misses larger duplicates.
 class Solution {
     boolean containsDuplicate(int[] nums) {
         Integer[] sorted = Arrays.stream(nums).boxed().sorted().toArray(Integer[]::new);

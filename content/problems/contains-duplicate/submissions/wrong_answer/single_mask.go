@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: keeps all bits in a single 64-bit mask, so 5 and 69 share a bit.
+// Wrong: treats numbers that differ by a multiple of 64 as equal.
 func containsDuplicate(nums []int) bool {
 	seen := uint64(0)
 	for _, invoice := range nums {

@@ -1,4 +1,4 @@
-# Wrong: index 0 also means "not seen yet", so duplicates of the first number go unnoticed.
+# Wrong: treats index 0 as "not seen", so it misses a duplicate of the first number.
 class Solution:
     def contains_duplicate(self, nums: list[int]) -> bool:
         index_of = [0] * 100_000

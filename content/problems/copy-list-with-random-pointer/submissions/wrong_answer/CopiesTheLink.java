@@ -1,4 +1,5 @@
-// Wrong: the random pointers of the copy point into the original list.
+// Wrong: fails whenever a random pointer is set, for example because the copy points to an original
+// node.
 class Solution {
     public Node copyRandomList(Node head) {
         Node before = new Node(0);

@@ -1,4 +1,4 @@
-// Wrong: inserts the copies into the original list and leaves them there.
+// Wrong: fails on every nonempty list, for example because it leaves the original list changed.
 class Solution {
     RandomNode copyRandomList(RandomNode head) {
         for (RandomNode node = head; node != null; node = node.next.next) {

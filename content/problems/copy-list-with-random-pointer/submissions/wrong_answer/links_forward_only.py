@@ -1,4 +1,4 @@
-# Wrong: sets random pointers while it creates the copies, so pointers to later nodes get lost.
+# Wrong: loses random pointers that point to later nodes.
 class Solution:
     def copy_random_list(self, head: RandomNode | None) -> RandomNode | None:
         copies = {}

@@ -1,4 +1,4 @@
-# Wrong: uses values as keys, so nodes with equal values share a copy.
+# Wrong: looks up nodes by value, so it mixes up nodes with equal values.
 class Solution:
     def copy_random_list(self, head: RandomNode | None) -> RandomNode | None:
         copies = {}

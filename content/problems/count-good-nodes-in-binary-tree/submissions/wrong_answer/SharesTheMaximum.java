@@ -1,5 +1,4 @@
-// Wrong: all branches share one maximum, so a large value on the left hides good nodes on the
-// right.
+// Wrong: shares one maximum across all branches instead of tracking it for each path.
 class Solution {
     private int largest = Integer.MIN_VALUE;
 

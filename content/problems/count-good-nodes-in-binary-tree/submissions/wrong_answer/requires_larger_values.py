@@ -1,4 +1,4 @@
-# Wrong: requires a larger value than all ancestors, but an equal one is enough.
+# Wrong: doesn't count a node that equals its largest ancestor.
 class Solution:
     def good_nodes(self, root: TreeNode) -> int:
         def count(node: TreeNode | None, largest: float) -> int:

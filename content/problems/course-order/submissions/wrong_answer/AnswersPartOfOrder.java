@@ -3,8 +3,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-// Wrong: never compares the number of courses taken with all courses, so with a cycle it answers
-// those outside.
+// Wrong: returns a partial order instead of an empty list when there's a cycle.
 class Solution {
     int[] findOrder(int numCourses, int[][] prerequisites) {
         int[] open = new int[numCourses];

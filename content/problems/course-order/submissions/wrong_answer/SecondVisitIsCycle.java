@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: takes every second visit for a cycle, also that of a course which is long finished.
+// Wrong: reports a cycle whenever it reaches a course twice, even one that it has already finished.
 class Solution {
     private final List<List<Integer>> requires = new ArrayList<>();
     private final List<Integer> order = new ArrayList<>();

@@ -1,4 +1,4 @@
-# Wrong: a depth-first search that only knows visited and not visited; it answers some order even where courses wait for each other.
+# Wrong: returns an order even when the prerequisites form a cycle.
 class Solution:
     def find_order(self, num_courses: int, prerequisites: list[list[int]]) -> list[int]:
         requires: list[list[int]] = [[] for _ in range(num_courses)]

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes the first course of a pair for the one that is required, so every chain comes out reversed.
+// Wrong: puts courses before their prerequisites instead of after them.
 func findOrder(numCourses int, prerequisites [][]int) []int {
 	open := make([]int, numCourses)
 	opens := make([][]int, numCourses)

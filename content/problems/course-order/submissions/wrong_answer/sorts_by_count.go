@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: sorts courses by how many prerequisites they list, but a course with one may still wait for a course with three.
+// Wrong: sorts courses by their number of prerequisites instead of by their dependencies.
 func findOrder(numCourses int, prerequisites [][]int) []int {
 	count := make([]int, numCourses)
 	opens := make([][]int, numCourses)

@@ -1,4 +1,4 @@
-// Wrong: accepts pairs such as 06, because their value is at most 26.
+// Wrong: accepts pairs with a leading zero, such as `06`.
 class Solution {
     int numDecodings(String s) {
         int[] ways = new int[s.length() + 1];

@@ -1,4 +1,4 @@
-// Wrong: starts with 1 way for the first digit, even if it's 0.
+// Wrong: treats a 0 at the start of the string as a letter.
 class Solution {
     int numDecodings(String s) {
         int previous = 1;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: leaves out Z, because it compares with < 26.
+// Wrong: doesn't accept 26 as a letter.
 func numDecodings(s string) int {
 	previous, ways := 0, 1
 	for i := range s {

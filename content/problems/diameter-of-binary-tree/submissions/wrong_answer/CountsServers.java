@@ -1,5 +1,4 @@
-// Wrong: counts the nodes on the longest path, but there's one edge fewer than there are
-// nodes.
+// Wrong: counts the nodes on the longest path instead of its edges.
 class Solution {
     private int longest;
 

@@ -1,5 +1,4 @@
-// Wrong: goes up from the deepest leaf to the root and down again just as far, but the other side
-// may not be that deep.
+// Wrong: doubles the tree's height, although one side may be shorter.
 class Solution {
     int diameterOfBinaryTree(TreeNode root) {
         return root.left == null || root.right == null ? height(root) : 2 * height(root);

@@ -1,4 +1,4 @@
-# Wrong: returns both heights to the parent, as if a path could continue upward after it has turned around.
+# Wrong: counts all edges of the tree instead of those on one path.
 class Solution:
     def diameter_of_binary_tree(self, root: TreeNode) -> int:
         def length(node: TreeNode | None) -> int:

@@ -1,4 +1,4 @@
-# Wrong: rotations in both directions cover all permutations only up to three numbers.
+# Wrong: only rotates and reverses the array, which misses permutations of four or more numbers.
 class Solution:
     def permute(self, nums: list[int]) -> list[list[int]]:
         rotations = [nums[i:] + nums[:i] for i in range(len(nums))]

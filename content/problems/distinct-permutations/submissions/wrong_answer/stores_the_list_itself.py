@@ -1,4 +1,4 @@
-# Wrong: stores nums instead of a copy, so later swaps change every stored permutation.
+# Wrong: stores the same array again and again instead of a copy of each permutation.
 class Solution:
     def permute(self, nums: list[int]) -> list[list[int]]:
         permutations: list[list[int]] = []

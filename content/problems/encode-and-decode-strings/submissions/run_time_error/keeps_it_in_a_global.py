@@ -1,4 +1,5 @@
-# Wrong: keeps the array in a global variable, which another process doesn't have.
+# Wrong: fails on every input, for example because `decode` relies on data that isn't in the encoded
+# string.
 kept = []
 class Codec:
     def encode(self, strs):

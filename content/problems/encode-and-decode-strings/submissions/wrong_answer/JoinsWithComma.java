@@ -1,4 +1,4 @@
-// Wrong: splits strings that contain the separator.
+// Wrong: uses a comma as the separator, although the strings can contain commas.
 class Solution {
     String encode(List<String> strs) {
         var text = new StringBuilder();

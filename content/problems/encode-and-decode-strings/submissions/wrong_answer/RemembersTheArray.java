@@ -1,4 +1,4 @@
-// Wrong: keeps the array in a field, which another object doesn't have.
+// Wrong: decodes everything to an empty array.
 class Solution {
     private List<String> kept = List.of();
 

@@ -1,4 +1,4 @@
-// Wrong: an empty array and an array with one empty string are encoded alike.
+// Wrong: decodes `[""]` as `[]`.
 package solution
 
 import (

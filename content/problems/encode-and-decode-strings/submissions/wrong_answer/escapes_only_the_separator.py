@@ -1,4 +1,4 @@
-# Wrong: a string that ends with a backslash swallows the separator after it.
+# Wrong: escapes the separator, but not the escape character itself.
 class Solution:
     def encode(self, strs: list[str]) -> str:
         return "".join(each.replace(";", "\\;") + ";" for each in strs)

@@ -1,4 +1,4 @@
-# Wrong: reads one digit of the length, so strings of ten or more characters are cut.
+# Wrong: reads only one digit of each length, which fails for strings of ten or more characters.
 class Solution:
     def encode(self, strs: list[str]) -> str:
         return "".join(f"{len(each)}{each}" for each in strs)

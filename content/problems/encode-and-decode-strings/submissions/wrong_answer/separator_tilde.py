@@ -1,4 +1,4 @@
-# Wrong: a string can contain the separator.
+# Wrong: uses `~` as the separator, although the strings can contain it.
 class Codec:
     def encode(self, strs):
         return ''.join(s + '~' for s in strs)

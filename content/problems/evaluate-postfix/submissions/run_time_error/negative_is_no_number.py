@@ -3,7 +3,7 @@ import operator
 OPERATORS = {"+": operator.add, "-": operator.sub, "*": operator.mul}
 
 
-# Fails: isdigit() is false for a negative number, which is then treated as an operator.
+# Wrong: mistakes a negative number for an operator.
 class Solution:
     def eval_rpn(self, tokens: list[str]) -> int:
         values: list[int] = []

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: takes the value that is popped first for the left operand of a minus.
+// Wrong: swaps the operands of a subtraction.
 class Solution {
     long evalRPN(String[] tokens) {
         Deque<Long> values = new ArrayDeque<>();

@@ -3,7 +3,7 @@ import operator
 OPERATORS = {"+": operator.add, "-": operator.sub, "*": operator.mul, "/": operator.floordiv}
 
 
-# Wrong: // rounds down, so negative quotients are too small by one.
+# Wrong: rounds division down instead of toward zero.
 class Solution:
     def eval_rpn(self, tokens: list[str]) -> int:
         values: list[int] = []

@@ -2,7 +2,7 @@ package solution
 
 import "strconv"
 
-// Wrong: looks at the first character only, so once there are two values a negative number is taken for a minus.
+// Wrong: mistakes a negative number for the `-` operator.
 func evalRPN(tokens []string) int64 {
 	values := []int64{}
 	for _, token := range tokens {

@@ -2,7 +2,7 @@ package solution
 
 import "strconv"
 
-// Wrong: keeps the values in a queue, so an operator takes the two oldest instead of the two latest.
+// Wrong: applies each operator to the two oldest values instead of the two most recent.
 func evalRPN(tokens []string) int64 {
 	values := []int64{}
 	for _, token := range tokens {

@@ -1,4 +1,4 @@
-// Wrong: compares with the first value, so in an array that isn't rotated, it walks to the end.
+// Wrong: returns the last value when the array isn't rotated.
 class Solution {
     int findMin(int[] nums) {
         int low = 0;

@@ -1,5 +1,4 @@
-// Wrong: joins the two nodes of an edge instead of the roots of their groups, which tears groups
-// apart again.
+// Wrong: links the two ends of an edge instead of their roots, so it misses some cycles.
 class Solution {
     boolean validTree(int n, int[][] edges) {
         int[] parent = new int[n];

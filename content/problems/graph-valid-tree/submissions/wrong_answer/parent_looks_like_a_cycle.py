@@ -1,4 +1,4 @@
-# Wrong: mistakes the edge back to the parent for a cycle.
+# Wrong: rejects every tree with an edge, as if the edge back to a node's parent were a cycle.
 class Solution:
     def valid_tree(self, n: int, edges: list[list[int]]) -> bool:
         neighbors = [[] for _ in range(n)]

@@ -1,6 +1,6 @@
 package solution
 
-// Fails: looks at the cell below and to the right without asking whether there is one.
+// Wrong: crashes when land touches the edge of the grid.
 func numIslands(grid []string) int {
 	counted := map[[2]int]bool{}
 	var flood func(row, column int)

@@ -1,4 +1,4 @@
-// Wrong: goes on to diagonal neighbours too.
+// Wrong: treats diagonal cells as connected.
 class Solution {
     int numIslands(String[] grid) {
         boolean[][] counted = new boolean[grid.length][grid[0].length()];

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: numbers cells row by row and takes the last of a row and the first of the next for neighbours.
+// Wrong: connects the last cell of a row to the first cell of the next row.
 func numIslands(grid []string) int {
 	columns := len(grid[0])
 	cells := len(grid) * columns

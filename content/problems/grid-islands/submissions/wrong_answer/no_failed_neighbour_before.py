@@ -1,4 +1,4 @@
-# Wrong: counts each land cell with no land cell above it or to its left, and counts an island with two arms twice.
+# Wrong: only connects land downward and to the right, so it counts some islands more than once.
 class Solution:
     def num_islands(self, grid: list[str]) -> int:
         islands = 0

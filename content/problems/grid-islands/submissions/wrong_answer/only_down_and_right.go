@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: spreads down and to the right only, and misses arms that lead back.
+// Wrong: only connects land downward and to the right, so it counts some islands more than once.
 func numIslands(grid []string) int {
 	counted := map[[2]int]bool{}
 	var flood func(row, column int) bool

@@ -1,4 +1,4 @@
-# Wrong: an index of -1 is the last row or column in Python, so islands go on at the other side.
+# Wrong: lets a negative index wrap around to the opposite edge.
 class Solution:
     def num_islands(self, grid: list[str]) -> int:
         rows, columns = len(grid), len(grid[0])

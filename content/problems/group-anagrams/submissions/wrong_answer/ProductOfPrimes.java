@@ -3,8 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: multiplies primes, one for each letter. The product overflows in long words, and then
-// words with different letters share it.
+// Wrong: identifies a group by a product that overflows for long words, so different groups merge.
 class Solution {
     private static final int[] PRIMES = {
         2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73, 79, 83, 89,

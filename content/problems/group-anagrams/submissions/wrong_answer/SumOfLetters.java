@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-// Wrong: takes the sum of the letters for the key, which different letters can share.
+// Wrong: groups words by the sum of their character codes, which different letters can share.
 class Solution {
     List<List<String>> groupAnagrams(String[] strs) {
         Map<Integer, List<String>> groups = new HashMap<>();

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Wrong: writes the counts one after the other, so that 1 and 11 read like 11 and 1.
+// Wrong: joins the letter counts without a separator, so the counts 1, 11 look like 11, 1.
 func groupAnagrams(strs []string) [][]string {
 	groups := map[string][]string{}
 	for _, word := range strs {

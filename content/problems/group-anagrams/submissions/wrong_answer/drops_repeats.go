@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Wrong: a word that occurs twice stands in its group once.
+// Wrong: keeps only one copy of a word that appears several times.
 func groupAnagrams(strs []string) [][]string {
 	groups := map[string][]string{}
 	for _, word := range strs {

@@ -1,7 +1,7 @@
 from collections import defaultdict
 
 
-# Wrong: looks at which letters occur, not how often.
+# Wrong: checks which letters a word contains, but not how often.
 class Solution:
     def group_anagrams(self, strs: list[str]) -> list[list[str]]:
         groups: dict[tuple, list[str]] = defaultdict(list)

@@ -1,4 +1,4 @@
-# Wrong: removes one end even if there's only a single house, and returns 0.
+# Wrong: returns 0 when there's only one house.
 class Solution:
     def rob(self, nums: list[int]) -> int:
         def line(houses: list[int]) -> int:

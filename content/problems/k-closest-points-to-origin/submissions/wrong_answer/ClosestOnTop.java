@@ -1,6 +1,6 @@
 import java.util.PriorityQueue;
 
-// Wrong: the closest point is on top of the heap, so it's removed first.
+// Wrong: returns the farthest points instead of the closest.
 class Solution {
     int[][] kClosest(int[][] points, int k) {
         var heap = new PriorityQueue<int[]>((a, b) -> Integer.compare(distance(a), distance(b)));

@@ -1,4 +1,4 @@
-# Wrong: sorts by x first, and looks at y only if two x are equal.
+# Wrong: compares points by `x` first and uses `y` only to break ties.
 class Solution:
     def k_closest(self, points: list[list[int]], k: int) -> list[list[int]]:
         return sorted(points, key=lambda point: (abs(point[0]), abs(point[1])))[:k]

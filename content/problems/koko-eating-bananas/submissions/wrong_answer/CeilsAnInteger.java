@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: the integer division rounds down before Math.ceil can round up.
+// Wrong: rounds each pile's hours down instead of up.
 class Solution {
     int minEatingSpeed(int[] piles, int h) {
         int low = 1;

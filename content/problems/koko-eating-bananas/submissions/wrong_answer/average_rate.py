@@ -1,4 +1,4 @@
-# Wrong: divides the total number of bananas by the hours, as if Koko were never idle.
+# Wrong: lets Koko move on to the next pile within the same hour.
 class Solution:
     def min_eating_speed(self, piles: list[int], h: int) -> int:
         return -(-sum(piles) // h)

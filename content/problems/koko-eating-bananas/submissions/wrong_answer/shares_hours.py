@@ -1,4 +1,4 @@
-# Wrong: continues with the next pile within the same hour.
+# Wrong: lets Koko move on to the next pile within the same hour.
 class Solution:
     def min_eating_speed(self, piles: list[int], h: int) -> int:
         low, high = 1, max(piles)

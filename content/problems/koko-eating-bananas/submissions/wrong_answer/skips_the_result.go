@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: excludes a speed that works from the search, although it may be the minimum.
+// Wrong: discards a speed that works and returns the last one it reaches, which may be too slow.
 func minEatingSpeed(piles []int, h int) int {
 	low, high := 1, 1
 	for _, backlog := range piles {

@@ -1,6 +1,6 @@
 import java.util.TreeSet;
 
-// Wrong: a set stores equal values only once.
+// Wrong: counts equal values only once.
 class KthLargest {
     private final int k;
     private final TreeSet<Integer> largest = new TreeSet<>();

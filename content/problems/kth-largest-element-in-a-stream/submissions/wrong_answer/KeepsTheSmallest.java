@@ -1,7 +1,7 @@
 import java.util.Collections;
 import java.util.PriorityQueue;
 
-// Wrong: a max-heap throws away the largest value, so this returns the k-th smallest.
+// Wrong: returns the `k`-th smallest value instead of the `k`-th largest.
 class KthLargest {
     private final int k;
     private final PriorityQueue<Integer> heap = new PriorityQueue<>(Collections.reverseOrder());

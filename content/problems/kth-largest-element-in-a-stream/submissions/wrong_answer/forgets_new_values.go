@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: sorts a copy of the values with the new one, but never stores the new one.
+// Wrong: forgets each added value after the call.
 type KthLargest struct {
 	k      int
 	values []int

@@ -1,7 +1,7 @@
 import heapq
 
 
-# Wrong: starts with all the values, but removes only one per call, so the heap stays too large.
+# Wrong: never trims the initial values down to the `k` largest.
 class KthLargest:
     def __init__(self, k: int, nums: list[int]) -> None:
         self.k = k

@@ -1,7 +1,7 @@
 import heapq
 
 
-# Wrong: heapreplace removes the top before it adds the new value, even if that one is smaller.
+# Wrong: replaces the `k`-th largest value with the new one, even if the new one is smaller.
 class KthLargest:
     def __init__(self, k: int, nums: list[int]) -> None:
         self.k = k

@@ -1,5 +1,4 @@
-// Wrong: each call lowers a count of its own, so a node never hears how many are in its left
-// subtree.
+// Wrong: doesn't share its count between recursive calls, so nodes in left subtrees go uncounted.
 class Solution {
     private TreeNode found;
 

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: takes the place k of the sorted values, as if k were counted from 0.
+// Wrong: counts `k` from 0 instead of 1.
 class Solution {
     int kthSmallest(TreeNode root, int k) {
         List<Integer> values = new ArrayList<>();

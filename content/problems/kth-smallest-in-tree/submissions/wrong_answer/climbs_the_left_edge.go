@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: climbs the left edge of the tree and never looks into the right subtrees on it.
+// Wrong: only follows left children and never visits a right subtree.
 func kthSmallest(root *TreeNode, k int) int {
 	var edge []*TreeNode
 	for node := root; node != nil; node = node.Left {

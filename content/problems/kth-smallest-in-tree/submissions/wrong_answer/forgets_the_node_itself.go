@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: on its way to the right it leaves the smaller nodes behind, but not the node from which it comes.
+// Wrong: doesn't count the current node when it moves into the right subtree.
 func kthSmallest(root *TreeNode, k int) int {
 	node := root
 	for {

@@ -1,4 +1,4 @@
-# Wrong: visits the right side first, and so counts from the largest.
+# Wrong: returns the `k`-th largest value instead of the `k`-th smallest.
 class Solution:
     def kth_smallest(self, root: TreeNode, k: int) -> int:
         opened = []

@@ -1,4 +1,4 @@
-# Wrong: asks whether a value is true to tell if something was found, and goes on after it has found the value 0.
+# Wrong: treats the value 0 as "not found" and keeps searching.
 class Solution:
     def kth_smallest(self, root: TreeNode, k: int) -> int | None:
         self.waiting = k

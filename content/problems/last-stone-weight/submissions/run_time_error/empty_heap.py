@@ -1,7 +1,7 @@
 import heapq
 
 
-# Fails: reads the top of the heap although the last two stones may have broken.
+# Wrong: doesn't handle the case where no stone is left.
 class Solution:
     def last_stone_weight(self, stones: list[int]) -> int:
         heap = [-stone for stone in stones]

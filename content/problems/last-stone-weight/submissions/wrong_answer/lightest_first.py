@@ -1,7 +1,7 @@
 import heapq
 
 
-# Wrong: heapq is a min-heap, so this smashes the two lightest stones.
+# Wrong: smashes the two lightest stones instead of the two heaviest.
 class Solution:
     def last_stone_weight(self, stones: list[int]) -> int:
         heapq.heapify(stones)

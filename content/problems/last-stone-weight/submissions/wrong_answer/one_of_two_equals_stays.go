@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: if both stones have the same weight, only one of them breaks.
+// Wrong: keeps one of two stones that have the same weight.
 func lastStoneWeight(stones []int) int {
 	for len(stones) > 1 {
 		sort.Ints(stones)

@@ -3,7 +3,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-// Fails: puts missing children into the queue, and an ArrayDeque refuses null.
+// Wrong: crashes on every tree, for example because it queues missing children.
 class Solution {
     List<List<Integer>> levelOrder(TreeNode root) {
         List<List<Integer>> levels = new ArrayList<>();

@@ -3,7 +3,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-// Wrong: asks for the size of the queue in every turn of the loop, while children are being added.
+// Wrong: rereads the queue's size while adding children, so the levels get mixed up.
 class Solution {
     List<List<Integer>> levelOrder(TreeNode root) {
         List<List<Integer>> levels = new ArrayList<>();

@@ -3,7 +3,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-// Wrong: walks with a stack and puts the left child on first, so the right one comes off before it.
+// Wrong: lists each level from right to left.
 class Solution {
     private record Place(TreeNode node, int depth) {}
 

@@ -1,4 +1,4 @@
-# Wrong: an empty tree gets one level without nodes.
+# Wrong: returns `[[]]` instead of `[]` for an empty tree.
 class Solution:
     def level_order(self, root: TreeNode | None) -> list[list[int]]:
         levels: list[list[int]] = []

@@ -7,7 +7,7 @@ type place struct {
 	number uint
 }
 
-// Wrong: numbers the places as in a heap, 2i and 2i+1 below i, and takes the length of the number for the level; after 64 levels the numbers are zero.
+// Wrong: tracks each node's position in a number that overflows after 64 levels.
 func levelOrder(root *TreeNode) [][]int {
 	levels := [][]int{}
 	var queue []place

@@ -1,4 +1,4 @@
-# Wrong: asks whether the value is true instead of whether the node is there, and loses nodes with the value 0 with all below them.
+# Wrong: treats a node with the value 0 as missing.
 class Solution:
     def level_order(self, root: TreeNode | None) -> list[list[int]]:
         levels: list[list[int]] = []

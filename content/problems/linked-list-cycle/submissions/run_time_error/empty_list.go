@@ -1,6 +1,6 @@
 package solution
 
-// Fails: looks at the node after the head without asking whether there is a head.
+// Wrong: doesn't handle an empty list.
 func hasCycle(head *ListNode) bool {
 	slow, fast := head, head.Next
 	for slow != fast {

@@ -1,4 +1,4 @@
-// Wrong: compares before the first step, when both walkers still stand on the head.
+// Wrong: reports a cycle in every list with two or more nodes.
 class Solution {
     boolean hasCycle(ListNode head) {
         ListNode slow = head;

@@ -1,5 +1,4 @@
-// Wrong: reverses the list and looks whether that ends at the head, which a single node without a
-// cycle does too.
+// Wrong: reports a cycle for a single node that doesn't have one.
 class Solution {
     boolean hasCycle(ListNode head) {
         ListNode reversed = null;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: marks the nodes it has passed with a value that a node may have from the start.
+// Wrong: marks visited nodes with a value that a node may already have.
 func hasCycle(head *ListNode) bool {
 	const passed = -100_000
 	for node := head; node != nil; node = node.Next {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: tells nodes apart by their own value and the next one's, which can repeat too.
+// Wrong: identifies a node by its value and the next one, although such pairs can repeat.
 func hasCycle(head *ListNode) bool {
 	type pair struct{ val, next int }
 	seen := map[pair]bool{}

@@ -1,4 +1,4 @@
-# Fails: takes the first of the sorted numbers without asking whether there is one.
+# Wrong: doesn't handle an empty array.
 class Solution:
     def longest_consecutive(self, nums: list[int]) -> int:
         ordered = sorted(set(nums))

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: sorts, and takes a repeated number for the end of a run.
+// Wrong: ends a sequence at a duplicate instead of skipping the duplicate.
 class Solution {
     int longestConsecutive(int[] nums) {
         int[] sorted = nums.clone();

@@ -1,4 +1,4 @@
-# Wrong: sorts, and counts a repeated number as one more of the run.
+# Wrong: counts duplicates toward the length of a sequence.
 class Solution:
     def longest_consecutive(self, nums: list[int]) -> int:
         longest = length = 0

@@ -1,4 +1,4 @@
-# Wrong: compares the length of a run with the longest only when the next one begins, and never for the last.
+# Wrong: never compares the last sequence with the longest one so far.
 class Solution:
     def longest_consecutive(self, nums: list[int]) -> int:
         longest = length = 0

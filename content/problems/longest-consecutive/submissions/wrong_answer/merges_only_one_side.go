@@ -1,7 +1,6 @@
 package solution
 
-// Wrong: takes numbers as they come and lengthens the run below or the run above, but does not join the two when a
-// number fills the gap between them.
+// Wrong: doesn't join two sequences when a number fills the gap between them.
 func longestConsecutive(nums []int) int {
 	length := map[int]int{}
 	longest := 0

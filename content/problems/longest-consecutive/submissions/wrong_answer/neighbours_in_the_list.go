@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks for runs that stand next to each other in the list, in order.
+// Wrong: only finds sequences whose numbers are next to each other in the array.
 func longestConsecutive(nums []int) int {
 	longest, length := 0, 0
 	for i, num := range nums {

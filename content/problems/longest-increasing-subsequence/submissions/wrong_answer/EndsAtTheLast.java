@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: answers the longest run that ends with the last number instead of the longest of all.
+// Wrong: only considers subsequences that end with the last element.
 class Solution {
     int lengthOfLIS(int[] nums) {
         int[] length = new int[nums.length];

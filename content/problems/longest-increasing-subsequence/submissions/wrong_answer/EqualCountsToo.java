@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: replaces the first greater end, so equal numbers follow each other in a run.
+// Wrong: allows equal numbers, although the subsequence has to be strictly increasing.
 class Solution {
     int lengthOfLIS(int[] nums) {
         List<Integer> ends = new ArrayList<>();

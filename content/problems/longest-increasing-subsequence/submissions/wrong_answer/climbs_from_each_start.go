@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: from each start, takes every number that is greater than the last one taken.
+// Wrong: greedily takes every larger number, although skipping one can lead to a longer
+// subsequence.
 func lengthOfLIS(nums []int) int {
 	longest := 0
 	for start := range nums {

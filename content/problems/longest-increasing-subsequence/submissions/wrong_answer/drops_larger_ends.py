@@ -1,4 +1,5 @@
-# Wrong: a smaller number throws away all larger ends instead of replacing one of them.
+# Wrong: discards all larger numbers when a smaller one arrives, losing subsequences that could
+# still grow.
 class Solution:
     def length_of_lis(self, nums: list[int]) -> int:
         ends: list[int] = []

@@ -1,4 +1,4 @@
-# Wrong: looks for the longest stretch of neighbours that ascends and drops nothing in between.
+# Wrong: finds the longest increasing subarray, without ever skipping an element.
 class Solution:
     def length_of_lis(self, nums: list[int]) -> int:
         longest = length = 1

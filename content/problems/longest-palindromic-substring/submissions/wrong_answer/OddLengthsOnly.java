@@ -1,4 +1,4 @@
-// Wrong: expands around letters only, so it misses palindromes of even length.
+// Wrong: misses palindromes of even length.
 class Solution {
     String longestPalindrome(String s) {
         String longest = "";

@@ -1,4 +1,4 @@
-# Wrong: returns the letters at both indices after the loop, although they're already outside the palindrome.
+# Wrong: includes the mismatched letters just outside the palindrome.
 class Solution:
     def longest_palindrome(self, s: str) -> str:
         longest = ""

@@ -1,4 +1,5 @@
-# Wrong: always keeps the most frequent letter of the whole text.
+# Wrong: always keeps the most frequent letter of the whole string, although another may be better
+# in a substring.
 class Solution:
     def character_replacement(self, s: str, k: int) -> int:
         kept = max(set(s), key=s.count)

@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: returns the highest count plus k, which can be more than there are letters.
+# Wrong: can return more than the length of the string.
 class Solution:
     def character_replacement(self, s: str, k: int) -> int:
         counts: Counter[str] = Counter()

@@ -1,4 +1,4 @@
-// Wrong: counts the different characters of the whole text, wherever they are.
+// Wrong: ends up counting the distinct characters of the whole string instead of a substring.
 class Solution {
     int lengthOfLongestSubstring(String s) {
         return (int) s.chars().distinct().count();

@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: moves the start behind the last place of the character even if that means going back.
+// Wrong: moves the window's start backward when a character last appeared before the window.
 class Solution {
     int lengthOfLongestSubstring(String s) {
         Map<Character, Integer> lastPlace = new HashMap<>();

@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: takes upper and lower case for the same character.
+// Wrong: treats uppercase and lowercase letters as the same character.
 func lengthOfLongestSubstring(s string) int {
 	s = strings.ToLower(s)
 	behindLast := map[byte]int{}

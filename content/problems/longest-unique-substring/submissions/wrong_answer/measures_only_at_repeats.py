@@ -1,4 +1,4 @@
-# Wrong: measures a run only when a repeat ends it, so one that lasts to the end is not seen.
+# Wrong: measures a substring only when a repeat ends it, so it misses one at the end of the string.
 class Solution:
     def length_of_longest_substring(self, s: str) -> int:
         last_place: dict[str, int] = {}

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes the place 0 for "not seen yet", so a repeat of the first character is missed.
+// Wrong: treats index 0 as "not seen", so it misses a repeat of the first character.
 func lengthOfLongestSubstring(s string) int {
 	lastPlace := map[byte]int{}
 	start, longest := 0, 0

@@ -1,4 +1,4 @@
-# Wrong: forgets the whole run at a repeat, also the characters behind the first of the two.
+# Wrong: starts over at a repeated character, losing the characters between its two occurrences.
 class Solution:
     def length_of_longest_substring(self, s: str) -> int:
         seen: set[str] = set()

@@ -1,4 +1,4 @@
-// Wrong: the product of two differences overflows an int, so its sign says nothing.
+// Wrong: multiplies two differences to compare their signs, and the product overflows.
 class Solution {
     TreeNode lowestCommonAncestor(TreeNode root, TreeNode p, TreeNode q) {
         TreeNode node = root;

@@ -1,4 +1,4 @@
-# Wrong: assumes that p is the smaller end, so it finds nothing if the range is given the other way around.
+# Wrong: assumes that `p` is smaller than `q`.
 class Solution:
     def lowest_common_ancestor(self, root: TreeNode, p: TreeNode, q: TreeNode) -> TreeNode | None:
         node = root

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: also goes down from a node that's equal to one of the ends, although it's in the range itself.
+// Wrong: keeps descending past `p` or `q`, although a node can be its own ancestor.
 func lowestCommonAncestor(root *TreeNode, p *TreeNode, q *TreeNode) *TreeNode {
 	node := root
 	for {

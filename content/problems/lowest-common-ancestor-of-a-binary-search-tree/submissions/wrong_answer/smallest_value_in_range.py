@@ -1,4 +1,4 @@
-# Wrong: returns the smallest node in the range, which may not have the others in its subtree.
+# Wrong: returns the smaller of `p` and `q`, even if it isn't an ancestor of the other.
 class Solution:
     def lowest_common_ancestor(self, root: TreeNode, p: TreeNode, q: TreeNode) -> TreeNode | None:
         low = min(p.val, q.val)

@@ -1,4 +1,4 @@
-# Wrong: marks a cell when it's popped, so it can be counted twice.
+# Wrong: marks cells as visited too late, so it counts some twice.
 class Solution:
     def max_area_of_island(self, grid: list[list[int]]) -> int:
         rows, columns = len(grid), len(grid[0])

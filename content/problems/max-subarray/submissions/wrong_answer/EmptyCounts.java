@@ -1,4 +1,4 @@
-// Wrong: begins with 0, the total of no elements, which beats every list of losses.
+// Wrong: allows an empty subarray, so it returns 0 when all numbers are negative.
 class Solution {
     long maxSubArray(int[] nums) {
         long best = 0;

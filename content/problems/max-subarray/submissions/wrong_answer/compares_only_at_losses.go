@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: looks at the total only when a loss follows, so a best subarray at the end is not seen.
+// Wrong: records a sum only when a negative number follows, so it misses a subarray at the end.
 func maxSubArray(nums []int) int64 {
 	best := int64(nums[0])
 	ending := int64(0)

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the smallest prefix total includes the one that is being compared, an empty time.
+// Wrong: allows an empty subarray, so it returns 0 when all numbers are negative.
 func maxSubArray(nums []int) int64 {
 	best := int64(nums[0])
 	var total, smallest int64

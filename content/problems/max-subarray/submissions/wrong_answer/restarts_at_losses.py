@@ -1,4 +1,4 @@
-# Wrong: starts anew at every loss, even if it is worth bridging.
+# Wrong: starts over at every negative number, even when including it would pay off.
 class Solution:
     def max_sub_array(self, nums: list[int]) -> int:
         best = nums[0]

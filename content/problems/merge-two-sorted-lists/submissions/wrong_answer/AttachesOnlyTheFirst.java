@@ -1,4 +1,4 @@
-// Wrong: at the end attaches the rest of the first list only; the rest of the second is lost.
+// Wrong: loses the rest of `list2` when `list1` runs out.
 class Solution {
     ListNode mergeTwoLists(ListNode list1, ListNode list2) {
         ListNode front = new ListNode();

@@ -1,4 +1,4 @@
-// Wrong: ends when one list has run out and leaves out what the other one still holds.
+// Wrong: stops when one list runs out, and loses the rest of the other.
 class Solution {
     ListNode mergeTwoLists(ListNode list1, ListNode list2) {
         ListNode front = new ListNode();

@@ -1,4 +1,4 @@
-# Wrong: moves on in both lists when their fronts are equal, so one of two equal nodes is lost.
+# Wrong: keeps only one of two nodes when both lists have the same value.
 class Solution:
     def merge_two_lists(self, list1: ListNode | None, list2: ListNode | None) -> ListNode | None:
         front = tail = ListNode()

@@ -1,4 +1,4 @@
-# Wrong: answers the empty list as soon as one of the two is empty from the start.
+# Wrong: returns an empty list if either list is empty.
 class Solution:
     def merge_two_lists(self, list1: ListNode | None, list2: ListNode | None) -> ListNode | None:
         if not list1 or not list2:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: returns the node that stands before the answer, so the answer begins with a 0 too many.
+// Wrong: returns the dummy node, so the result starts with an extra 0.
 func mergeTwoLists(list1 *ListNode, list2 *ListNode) *ListNode {
 	front := &ListNode{}
 	tail := front

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: takes a node from each list in turn, as if neither could have two smaller ones in a row.
+// Wrong: takes one node from each list at a time, although one list may have several smaller values
+// in a row.
 func mergeTwoLists(list1 *ListNode, list2 *ListNode) *ListNode {
 	front := &ListNode{}
 	tail := front

@@ -1,6 +1,6 @@
 package solution
 
-// Fails: stores only new minimums, but takes one off with every value, until there is none to look at.
+// Wrong: records a minimum on only some pushes, but removes one on every pop.
 type MinStack struct {
 	values, minimums []int
 }

@@ -1,9 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: compares two Integer objects with ==, so a minimum outside of the cached small numbers
-// stays
-// when it should leave.
+// Wrong: compares numbers by identity instead of value, so a popped minimum can stay.
 class MinStack {
     private final Deque<Integer> values = new ArrayDeque<>();
     private final Deque<Integer> minimums = new ArrayDeque<>();

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: stores differences to the minimum, which do not fit into 32 bits for values far apart.
+// Wrong: stores differences from the minimum, which overflow 32 bits.
 class MinStack {
     private final Deque<Integer> differences = new ArrayDeque<>();
     private int minimum;

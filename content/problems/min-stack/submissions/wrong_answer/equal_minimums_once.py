@@ -1,4 +1,4 @@
-# Wrong: stores a minimum only if it is smaller than the last one, so of equal minimums the first that leaves takes all.
+# Wrong: records a repeated minimum only once, so popping one copy loses the others.
 class MinStack:
     def __init__(self) -> None:
         self.values: list[int] = []

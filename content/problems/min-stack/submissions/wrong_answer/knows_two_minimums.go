@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: remembers only the minimum before the current one, so after two minimums have left it is lost.
+// Wrong: remembers only one previous minimum, which isn't enough after two are popped.
 type MinStack struct {
 	values            []int
 	minimum, previous int

@@ -1,4 +1,4 @@
-# Wrong: keeps a single minimum that stays although its value has been taken off.
+# Wrong: doesn't restore the previous minimum when the current one is popped.
 class MinStack:
     def __init__(self) -> None:
         self.values: list[int] = []

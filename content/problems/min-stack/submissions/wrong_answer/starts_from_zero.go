@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the minimum below the first value is taken to be 0, so positive values never become the minimum.
+// Wrong: starts with a minimum of 0, so a positive value is never the minimum.
 type MinStack struct {
 	values, minimums []int
 }

@@ -1,7 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: compares boxed integers by identity, which fails from 128.
+// Wrong: compares counts by identity instead of value, which fails for counts of 128 or more.
 class Solution {
     String minWindow(String s, String t) {
         Map<Character, Integer> needed = new HashMap<>();

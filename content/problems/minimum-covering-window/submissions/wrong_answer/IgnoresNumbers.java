@@ -3,7 +3,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-// Wrong: asks only whether each required letter is there, not how often.
+// Wrong: checks that each character of `t` is in the window, but not how often.
 class Solution {
     String minWindow(String s, String t) {
         Set<Character> open = new HashSet<>();

@@ -1,6 +1,7 @@
 package solution
 
-// Wrong: does not count letters in excess, so giving one of them away seems to uncover something.
+// Wrong: doesn't count extra copies of a character, so dropping one makes a valid window look
+// invalid.
 func minWindow(s string, t string) string {
 	needed := map[byte]int{}
 	for i := 0; i < len(t); i++ {

@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: after a covering stretch, goes on behind its end, though a shorter one may begin inside it.
+# Wrong: starts over after each valid window, although a shorter one may begin inside it.
 class Solution:
     def min_window(self, s: str, t: str) -> str:
         best = ""

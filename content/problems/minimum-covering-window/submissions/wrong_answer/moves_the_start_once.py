@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: moves the start by at most one letter for each letter taken in, so the window can't become shorter than it was.
+# Wrong: shrinks the window by at most one character per step.
 class Solution:
     def min_window(self, s: str, t: str) -> str:
         missing = Counter(t)

@@ -1,6 +1,6 @@
 package solution
 
-// Fails: looks for the children of a child that is missing.
+// Wrong: crashes on every tree, for example because it doesn't stop at a missing node.
 func invertTree(root *TreeNode) *TreeNode {
 	root.Left, root.Right = root.Right, root.Left
 	invertTree(root.Left)

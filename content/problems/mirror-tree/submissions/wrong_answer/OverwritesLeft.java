@@ -1,5 +1,4 @@
-// Wrong: overwrites the left link before the right one has been read, so both sides show the old
-// right subtree.
+// Wrong: overwrites one child before saving it, so both sides end up with the same subtree.
 class Solution {
     TreeNode invertTree(TreeNode root) {
         if (root != null) {

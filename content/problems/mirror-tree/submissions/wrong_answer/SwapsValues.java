@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: swaps the values of two children and leaves what hangs below them where it was.
+// Wrong: swaps the children's values instead of their whole subtrees.
 class Solution {
     TreeNode invertTree(TreeNode root) {
         Deque<TreeNode> waiting = new ArrayDeque<>();

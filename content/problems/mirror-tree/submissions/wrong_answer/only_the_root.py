@@ -1,4 +1,4 @@
-# Wrong: swaps the children of the root only.
+# Wrong: ends up swapping only the root's children, leaving the levels below as they were.
 class Solution:
     def invert_tree(self, root: TreeNode | None) -> TreeNode | None:
         if root:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: reverses the values of each level, but leaves the nodes in their places, which is right for full levels only.
+// Wrong: reverses the values on each level without changing the tree's shape.
 func invertTree(root *TreeNode) *TreeNode {
 	var level []*TreeNode
 	if root != nil {

@@ -1,4 +1,4 @@
-# Wrong: swaps between the two calls, so the second one turns back the subtree that has been mirrored already.
+# Wrong: ends up swapping only the root's children, leaving the levels below as they were.
 class Solution:
     def invert_tree(self, root: TreeNode | None) -> TreeNode | None:
         if root:

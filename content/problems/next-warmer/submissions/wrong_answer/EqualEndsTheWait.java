@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: an equal temperature ends the wait as if it were higher.
+// Wrong: treats an equal temperature as a higher one.
 class Solution {
     int[] dailyTemperatures(int[] temperatures) {
         int[] waits = new int[temperatures.length];

@@ -1,4 +1,4 @@
-# Wrong: answers the day of the higher temperature instead of the time until then.
+# Wrong: returns the index of the warmer day instead of the number of days until then.
 class Solution:
     def daily_temperatures(self, temperatures: list[int]) -> list[int]:
         waits = [0] * len(temperatures)

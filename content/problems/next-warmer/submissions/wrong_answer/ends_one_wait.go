@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: lets a temperature end one wait only, though it may be the first higher one for many.
+// Wrong: lets a warm day end the wait of only one earlier day.
 func dailyTemperatures(temperatures []int) []int {
 	waits := make([]int, len(temperatures))
 	waiting := []int{}

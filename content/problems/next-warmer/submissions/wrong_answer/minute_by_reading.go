@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: keeps temperatures on the stack and looks up the day of each, so of equal temperatures only the latest is known.
+// Wrong: looks up days by their temperature, so it mixes up days with equal temperatures.
 func dailyTemperatures(temperatures []int) []int {
 	waits := make([]int, len(temperatures))
 	minuteOf := map[int]int{}

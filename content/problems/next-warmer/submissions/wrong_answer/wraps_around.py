@@ -1,4 +1,4 @@
-# Wrong: after the last day goes on with the first, so temperatures of the past end a wait.
+# Wrong: wraps around from the last day to the first.
 class Solution:
     def daily_temperatures(self, temperatures: list[int]) -> list[int]:
         n = len(temperatures)

@@ -1,4 +1,4 @@
-// Wrong: uses all even houses or all odd ones.
+// Wrong: robs either all even or all odd houses, although skipping two in a row can pay more.
 class Solution {
     long rob(int[] nums) {
         long[] totals = new long[2];

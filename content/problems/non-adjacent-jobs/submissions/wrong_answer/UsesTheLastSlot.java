@@ -1,4 +1,4 @@
-// Wrong: answers the best total that uses the last house.
+// Wrong: always robs the last house.
 class Solution {
     long rob(int[] nums) {
         long bestWithout = 0;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares each house only with the next one, decides at once and never thinks better of it.
+// Wrong: greedily compares each house with the next one and never reconsiders.
 func rob(nums []int) int64 {
 	var total int64
 	for i := 0; i < len(nums); i++ {

@@ -1,4 +1,4 @@
-# Wrong: treats the first and the last house as neighbours.
+# Wrong: treats the first and last houses as adjacent.
 class Solution:
     def rob(self, nums: list[int]) -> int:
         def line(nums: list[int]) -> int:

@@ -1,4 +1,4 @@
-# Wrong: uses the most valuable house that is still possible, again and again.
+# Wrong: greedily robs the richest house that's still available.
 class Solution:
     def rob(self, nums: list[int]) -> int:
         used: set[int] = set()

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: only moves to neighbors that are strictly higher, so it stops at flat ground.
+// Wrong: doesn't let water flow between cells of equal height.
 class Solution {
     List<List<Integer>> pacificAtlantic(int[][] heights) {
         int rows = heights.length;

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: moves from the coast to lower cells, as if water flowed uphill.
+// Wrong: compares heights backward, as if water flowed uphill.
 func pacificAtlantic(heights [][]int) [][]int {
 	rows, columns := len(heights), len(heights[0])
 	reached := [2]map[[2]int]bool{{}, {}}

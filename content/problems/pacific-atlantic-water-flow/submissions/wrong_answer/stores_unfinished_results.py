@@ -1,5 +1,5 @@
-# Wrong: stores results while they're still incomplete. On flat ground, a cell may read the result
-# of a neighbor that's waiting for this very cell.
+# Wrong: caches a cell's result before it's complete, which loses paths across cells of equal
+# height.
 class Solution:
     def pacific_atlantic(self, heights: list[list[int]]) -> list[list[int]]:
         rows, columns = len(heights), len(heights[0])

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: demands as many elements in one subset as in the other.
+// Wrong: requires both subsets to have the same number of elements.
 class Solution {
     boolean canPartition(int[] nums) {
         int total = Arrays.stream(nums).sum();

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: walks the sums upwards, so an element can be used many times.
+// Wrong: can use the same element more than once.
 class Solution {
     boolean canPartition(int[] nums) {
         int total = Arrays.stream(nums).sum();

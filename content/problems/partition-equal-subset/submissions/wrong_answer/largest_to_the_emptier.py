@@ -1,4 +1,4 @@
-# Wrong: puts the largest element in the subset with the smaller sum, again and again.
+# Wrong: greedily puts the largest remaining element in the subset with the smaller sum.
 class Solution:
     def can_partition(self, nums: list[int]) -> bool:
         left = right = 0

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: takes an even total and no element above half of it for enough.
+// Wrong: only checks that the total is even and that no element exceeds half of it.
 func canPartition(nums []int) bool {
 	total, largest := 0, 0
 	for _, num := range nums {

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: does not test whether the total is odd and looks for half of it, rounded down.
+// Wrong: rounds half of an odd total down instead of returning `false`.
 func canPartition(nums []int) bool {
 	half := 0
 	for _, num := range nums {

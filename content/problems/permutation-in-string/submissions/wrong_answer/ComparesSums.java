@@ -1,4 +1,4 @@
-// Wrong: compares the sum of the letters, but ad and bc have the same one.
+// Wrong: compares sums of character codes, so `ad` looks like a permutation of `bc`.
 class Solution {
     boolean checkInclusion(String s1, String s2) {
         int length = s1.length();

@@ -1,4 +1,4 @@
-// Wrong: checks whether the text has enough of each letter, no matter where.
+// Wrong: checks that `s2` has enough of each letter, but not that they're next to each other.
 class Solution {
     boolean checkInclusion(String s1, String s2) {
         int[] counts = new int[26];

@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: searches for the pattern and its reverse, but not for other permutations.
+// Wrong: searches for `s1` and its reverse, but not for other permutations.
 func checkInclusion(s1 string, s2 string) bool {
 	reversed := make([]byte, len(s1))
 	for i := range reversed {

@@ -1,7 +1,7 @@
 from collections import Counter
 
 
-# Wrong: empties the window when a letter is too much, although the end of it may still be useful.
+# Wrong: starts over at an extra letter, although the end of the window may begin a match.
 class Solution:
     def check_inclusion(self, s1: str, s2: str) -> bool:
         wanted = Counter(s1)

@@ -1,7 +1,7 @@
 import java.util.Arrays;
 
-// Wrong: multiplies without the signs, and then gives every element the sign of all of them
-// together.
+// Wrong: gives every result the sign of the whole array's product, including the element it should
+// leave out.
 class Solution {
     long[] productExceptSelf(int[] nums) {
         long[] products = new long[nums.length];

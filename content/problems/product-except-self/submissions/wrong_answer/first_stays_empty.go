@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the way back ends before the first place, which keeps the empty product.
+// Wrong: never computes the product for index 0, which stays 1.
 func productExceptSelf(nums []int) []int64 {
 	products := make([]int64, len(nums))
 	left := int64(1)

@@ -1,4 +1,4 @@
-# Wrong: divides by what is not 0 and takes any 0 for the only one.
+# Wrong: handles a single zero, but not two or more.
 class Solution:
     def product_except_self(self, nums: list[int]) -> list[int]:
         product = 1

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: on the way back takes in the number at a place before it writes there.
+// Wrong: includes each element in its own product.
 func productExceptSelf(nums []int) []int64 {
 	products := make([]int64, len(nums))
 	left := int64(1)

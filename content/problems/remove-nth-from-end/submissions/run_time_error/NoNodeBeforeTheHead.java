@@ -1,4 +1,4 @@
-// Fails: when the head has to go, the first walker has left the list before the loop asks it.
+// Wrong: crashes when the node to remove is the head.
 class Solution {
     ListNode removeNthFromEnd(ListNode head, int n) {
         ListNode ahead = head;

@@ -1,4 +1,4 @@
-// Wrong: starts at the head itself, so when the head has to go, the node after it goes instead.
+// Wrong: removes the second node when it should remove the head.
 class Solution {
     ListNode removeNthFromEnd(ListNode head, int n) {
         if (head.next == null) {

@@ -1,4 +1,4 @@
-# Wrong: overwrites the node with its successor, which the last node doesn't have; it stays.
+# Wrong: doesn't remove the last node when `n` is 1.
 class Solution:
     def remove_nth_from_end(self, head: ListNode | None, n: int) -> ListNode | None:
         if head.next is None:

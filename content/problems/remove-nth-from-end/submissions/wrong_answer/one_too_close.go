@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the walkers are one node too close, so the node after the right one goes.
+// Wrong: removes the node after the correct one.
 func removeNthFromEnd(head *ListNode, n int) *ListNode {
 	front := &ListNode{Next: head}
 	ahead := head

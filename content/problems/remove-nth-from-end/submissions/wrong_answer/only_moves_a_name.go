@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: moves a variable to the next node, but no link of the list changes unless the head goes.
+// Wrong: leaves the list unchanged unless it has to remove the head.
 func removeNthFromEnd(head *ListNode, n int) *ListNode {
 	length := 0
 	for node := head; node != nil; node = node.Next {

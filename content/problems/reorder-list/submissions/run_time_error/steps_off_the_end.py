@@ -1,4 +1,4 @@
-# Fails: takes two steps at a time without checking that there is a node after the first.
+# Wrong: steps past the end of a list of odd length.
 class Solution:
     def reorder_list(self, head: ListNode | None) -> None:
         slow = fast = head

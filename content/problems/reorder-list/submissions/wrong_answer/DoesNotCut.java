@@ -1,4 +1,4 @@
-// Wrong: doesn't end the front half where it was cut, so the list runs in a circle.
+// Wrong: leaves a cycle in the list, so it never ends.
 class Solution {
     void reorderList(ListNode head) {
         ListNode slow = head;

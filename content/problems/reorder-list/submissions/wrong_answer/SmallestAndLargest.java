@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 
-// Wrong: takes the oldest for the smallest value and the newest for the largest.
+// Wrong: alternates between the smallest and largest values instead of the first and last nodes.
 class Solution {
     void reorderList(ListNode head) {
         List<Integer> values = new ArrayList<>();

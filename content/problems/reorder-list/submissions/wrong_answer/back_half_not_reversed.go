@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: weaves in the back half from its start instead of from its end.
+// Wrong: merges the two halves without reversing the second one.
 func reorderList(head *ListNode) {
 	slow, fast := head, head
 	for fast != nil && fast.Next != nil {

@@ -1,4 +1,4 @@
-# Wrong: links pairs from both ends and ends the list behind the last pair, without the middle node.
+# Wrong: loses the middle node of a list of odd length.
 class Solution:
     def reorder_list(self, head: ListNode | None) -> None:
         nodes = []

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: moves the last node behind the first, but doesn't repeat this for the rest.
+// Wrong: moves only the last node into place.
 func reorderList(head *ListNode) {
 	if head.Next == nil || head.Next.Next == nil {
 		return

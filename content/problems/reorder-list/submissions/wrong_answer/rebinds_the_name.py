@@ -1,4 +1,4 @@
-# Wrong: builds a list of new nodes and makes the name head mean it; the given list stays as it was.
+# Wrong: leaves the given list unchanged.
 class Solution:
     def reorder_list(self, head: ListNode | None) -> None:
         values = []

@@ -1,4 +1,4 @@
-# Fails: looks at the node after the head without checking that there is a head.
+# Wrong: doesn't handle an empty list.
 class Solution:
     def reverse_list(self, head: ListNode | None) -> ListNode | None:
         if head.next is None:

@@ -1,4 +1,4 @@
-// Wrong: reverses all pointers, then returns the old head, which is the last node now.
+// Wrong: returns a list that contains only the original head.
 class Solution {
     ListNode reverseList(ListNode head) {
         ListNode reversed = null;

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: swaps values from both ends but doesn't stop in the middle, so every pair is swapped back.
+// Wrong: returns the list in its original order.
 class Solution {
     ListNode reverseList(ListNode head) {
         List<ListNode> nodes = new ArrayList<>();

@@ -1,4 +1,4 @@
-# Wrong: stops at the node that has no successor, before its pointer is reversed.
+# Wrong: stops one node early, so it loses the last node.
 class Solution:
     def reverse_list(self, head: ListNode | None) -> ListNode | None:
         reversed_part = None

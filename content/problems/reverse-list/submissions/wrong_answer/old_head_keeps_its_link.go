@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: starts at the second node, so the old head still points to it and the list runs in a circle.
+// Wrong: leaves a cycle in the list, so the result never ends.
 func reverseList(head *ListNode) *ListNode {
 	if head == nil {
 		return nil

@@ -1,4 +1,4 @@
-# Wrong: reverses the pointer before the next node is saved, so the walk ends after one node.
+# Wrong: returns a list that contains only the original head.
 class Solution:
     def reverse_list(self, head: ListNode | None) -> ListNode | None:
         reversed_part = None

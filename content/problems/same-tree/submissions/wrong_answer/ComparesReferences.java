@@ -1,4 +1,4 @@
-// Wrong: == on nodes asks whether they're the same object, and the two trees don't share any.
+// Wrong: treats two equal trees as different unless both are empty.
 class Solution {
     boolean isSameTree(TreeNode p, TreeNode q) {
         return p == q;

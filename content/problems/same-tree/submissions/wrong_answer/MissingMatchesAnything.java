@@ -1,4 +1,4 @@
-// Wrong: returns true as soon as one of the two nodes is missing, even if the other one exists.
+// Wrong: treats a missing node as equal to any node.
 class Solution {
     boolean isSameTree(TreeNode p, TreeNode q) {
         if (p == null || q == null) {

@@ -1,4 +1,4 @@
-# Wrong: uses "or" where both subtrees have to be the same.
+# Wrong: accepts two nodes if just one pair of their subtrees matches.
 class Solution:
     def is_same_tree(self, p: TreeNode | None, q: TreeNode | None) -> bool:
         if not p or not q:

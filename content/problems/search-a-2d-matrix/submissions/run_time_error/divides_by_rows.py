@@ -1,4 +1,4 @@
-# Fails: computes the row and the column with the number of rows, which only works for squares.
+# Wrong: converts an index to a cell using the number of rows instead of the number of columns.
 class Solution:
     def search_matrix(self, matrix: list[list[int]], target: int) -> bool:
         rows = len(matrix)

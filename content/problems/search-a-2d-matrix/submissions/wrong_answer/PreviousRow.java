@@ -1,4 +1,4 @@
-// Wrong: goes back one row even if the row starts with the target itself.
+// Wrong: searches the previous row when the target is the first value of a row.
 class Solution {
     boolean searchMatrix(int[][] matrix, int target) {
         int row = 0;

@@ -1,4 +1,4 @@
-# Wrong: takes the number of rows for the length of a row, which only works for a square matrix.
+# Wrong: uses the number of rows as the length of a row.
 class Solution:
     def search_matrix(self, matrix: list[list[int]], target: int) -> bool:
         for row in matrix:

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: both ends are included, but the loop stops when one value is left and never looks at it.
+// Wrong: ends the binary search when one value is left, without checking it.
 func searchMatrix(matrix [][]int, target int) bool {
 	columns := len(matrix[0])
 	low, high := 0, len(matrix)*columns-1

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: searches the ring as if it ascended from the first number to the last.
+// Wrong: runs a plain binary search, as if the array weren't rotated.
 class Solution {
     int[] positions(int[] ring, int[] targets) {
         return Arrays.stream(targets)

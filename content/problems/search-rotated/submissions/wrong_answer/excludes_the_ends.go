@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: does not count the ends of the ascending half as part of it.
+// Wrong: misses a target at the outer end of the sorted half.
 func positions(ring []int, targets []int) []int {
 	positions := make([]int, len(targets))
 	for i, target := range targets {

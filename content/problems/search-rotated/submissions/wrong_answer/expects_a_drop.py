@@ -1,7 +1,7 @@
 from bisect import bisect_left
 
 
-# Wrong: looks for the drop among the numbers behind the first, and takes the last place if there is none.
+# Wrong: doesn't handle an array that isn't rotated.
 class Solution:
     def positions(self, ring: list[int], targets: list[int]) -> list[int]:
         low, high = 1, len(ring) - 1

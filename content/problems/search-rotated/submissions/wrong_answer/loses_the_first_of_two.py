@@ -1,5 +1,4 @@
-# Wrong: with two numbers left, the middle is the first of them; asking "less than" it takes the wrong half for the
-# ascending one.
+# Wrong: picks the wrong half when two elements are left and the middle is the first of them.
 class Solution:
     def positions(self, ring: list[int], targets: list[int]) -> list[int]:
         return [self.position(ring, target) for target in targets]

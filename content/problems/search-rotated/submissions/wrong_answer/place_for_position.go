@@ -4,7 +4,7 @@ import (
 	"sort"
 )
 
-// Wrong: answers the place counted from the oldest number instead of the position in the array.
+// Wrong: returns the target's index in sorted order instead of its index in the rotated array.
 func positions(ring []int, targets []int) []int {
 	n := len(ring)
 	oldest := sort.Search(n, func(i int) bool { return ring[i] <= ring[n-1] })

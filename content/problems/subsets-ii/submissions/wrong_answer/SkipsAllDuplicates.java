@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-// Wrong: compares with the previous number on every level, so it never takes two equal numbers.
+// Wrong: never puts two equal numbers in one subset.
 class Solution {
     List<List<Integer>> subsetsWithDup(int[] nums) {
         Arrays.sort(nums);

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: removes duplicates from the input, so no subset contains a number twice.
+// Wrong: never puts two equal numbers in one subset.
 func subsetsWithDup(nums []int) [][]int {
 	subsets := [][]int{{}}
 	seen := map[int]bool{}

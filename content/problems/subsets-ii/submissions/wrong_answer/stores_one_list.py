@@ -1,4 +1,4 @@
-# Wrong: stores the same list again and again, and in the end, it's empty.
+# Wrong: stores each subset without copying it, so backtracking empties it again.
 class Solution:
     def subsets_with_dup(self, nums: list[int]) -> list[list[int]]:
         nums.sort()

@@ -1,7 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: counts the masks from 1, so the empty combination is missing.
+// Wrong: leaves out the empty subset.
 class Solution {
     List<List<Integer>> subsets(int[] nums) {
         List<List<Integer>> subsets = new ArrayList<>();

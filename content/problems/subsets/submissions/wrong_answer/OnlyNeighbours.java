@@ -1,8 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Wrong: lists the runs of neighbouring numbers, so the first and the third without the second are
-// missing.
+// Wrong: only returns contiguous subarrays.
 class Solution {
     List<List<Integer>> subsets(int[] nums) {
         List<List<Integer>> subsets = new ArrayList<>();

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: append reuses the array behind a combination that still has room, so a later combination overwrites an earlier one.
+// Wrong: lets subsets share memory, so a later one overwrites an earlier one.
 func subsets(nums []int) [][]int {
 	all := [][]int{{}}
 	for _, num := range nums {

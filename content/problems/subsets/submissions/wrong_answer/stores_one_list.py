@@ -1,4 +1,4 @@
-# Wrong: stores the list it works on instead of a copy, so all entries of the answer are the same list, empty in the end.
+# Wrong: stores each subset without copying it, so backtracking empties it again.
 class Solution:
     def subsets(self, nums: list[int]) -> list[list[int]]:
         subsets: list[list[int]] = []

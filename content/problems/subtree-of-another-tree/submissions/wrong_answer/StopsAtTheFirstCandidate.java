@@ -1,4 +1,5 @@
-// Wrong: returns the result of the first comparison, although there may be a match further down.
+// Wrong: gives up at a node whose value matches but whose subtree doesn't, although a match may be
+// further down.
 class Solution {
     boolean isSubtree(TreeNode root, TreeNode subRoot) {
         if (root == null) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Wrong: searches for one text in the other without a separator in front of each value, so 2 occurs in 12.
+// Wrong: serializes the trees without a separator before each value, so 2 matches the end of 12.
 func isSubtree(root *TreeNode, subRoot *TreeNode) bool {
 	var text, part strings.Builder
 	write(root, &text)

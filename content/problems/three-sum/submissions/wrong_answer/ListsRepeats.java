@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-// Wrong: never begins with the same number twice, but repeats a triple for copies behind it.
+// Wrong: skips duplicates for the first number of a triple, but not for the other two.
 class Solution {
     List<List<Integer>> threeSum(int[] nums) {
         Arrays.sort(nums);

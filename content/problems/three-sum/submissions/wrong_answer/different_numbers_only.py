@@ -1,4 +1,4 @@
-# Wrong: drops repeated numbers first, so no triple can hold a number twice.
+# Wrong: never uses equal numbers in one triple, so it misses triples like `[-1, -1, 2]`.
 class Solution:
     def three_sum(self, nums: list[int]) -> list[list[int]]:
         different = sorted(set(nums))

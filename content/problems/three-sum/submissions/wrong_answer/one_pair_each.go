@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: is content with one pair for each first number.
+// Wrong: stops after finding one triple for each first number.
 func threeSum(nums []int) [][]int {
 	sort.Ints(nums)
 	triples := [][]int{}

@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: skips a number that equals the next one, and so misses triples that hold it twice.
+// Wrong: skips a first number that equals the next one, so it misses triples like `[-1, -1, 2]`.
 func threeSum(nums []int) [][]int {
 	sort.Ints(nums)
 	triples := [][]int{}

@@ -1,4 +1,4 @@
-# Wrong: looks the third number up among all, so one place can be used twice or three times.
+# Wrong: can use the same index more than once in a triple.
 class Solution:
     def three_sum(self, nums: list[int]) -> list[list[int]]:
         present = set(nums)

@@ -1,7 +1,7 @@
 from bisect import bisect_right
 
 
-# Fails: takes it for granted that the key was set before.
+# Wrong: crashes on a key that was never set.
 class TimeMap:
     def __init__(self) -> None:
         self.timestamps: dict[str, list[int]] = {}

@@ -2,7 +2,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-// Wrong: a value holds only after its timestamp, not at it.
+// Wrong: ignores a value that was set at exactly the requested timestamp.
 class TimeMap {
     private final Map<String, TreeMap<Integer, String>> histories = new HashMap<>();
 

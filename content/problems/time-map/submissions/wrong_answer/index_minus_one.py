@@ -1,7 +1,8 @@
 from bisect import bisect_right
 
 
-# Wrong: before the first value the index is -1, which in Python is the last one.
+# Wrong: returns the newest value instead of an empty string when the timestamp is before the key's
+# first one.
 class TimeMap:
     def __init__(self) -> None:
         self.timestamps: dict[str, list[int]] = {}

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: finds a value only at the very timestamp at which it was set.
+// Wrong: finds a value only at the exact timestamp when it was set.
 type TimeMap struct {
 	values map[string]map[int]string
 }

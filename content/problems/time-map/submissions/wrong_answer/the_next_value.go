@@ -2,7 +2,7 @@ package solution
 
 import "sort"
 
-// Wrong: searches for the first timestamp that is not before the one asked for, and between two values takes the later.
+// Wrong: returns the next value instead of the previous one when the timestamp falls between two.
 type TimeMap struct {
 	timestamps map[string][]int
 	values     map[string][]string

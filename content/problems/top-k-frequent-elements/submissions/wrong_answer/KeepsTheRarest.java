@@ -3,7 +3,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 
-// Wrong: the heap has the most frequent value on top and removes it when it gets too large.
+// Wrong: returns the least frequent values instead of the most frequent.
 class Solution {
     int[] topKFrequent(int[] nums, int k) {
         Map<Integer, Integer> counts = new HashMap<>();

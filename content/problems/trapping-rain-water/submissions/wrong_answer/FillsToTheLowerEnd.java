@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: fills everything between the ends up to the lower end, and what is above it not at all.
+// Wrong: fills everything to the height of the lower end, ignoring taller columns in between.
 class Solution {
     long trap(int[] heights) {
         int level = Math.min(heights[0], heights[heights.length - 1]);

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: with a stack of waiting columns, takes the distance of the two walls for the width between them.
+// Wrong: counts one of the walls toward the width of each pool.
 func trap(heights []int) int64 {
 	var water int64
 	var waiting []int

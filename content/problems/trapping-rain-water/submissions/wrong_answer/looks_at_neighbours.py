@@ -1,4 +1,4 @@
-# Wrong: fills a column up to the lower of its two neighbours, though higher ground may be farther away.
+# Wrong: only looks at a column's two neighbors, although higher ground may be farther away.
 class Solution:
     def trap(self, heights: list[int]) -> int:
         water = 0

@@ -1,4 +1,4 @@
-# Wrong: settles the higher of the two ends, whose level the lower one does not tell.
+# Wrong: moves the pointer on the higher side, although the lower side limits the water.
 class Solution:
     def trap(self, height: list[int]) -> int:
         water = 0

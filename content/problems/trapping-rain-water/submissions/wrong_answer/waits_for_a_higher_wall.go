@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: a basin is closed only by a wall at least as high as its left one, so what a lower right wall holds is lost.
+// Wrong: misses a pool whose right wall is lower than its left wall.
 func trap(heights []int) int64 {
 	var water, basin int64
 	wall := 0

@@ -1,5 +1,4 @@
-// Fails: ends the recursion at leaves, but a node with a single child sends it into the missing
-// one.
+// Wrong: crashes on an empty tree or a node with only one child.
 class Solution {
     int maxDepth(TreeNode root) {
         if (root.left == null && root.right == null) {

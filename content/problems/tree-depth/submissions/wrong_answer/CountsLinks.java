@@ -1,4 +1,4 @@
-// Wrong: counts the links of the longest way instead of its nodes.
+// Wrong: counts the edges on the longest path instead of its nodes.
 class Solution {
     int maxDepth(TreeNode root) {
         if (root == null || (root.left == null && root.right == null)) {

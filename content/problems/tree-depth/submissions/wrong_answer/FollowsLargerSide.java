@@ -1,4 +1,4 @@
-// Wrong: goes down where more nodes are, but a small side can be deeper.
+// Wrong: follows the subtree with more nodes, although the smaller one can be deeper.
 class Solution {
     int maxDepth(TreeNode root) {
         int levels = 0;

@@ -1,4 +1,4 @@
-# Wrong: counts the nodes and computes the depth of a tree that is filled level by level.
+# Wrong: computes the depth from the number of nodes, as if the tree were complete.
 class Solution:
     def max_depth(self, root: TreeNode | None) -> int:
         nodes = 0

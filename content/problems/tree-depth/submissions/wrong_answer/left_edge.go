@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: goes to the right only where there is no left child, and measures the left edge of the tree.
+// Wrong: explores a right child only when there's no left child.
 func maxDepth(root *TreeNode) int {
 	levels := 0
 	for node := root; node != nil; levels++ {

@@ -1,4 +1,4 @@
-# Wrong: stops at the first level with a leaf, which is the nearest one and not the farthest.
+# Wrong: returns the depth of the nearest leaf instead of the farthest.
 class Solution:
     def max_depth(self, root: TreeNode | None) -> int:
         levels = 0

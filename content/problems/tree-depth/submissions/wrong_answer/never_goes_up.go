@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: the level is shared by all calls and not lowered on the way back up, so every node counts as one level deeper.
+// Wrong: counts all nodes instead of those on the longest path.
 func maxDepth(root *TreeNode) int {
 	level, deepest := 0, 0
 	var visit func(node *TreeNode)

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: searches the whole array, so an element that's half of the target finds itself.
+// Wrong: can pair an element with itself when it's half of the target.
 class Solution {
     int[] twoSum(int[] numbers, int target) {
         for (int i = 0; i < numbers.length; i++) {

@@ -1,4 +1,4 @@
-# Wrong: returns the current position first, although it's the larger one.
+# Wrong: returns the larger position first.
 class Solution:
     def two_sum(self, numbers: list[int], target: int) -> list[int]:
         positions: dict[int, int] = {}

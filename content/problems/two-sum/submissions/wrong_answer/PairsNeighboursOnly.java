@@ -1,4 +1,4 @@
-// Wrong: looks only at lines that stand next to each other once sorted by position.
+// Wrong: only checks pairs of adjacent elements.
 class Solution {
     int[] twoSum(int[] nums, int target) {
         for (int i = 0; i + 1 < nums.length; i++) {

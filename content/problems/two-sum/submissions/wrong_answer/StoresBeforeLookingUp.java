@@ -1,8 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 
-// Wrong: stores the line before it looks for the partner, so half of the target is paired with
-// itself.
+// Wrong: pairs an element with itself when it's half of the target.
 class Solution {
     int[] twoSum(int[] nums, int target) {
         Map<Integer, Integer> lineOf = new HashMap<>();

@@ -1,4 +1,4 @@
-# Wrong: answers the two amounts instead of their lines.
+# Wrong: returns the two values instead of their indices.
 class Solution:
     def two_sum(self, nums: list[int], target: int) -> list[int]:
         seen: set[int] = set()

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: builds the whole map first, so of equal amounts only the last line is known and a pair of them is missed.
+// Wrong: misses a pair of two equal values.
 func twoSum(nums []int, target int) []int {
 	lineOf := map[int]int{}
 	for line, amount := range nums {

@@ -1,4 +1,4 @@
-// Wrong: 21! doesn't fit into 64 bits.
+// Wrong: computes factorials that overflow 64 bits.
 class Solution {
     int uniquePaths(int m, int columns) {
         return (int) (factorial(m + columns - 2) / factorial(m - 1) / factorial(columns - 1));

@@ -1,7 +1,7 @@
 from math import comb
 
 
-# Wrong: counts rows + columns moves, as if you started outside the grid.
+# Wrong: counts the paths in a grid with one extra row and one extra column.
 class Solution:
     def unique_paths(self, m: int, n: int) -> int:
         return comb(m + n, m)

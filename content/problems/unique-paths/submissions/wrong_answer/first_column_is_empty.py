@@ -1,4 +1,4 @@
-# Wrong: starts with 1 in the first row only, so no path goes straight down from the first cell.
+# Wrong: doesn't count paths that start by going down the first column.
 class Solution:
     def unique_paths(self, m: int, n: int) -> int:
         paths = [[0] * n for _ in range(m)]

@@ -1,6 +1,6 @@
 import java.util.Arrays;
 
-// Wrong: compares the sorted strings with ==, which asks whether they are the same object.
+// Wrong: returns `false` even when the strings are anagrams.
 class Solution {
     boolean isAnagram(String s, String t) {
         return sorted(s) == sorted(t);

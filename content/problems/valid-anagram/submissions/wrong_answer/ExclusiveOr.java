@@ -1,4 +1,4 @@
-// Wrong: combines all characters by exclusive or, in which any two equal ones vanish.
+// Wrong: only checks that each character appears an even number of times in both strings together.
 class Solution {
     boolean isAnagram(String s, String t) {
         int combined = 0;

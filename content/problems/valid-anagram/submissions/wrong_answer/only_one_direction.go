@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: makes sure that the second string has enough of each character of the first, and never asks whether it has more.
+// Wrong: checks that `t` has all the characters of `s`, but not that it has no extra ones.
 func isAnagram(s string, t string) bool {
 	left := map[rune]int{}
 	for _, character := range t {

@@ -1,4 +1,4 @@
-# Fails: takes from the stack without asking whether anything is open.
+# Wrong: crashes on a closing bracket when no bracket is open.
 class Solution:
     def is_valid(self, s: str) -> bool:
         closing = {"(": ")", "[": "]", "{": "}"}

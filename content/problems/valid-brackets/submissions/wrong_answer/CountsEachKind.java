@@ -1,4 +1,4 @@
-// Wrong: counts the open brackets of each kind on its own, so kinds may cross.
+// Wrong: matches each kind of bracket separately, so it accepts `([)]`.
 class Solution {
     boolean isValid(String s) {
         int[] open = new int[3];

@@ -1,7 +1,7 @@
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-// Wrong: does not ask at the end whether brackets are left open.
+// Wrong: doesn't check whether any brackets are still open at the end.
 class Solution {
     boolean isValid(String s) {
         Deque<Character> open = new ArrayDeque<>();

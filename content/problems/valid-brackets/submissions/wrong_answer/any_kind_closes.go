@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: only counts how many brackets are open; any kind closes any other.
+// Wrong: lets a closing bracket match an opening bracket of any kind.
 func isValid(s string) bool {
 	open := 0
 	for _, c := range s {

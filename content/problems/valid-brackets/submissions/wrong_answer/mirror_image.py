@@ -1,4 +1,4 @@
-# Wrong: asks whether the second half mirrors the first, so brackets side by side are refused.
+# Wrong: expects the second half to mirror the first, so it rejects `()[]`.
 class Solution:
     def is_valid(self, s: str) -> bool:
         brackets = [c for c in s if c in "()[]{}"]

@@ -1,4 +1,4 @@
-# Wrong: takes a closing bracket off the stack only if it matches and ignores it otherwise.
+# Wrong: ignores a closing bracket that doesn't match instead of returning `false`.
 class Solution:
     def is_valid(self, s: str) -> bool:
         closing = {"(": ")", "[": "]", "{": "}"}

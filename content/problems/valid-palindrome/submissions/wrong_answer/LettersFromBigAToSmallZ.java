@@ -1,4 +1,4 @@
-// Wrong: takes everything from A to z for letters, also the six signs between Z and a.
+// Wrong: treats the six symbols between `Z` and `a` in ASCII as letters.
 class Solution {
     boolean isPalindrome(String s) {
         String cleaned = s.replaceAll("[^A-z0-9]", "").toLowerCase();

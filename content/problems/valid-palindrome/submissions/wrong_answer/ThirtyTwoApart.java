@@ -1,4 +1,4 @@
-// Wrong: takes two characters that are 32 apart for two cases of a letter, such as 0 and P.
+// Wrong: treats any two characters whose codes differ by 32, such as `0` and `P`, as equal.
 class Solution {
     boolean isPalindrome(String s) {
         int left = 0;

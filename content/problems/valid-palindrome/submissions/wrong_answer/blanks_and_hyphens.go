@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: leaves out blanks and hyphens, but no other signs.
+// Wrong: skips spaces and hyphens, but not other punctuation.
 func isPalindrome(s string) bool {
 	s = strings.NewReplacer(" ", "", "-", "").Replace(strings.ToLower(s))
 	for left, right := 0, len(s)-1; left < right; left, right = left+1, right-1 {

@@ -1,4 +1,4 @@
-# Wrong: leaves digits out as well.
+# Wrong: ignores digits.
 class Solution:
     def is_palindrome(self, s: str) -> bool:
         cleaned = [char for char in s.lower() if char.isalpha()]

@@ -5,7 +5,7 @@ import (
 	"unicode"
 )
 
-// Wrong: skips at most one character that does not count before comparing.
+// Wrong: skips only one space or punctuation mark, although several can appear in a row.
 func isPalindrome(s string) bool {
 	s = strings.ToLower(s)
 	for left, right := 0, len(s)-1; left < right; left, right = left+1, right-1 {

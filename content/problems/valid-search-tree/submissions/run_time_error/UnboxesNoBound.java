@@ -1,4 +1,5 @@
-// Fails: compares with a bound that is missing.
+// Wrong: crashes on every nonempty tree, for example because it compares a key with a missing
+// bound.
 class Solution {
     boolean isValidBST(TreeNode root) {
         return within(null, root, null);

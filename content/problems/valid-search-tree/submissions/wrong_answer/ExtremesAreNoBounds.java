@@ -1,4 +1,4 @@
-// Wrong: takes the smallest and the largest int for "no bound", and refuses them as keys.
+// Wrong: rejects keys that equal the smallest or largest 32-bit integer.
 class Solution {
     boolean isValidBST(TreeNode root) {
         return within(Integer.MIN_VALUE, root, Integer.MAX_VALUE);

@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: compares each node with its children only, not with what lies deeper.
+// Wrong: compares each node only with its children, not with all its descendants.
 func isValidBST(root *TreeNode) bool {
 	if root == nil {
 		return true

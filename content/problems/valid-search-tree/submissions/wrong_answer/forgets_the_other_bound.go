@@ -2,7 +2,7 @@ package solution
 
 import "math"
 
-// Wrong: a step to one side sets a bound and drops the one on the other side.
+// Wrong: compares each node only with its parent, not with all its ancestors.
 func isValidBST(root *TreeNode) bool {
 	return within(math.MinInt64, root, math.MaxInt64)
 }

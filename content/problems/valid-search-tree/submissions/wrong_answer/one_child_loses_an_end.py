@@ -1,4 +1,4 @@
-# Wrong: returns the wrong smallest key of a node that only has a left child.
+# Wrong: computes the wrong minimum for a subtree whose root has only a left child.
 import sys
 class Solution:
     def isValidBST(self, root):

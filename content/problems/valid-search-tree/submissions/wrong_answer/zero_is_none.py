@@ -1,4 +1,4 @@
-# Wrong: the key 0 counts as false, so the key that comes after it is compared with nothing.
+# Wrong: treats the key 0 as missing, so it skips a comparison.
 class Solution:
     def is_valid_bst(self, root: TreeNode | None) -> bool:
         previous = None

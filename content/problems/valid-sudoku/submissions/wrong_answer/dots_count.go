@@ -1,6 +1,6 @@
 package solution
 
-// Wrong: treats empty cells like digits, so two of them in a row are a conflict.
+// Wrong: treats empty cells as duplicates.
 func isValidSudoku(board []string) bool {
 	seen := map[[3]int]bool{}
 	for row := range board {

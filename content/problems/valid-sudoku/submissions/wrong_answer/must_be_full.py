@@ -1,4 +1,4 @@
-# Wrong: requires all nine digits in each row, column, and box, so the board must be full.
+# Wrong: rejects boards that have empty cells.
 class Solution:
     def is_valid_sudoku(self, board: list[str]) -> bool:
         boxes = [

@@ -1,4 +1,4 @@
-# Wrong: takes the newest cell first, so the first path to a room isn't the shortest.
+# Wrong: searches depth-first and keeps the first distance it finds, which may not be the shortest.
 from collections import deque
 
 EMPTY = 2**31 - 1

@@ -1,4 +1,4 @@
-// Wrong: a cell that was visited once stays marked, even if the way turned back there.
+// Wrong: doesn't unmark a cell when it backtracks.
 class Solution {
     boolean exist(String[] board, String word) {
         for (int row = 0; row < board.length; row++) {

@@ -1,8 +1,7 @@
 import java.util.HashSet;
 import java.util.Set;
 
-// Wrong: keeps the set of cells where the letters so far can end, but not the ways there, so a way
-// may visit a cell twice.
+// Wrong: can use the same cell more than once.
 class Solution {
     boolean exist(String[] board, String word) {
         int columns = board[0].length();

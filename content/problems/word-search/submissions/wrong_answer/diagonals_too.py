@@ -1,4 +1,4 @@
-# Wrong: takes cells that touch at a corner for neighbours.
+# Wrong: allows diagonal steps.
 class Solution:
     def exist(self, board: list[str], word: str) -> bool:
         free = {(r, c): kind for r, row in enumerate(board) for c, kind in enumerate(row)}

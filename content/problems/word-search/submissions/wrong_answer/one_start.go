@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: begins only at the first cell that fits the first letter.
+// Wrong: only starts from the first cell that matches the first letter.
 func exist(board []string, word string) bool {
 	width := len(board[0])
 	racks := []byte(strings.Join(board, ""))

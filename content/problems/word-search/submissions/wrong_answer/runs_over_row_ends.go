@@ -2,7 +2,7 @@ package solution
 
 import "strings"
 
-// Wrong: writes all rows into one and takes the last cell of a row and the first of the next for neighbours.
+// Wrong: steps from the end of one row to the start of the next.
 func exist(board []string, word string) bool {
 	width := len(board[0])
 	racks := []byte(strings.Join(board, ""))

@@ -1,5 +1,4 @@
-# Wrong: lets row and column -1 through, which in Python are the last ones, so the way can leave the grid and come in at the
-# other side.
+# Wrong: lets a negative index wrap around to the opposite edge.
 class Solution:
     def exist(self, board: list[str], word: str) -> bool:
         cells = [list(row) for row in board]

@@ -1,0 +1,13 @@
+# Wrong: reads past the end of the array when the target is larger than every element.
+class Solution:
+    def search(self, nums: list[int], target: int) -> int:
+        low, high = 0, len(nums)
+        while low <= high:
+            mid = (low + high) // 2
+            if nums[mid] < target:
+                low = mid + 1
+            elif nums[mid] > target:
+                high = mid - 1
+            else:
+                return mid
+        return -1

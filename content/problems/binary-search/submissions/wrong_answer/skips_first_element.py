@@ -1,0 +1,13 @@
+# Wrong: never checks the first element.
+class Solution:
+    def search(self, nums: list[int], target: int) -> int:
+        low, high = 1, len(nums) - 1
+        while low <= high:
+            mid = (low + high) // 2
+            if nums[mid] < target:
+                low = mid + 1
+            elif nums[mid] > target:
+                high = mid - 1
+            else:
+                return mid
+        return -1

@@ -1,0 +1,24 @@
+# Wrong: returns the opposite result: `true` if there's a cycle.
+from collections import defaultdict
+
+
+class Solution:
+    def can_finish(self, num_courses: int, prerequisites: list[list[int]]) -> bool:
+        requires = defaultdict(list)
+        for course, required in prerequisites:
+            requires[course].append(required)
+        path: set[int] = set()
+
+        def can_take(course: int) -> bool:
+            if course in path:
+                return False
+            if not requires[course]:
+                return True
+            path.add(course)
+            if not all(can_take(required) for required in requires[course]):
+                return False
+            path.remove(course)
+            requires[course] = []
+            return True
+
+        return not all(can_take(course) for course in range(num_courses))

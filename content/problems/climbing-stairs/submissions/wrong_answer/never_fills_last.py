@@ -1,0 +1,8 @@
+# Wrong: never computes the count for the top step, which stays 0.
+class Solution:
+    def climb_stairs(self, n: int) -> int:
+        ways = [0] * (n + 2)
+        ways[1], ways[2] = 1, 2
+        for step in range(3, n):
+            ways[step] = ways[step - 1] + ways[step - 2]
+        return ways[n]

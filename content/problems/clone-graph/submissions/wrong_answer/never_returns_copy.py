@@ -1,0 +1,14 @@
+# Wrong: returns an empty graph instead of the copy.
+class Solution:
+    def clone_graph(self, node: GraphNode | None) -> GraphNode | None:
+        copies: dict[GraphNode, GraphNode] = {}
+
+        def clone(original: GraphNode) -> GraphNode:
+            if original not in copies:
+                copies[original] = GraphNode(original.val)
+                for neighbor in original.neighbors:
+                    copies[original].neighbors.append(clone(neighbor))
+            return copies[original]
+
+        if node:
+            clone(node)

@@ -1,0 +1,10 @@
+# Wrong: returns 0 instead of -1 when no combination works.
+class Solution:
+    def coin_change(self, coins: list[int], amount: int) -> int:
+        impossible = amount + 1
+        fewest = [0] + [impossible] * amount
+        for total in range(1, amount + 1):
+            for coin in coins:
+                if coin <= total:
+                    fewest[total] = min(fewest[total], fewest[total - coin] + 1)
+        return 0 if fewest[amount] >= impossible else fewest[amount]

@@ -1,0 +1,10 @@
+# Wrong: includes the root in the right subtree's part of `inorder`.
+class Solution:
+    def build_tree(self, preorder: list[int], inorder: list[int]) -> TreeNode:
+        if not preorder or not inorder:
+            return None
+        root = TreeNode(preorder[0])
+        middle = inorder.index(root.val)
+        root.left = self.build_tree(preorder[1 : middle + 1], inorder[:middle])
+        root.right = self.build_tree(preorder[middle + 1 :], inorder[middle:])
+        return root

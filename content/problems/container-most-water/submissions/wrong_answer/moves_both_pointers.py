@@ -1,0 +1,11 @@
+# Wrong: moves both pointers at every step instead of only the one at the shorter wall.
+class Solution:
+    def max_area(self, height: list[int]) -> int:
+        most = 0
+        left, right = 0, len(height) - 1
+        while left < right:
+            area = min(height[left], height[right]) * (right - left)
+            most = max(most, area)
+            left += 1
+            right -= 1
+        return most

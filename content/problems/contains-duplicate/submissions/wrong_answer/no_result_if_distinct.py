@@ -1,0 +1,7 @@
+# Wrong: fails instead of returning `false` when all numbers are distinct.
+class Solution:
+    def contains_duplicate(self, nums: list[int]) -> bool:
+        for i in range(len(nums)):
+            for j in range(i + 1, len(nums)):
+                if nums[i] == nums[j]:
+                    return True

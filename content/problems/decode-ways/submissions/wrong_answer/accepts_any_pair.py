@@ -1,0 +1,11 @@
+# Wrong: accepts two-digit numbers above 26 as letters.
+class Solution:
+    def num_decodings(self, s: str) -> int:
+        ways = [0] * len(s) + [1]
+        for i in reversed(range(len(s))):
+            if s[i] == "0":
+                continue
+            ways[i] = ways[i + 1]
+            if i + 1 < len(s):
+                ways[i] += ways[i + 2]
+        return ways[0]

@@ -1,0 +1,9 @@
+# Wrong: accepts both `0` and pairs like `06` as letters.
+class Solution:
+    def num_decodings(self, s: str) -> int:
+        ways = [0] * len(s) + [1]
+        for i in reversed(range(len(s))):
+            ways[i] = ways[i + 1]
+            if i + 1 < len(s) and int(s[i : i + 2]) <= 26:
+                ways[i] += ways[i + 2]
+        return ways[0]

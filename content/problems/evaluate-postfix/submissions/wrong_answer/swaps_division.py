@@ -1,0 +1,18 @@
+# Wrong: swaps the operands of a division.
+class Solution:
+    def eval_rpn(self, tokens: list[str]) -> int:
+        values = []
+        for token in tokens:
+            if token not in ("+", "-", "*", "/"):
+                values.append(int(token))
+                continue
+            right, left = values.pop(), values.pop()
+            if token == "+":
+                values.append(left + right)
+            elif token == "-":
+                values.append(left - right)
+            elif token == "*":
+                values.append(left * right)
+            else:
+                values.append(int(right / left))
+        return values[-1]

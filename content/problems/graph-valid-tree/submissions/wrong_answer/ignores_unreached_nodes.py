@@ -1,0 +1,19 @@
+# Wrong: looks for a cycle from node 0, but never checks that it reached every node.
+from collections import defaultdict
+
+
+class Solution:
+    def valid_tree(self, n: int, edges: list[list[int]]) -> bool:
+        neighbors = defaultdict(list)
+        for a, b in edges:
+            neighbors[a].append(b)
+            neighbors[b].append(a)
+        seen: set[int] = set()
+
+        def visit(node: int, parent: int) -> bool:
+            if node in seen:
+                return False
+            seen.add(node)
+            return all(visit(other, node) for other in neighbors[node] if other != parent)
+
+        return visit(0, -1)

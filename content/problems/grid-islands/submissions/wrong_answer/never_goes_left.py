@@ -1,0 +1,20 @@
+# Wrong: never explores to the left.
+class Solution:
+    def num_islands(self, grid: list[str]) -> int:
+        rows, columns = len(grid), len(grid[0])
+        seen: set[tuple[int, int]] = set()
+
+        def flood(r: int, c: int) -> None:
+            if 0 <= r < rows and 0 <= c < columns and grid[r][c] == "#" and (r, c) not in seen:
+                seen.add((r, c))
+                flood(r + 1, c)
+                flood(r - 1, c)
+                flood(r, c + 1)
+
+        islands = 0
+        for r in range(rows):
+            for c in range(columns):
+                if grid[r][c] == "#" and (r, c) not in seen:
+                    flood(r, c)
+                    islands += 1
+        return islands

@@ -1,0 +1,5 @@
+# Wrong: subtracts the squared coordinates instead of adding them.
+class Solution:
+    def k_closest(self, points: list[list[int]], k: int) -> list[list[int]]:
+        ranked = sorted((x * x - y * y, x, y) for x, y in points)
+        return [[x, y] for _, x, y in ranked[:k]]

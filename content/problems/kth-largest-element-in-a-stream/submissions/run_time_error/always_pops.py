@@ -1,0 +1,16 @@
+# Wrong: drops a value on every call, even when it started with fewer than `k`.
+import heapq
+
+
+class KthLargest:
+    def __init__(self, k: int, nums: list[int]) -> None:
+        self._k = k
+        self._heap = nums
+        heapq.heapify(self._heap)
+        while len(self._heap) > k:
+            heapq.heappop(self._heap)
+
+    def add(self, val: int) -> int:
+        heapq.heappush(self._heap, val)
+        heapq.heappop(self._heap)
+        return self._heap[0]

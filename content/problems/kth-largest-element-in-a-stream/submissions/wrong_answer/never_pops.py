@@ -1,0 +1,15 @@
+# Wrong: doesn't drop the smallest value after adding a new one.
+import heapq
+
+
+class KthLargest:
+    def __init__(self, k: int, nums: list[int]) -> None:
+        self._k = k
+        self._heap = nums
+        heapq.heapify(self._heap)
+        while len(self._heap) > k:
+            heapq.heappop(self._heap)
+
+    def add(self, val: int) -> int:
+        heapq.heappush(self._heap, val)
+        return self._heap[0]

@@ -1,0 +1,13 @@
+# Wrong: puts the remaining weight back with the wrong sign.
+import heapq
+
+
+class Solution:
+    def last_stone_weight(self, stones: list[int]) -> int:
+        heap = [-stone for stone in stones]
+        heapq.heapify(heap)
+        while len(heap) > 1:
+            heaviest, second = -heapq.heappop(heap), -heapq.heappop(heap)
+            if heaviest > second:
+                heapq.heappush(heap, heaviest - second)
+        return -heap[0] if heap else 0

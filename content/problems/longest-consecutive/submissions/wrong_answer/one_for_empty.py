@@ -1,0 +1,12 @@
+# Wrong: returns 1 for an empty array.
+class Solution:
+    def longest_consecutive(self, nums: list[int]) -> int:
+        ordered = sorted(set(nums))
+        longest = length = 1
+        for previous, num in zip(ordered, ordered[1:]):
+            if num == previous + 1:
+                length += 1
+                longest = max(longest, length)
+            else:
+                length = 1
+        return longest

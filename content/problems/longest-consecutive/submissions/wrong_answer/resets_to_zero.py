@@ -1,0 +1,14 @@
+# Wrong: doesn't count the first number of a sequence that follows a gap.
+class Solution:
+    def longest_consecutive(self, nums: list[int]) -> int:
+        if not nums:
+            return 0
+        ordered = sorted(set(nums))
+        longest = length = 1
+        for previous, num in zip(ordered, ordered[1:]):
+            if num == previous + 1:
+                length += 1
+                longest = max(longest, length)
+            else:
+                length = 0
+        return longest

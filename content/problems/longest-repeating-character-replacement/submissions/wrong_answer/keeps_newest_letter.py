@@ -1,0 +1,16 @@
+# Wrong: uses the count of the window's newest letter instead of its most frequent one.
+from collections import Counter
+
+
+class Solution:
+    def character_replacement(self, s: str, k: int) -> int:
+        counts: Counter[str] = Counter()
+        longest = most = start = 0
+        for end, letter in enumerate(s):
+            counts[letter] += 1
+            most = counts[letter]
+            while end - start + 1 - most > k:
+                counts[s[start]] -= 1
+                start += 1
+            longest = max(longest, end - start + 1)
+        return longest

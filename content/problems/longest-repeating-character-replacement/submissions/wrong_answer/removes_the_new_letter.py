@@ -1,0 +1,16 @@
+# Wrong: lowers the count of the newest letter instead of the one that leaves the window.
+from collections import Counter
+
+
+class Solution:
+    def character_replacement(self, s: str, k: int) -> int:
+        counts: Counter[str] = Counter()
+        longest = most = start = 0
+        for end, letter in enumerate(s):
+            counts[letter] += 1
+            most = max(most, counts[letter])
+            while end - start + 1 - most > k:
+                counts[letter] -= 1
+                start += 1
+            longest = max(longest, end - start + 1)
+        return longest

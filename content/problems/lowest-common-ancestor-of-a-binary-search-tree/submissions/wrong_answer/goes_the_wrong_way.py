@@ -1,0 +1,10 @@
+# Wrong: returns nothing unless the root itself is the lowest common ancestor.
+class Solution:
+    def lowest_common_ancestor(self, root: TreeNode, p: TreeNode, q: TreeNode) -> TreeNode:
+        if not root:
+            return None
+        if p.val < root.val and q.val < root.val:
+            return self.lowest_common_ancestor(root.right, p, q)
+        if p.val > root.val and q.val > root.val:
+            return self.lowest_common_ancestor(root.left, p, q)
+        return root

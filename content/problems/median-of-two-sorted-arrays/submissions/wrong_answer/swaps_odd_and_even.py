@@ -1,0 +1,8 @@
+# Wrong: swaps the cases for an odd and an even count.
+class Solution:
+    def findMedianSortedArrays(self, nums1: list[int], nums2: list[int]) -> float:
+        merged = sorted(nums1 + nums2)
+        middle = len(merged) // 2
+        if len(merged) % 2 == 0:
+            return merged[middle]
+        return (merged[middle - 1] + merged[middle]) / 2

@@ -1,0 +1,11 @@
+# Wrong: counts one day too many for each wait.
+class Solution:
+    def daily_temperatures(self, temperatures: list[int]) -> list[int]:
+        waits = [0] * len(temperatures)
+        waiting: list[int] = []
+        for day, temperature in enumerate(temperatures):
+            while waiting and temperatures[waiting[-1]] < temperature:
+                colder = waiting.pop()
+                waits[colder] = day - colder + 1
+            waiting.append(day)
+        return waits

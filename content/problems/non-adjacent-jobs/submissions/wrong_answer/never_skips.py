@@ -1,0 +1,9 @@
+# Wrong: always robs the current house, without comparing that with skipping it.
+class Solution:
+    def rob(self, nums: list[int]) -> int:
+        if len(nums) == 1:
+            return nums[0]
+        best = [nums[0], max(nums[0], nums[1])]
+        for i in range(2, len(nums)):
+            best.append(best[i - 2] + nums[i])
+        return best[-1]

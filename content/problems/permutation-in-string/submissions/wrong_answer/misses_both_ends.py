@@ -1,0 +1,18 @@
+# Wrong: skips the last window of `s2`, and crashes when `s1` is longer than `s2`.
+from collections import Counter
+
+
+class Solution:
+    def check_inclusion(self, s1: str, s2: str) -> bool:
+        size = len(s1)
+        wanted = dict(Counter(s1))
+        window = Counter(s2[i] for i in range(size))
+        for end in range(size, len(s2)):
+            if dict(window) == wanted:
+                return True
+            window[s2[end]] += 1
+            leaving = s2[end - size]
+            window[leaving] -= 1
+            if window[leaving] == 0:
+                del window[leaving]
+        return False

@@ -1,0 +1,12 @@
+# Wrong: returns only the product of the elements to the left of each index.
+class Solution:
+    def product_except_self(self, nums: list[int]) -> list[int]:
+        products = []
+        left = 1
+        for num in nums:
+            products.append(left)
+            left *= num
+        right = 1
+        for i in range(len(nums) - 1, -1, -1):
+            products[i] *= right
+        return products

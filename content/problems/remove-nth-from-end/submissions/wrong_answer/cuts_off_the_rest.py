@@ -1,0 +1,13 @@
+# Wrong: drops all the nodes after the removed one, too.
+class Solution:
+    def remove_nth_from_end(self, head: ListNode | None, n: int) -> ListNode | None:
+        dummy = ListNode(next=head)
+        ahead = head
+        for _ in range(n):
+            ahead = ahead.next
+        before = dummy
+        while ahead:
+            ahead = ahead.next
+            before = before.next
+        before.next = None
+        return dummy.next

@@ -1,0 +1,13 @@
+# Wrong: returns the old head even when that's the node to remove.
+class Solution:
+    def remove_nth_from_end(self, head: ListNode | None, n: int) -> ListNode | None:
+        dummy = ListNode(next=head)
+        ahead = head
+        for _ in range(n):
+            ahead = ahead.next
+        before = dummy
+        while ahead:
+            ahead = ahead.next
+            before = before.next
+        before.next = before.next.next
+        return head

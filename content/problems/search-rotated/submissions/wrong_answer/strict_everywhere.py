@@ -1,0 +1,21 @@
+# Wrong: uses strict comparisons at the ends of the range, so it discards a half that holds the
+# target.
+class Solution:
+    def search(self, nums: list[int], target: int) -> int:
+        low = 0
+        high = len(nums) - 1
+        while low <= high:
+            mid = (low + high) // 2
+            if nums[mid] == target:
+                return mid
+            if nums[low] < nums[mid]:
+                if nums[low] < target < nums[mid]:
+                    high = mid - 1
+                else:
+                    low = mid + 1
+            else:
+                if nums[mid] < target < nums[high]:
+                    low = mid + 1
+                else:
+                    high = mid - 1
+        return -1

@@ -1,0 +1,7 @@
+# Wrong: treats the same numbers in a different order as a new subset.
+class Solution:
+    def subsets_with_dup(self, nums: list[int]) -> list[list[int]]:
+        subsets: set[tuple[int, ...]] = {()}
+        for num in nums:
+            subsets |= {(*subset, num) for subset in subsets}
+        return [list(subset) for subset in subsets]

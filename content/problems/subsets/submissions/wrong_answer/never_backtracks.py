@@ -1,0 +1,16 @@
+# Wrong: doesn't remove a number from the subset when it backtracks.
+class Solution:
+    def subsets(self, nums: list[int]) -> list[list[int]]:
+        subsets: list[list[int]] = []
+        chosen: list[int] = []
+
+        def choose(i: int) -> None:
+            if i == len(nums):
+                subsets.append(chosen.copy())
+                return
+            chosen.append(nums[i])
+            choose(i + 1)
+            choose(i + 1)
+
+        choose(0)
+        return subsets

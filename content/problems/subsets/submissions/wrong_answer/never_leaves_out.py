@@ -1,0 +1,16 @@
+# Wrong: never leaves a number out, so it returns only the full set.
+class Solution:
+    def subsets(self, nums: list[int]) -> list[list[int]]:
+        subsets: list[list[int]] = []
+        chosen: list[int] = []
+
+        def choose(i: int) -> None:
+            if i == len(nums):
+                subsets.append(chosen.copy())
+                return
+            chosen.append(nums[i])
+            choose(i + 1)
+            chosen.pop()
+
+        choose(0)
+        return subsets

@@ -1,0 +1,14 @@
+# Wrong: captures every inner `O`, even one that's connected to the edge.
+class Solution:
+    def solve(self, board: list[list[str]]) -> None:
+        rows, columns = len(board), len(board[0])
+        safe = [[False] * columns for _ in board]
+        stack = [(r, c) for r in range(rows) for c in range(columns) if r in (0, rows - 1) or c in (0, columns - 1)]
+        while stack:
+            r, c = stack.pop()
+            if 0 <= r < rows and 0 <= c < columns and board[r][c] == "O" and not safe[r][c]:
+                safe[r][c] = True
+        for r in range(rows):
+            for c in range(columns):
+                if not safe[r][c]:
+                    board[r][c] = "X"

@@ -1,0 +1,17 @@
+# Wrong: never skips duplicates, so it returns some triples more than once.
+class Solution:
+    def three_sum(self, nums: list[int]) -> list[list[int]]:
+        nums.sort()
+        triples = []
+        for i, first in enumerate(nums):
+            low, high = i + 1, len(nums) - 1
+            while low < high:
+                total = first + nums[low] + nums[high]
+                if total > 0:
+                    high -= 1
+                elif total < 0:
+                    low += 1
+                else:
+                    triples.append([first, nums[low], nums[high]])
+                    low, high = low + 1, high - 1
+        return triples

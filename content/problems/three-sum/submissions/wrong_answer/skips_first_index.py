@@ -1,0 +1,21 @@
+# Wrong: misses `[0, 0, 0]` when the array contains only zeros.
+class Solution:
+    def three_sum(self, nums: list[int]) -> list[list[int]]:
+        nums.sort()
+        triples = []
+        for i, first in enumerate(nums):
+            if first == nums[i - 1]:
+                continue
+            low, high = i + 1, len(nums) - 1
+            while low < high:
+                total = first + nums[low] + nums[high]
+                if total > 0:
+                    high -= 1
+                elif total < 0:
+                    low += 1
+                else:
+                    triples.append([first, nums[low], nums[high]])
+                    low, high = low + 1, high - 1
+                    while low < high and nums[low] == nums[low - 1]:
+                        low += 1
+        return triples

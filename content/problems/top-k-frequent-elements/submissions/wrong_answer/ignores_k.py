@@ -1,0 +1,8 @@
+# Wrong: returns every distinct value instead of stopping at `k`.
+from collections import Counter
+
+
+class Solution:
+    def top_k_frequent(self, nums: list[int], k: int) -> list[int]:
+        counts = Counter(nums)
+        return sorted(counts, key=counts.get, reverse=True)

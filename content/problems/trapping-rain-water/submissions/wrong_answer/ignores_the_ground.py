@@ -1,0 +1,13 @@
+# Wrong: doesn't subtract a column's own height from the water level.
+class Solution:
+    def trap(self, height: list[int]) -> int:
+        left, right = [0] * len(height), [0] * len(height)
+        for i in range(1, len(height)):
+            left[i] = max(left[i - 1], height[i - 1])
+        for i in reversed(range(len(height) - 1)):
+            right[i] = max(right[i + 1], height[i + 1])
+        water = 0
+        for i, ground in enumerate(height):
+            level = min(left[i], right[i])
+            water += max(level, ground)
+        return water

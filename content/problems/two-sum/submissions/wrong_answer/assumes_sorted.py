@@ -1,0 +1,13 @@
+# Wrong: uses two pointers on an array that isn't sorted.
+class Solution:
+    def two_sum(self, nums: list[int], target: int) -> list[int]:
+        left, right = 0, len(nums) - 1
+        while left < right:
+            total = nums[left] + nums[right]
+            if total == target:
+                return [left, right]
+            if total < target:
+                left += 1
+            else:
+                right -= 1
+        return []

@@ -1,0 +1,12 @@
+# Wrong: moves two pointers inward as if the array were sorted, and can miss the pair.
+class Solution:
+    def two_sum(self, nums: list[int], target: int) -> list[int]:
+        left, right = 0, len(nums) - 1
+        while left < right:
+            total = nums[left] + nums[right]
+            if total == target:
+                return [left, right]
+            if total < target:
+                left += 1
+            else:
+                right -= 1

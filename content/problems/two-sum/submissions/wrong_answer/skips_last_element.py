@@ -1,0 +1,8 @@
+# Wrong: never pairs anything with the last element.
+class Solution:
+    def two_sum(self, nums: list[int], target: int) -> list[int]:
+        for i in range(len(nums)):
+            for j in range(i + 1, len(nums) - 1):
+                if nums[i] + nums[j] == target:
+                    return [i, j]
+        return []

@@ -1,0 +1,13 @@
+# Wrong: gets the final check backward, returning `true` only if brackets are still open.
+class Solution:
+    def is_valid(self, s: str) -> bool:
+        opening = {")": "(", "]": "[", "}": "{"}
+        stack: list[str] = []
+        for bracket in s:
+            if bracket not in opening:
+                stack.append(bracket)
+            elif stack and stack[-1] == opening[bracket]:
+                stack.pop()
+            else:
+                return False
+        return bool(stack)

@@ -1,0 +1,15 @@
+# Wrong: relies on an even length, so it accepts `((` and crashes on `))`.
+class Solution:
+    def is_valid(self, s: str) -> bool:
+        if len(s) % 2:
+            return False
+        opening = {")": "(", "]": "[", "}": "{"}
+        stack: list[str] = []
+        for bracket in s:
+            if bracket not in opening:
+                stack.append(bracket)
+            elif stack[-1] == opening[bracket]:
+                stack.pop()
+            else:
+                return False
+        return True

@@ -1,0 +1,15 @@
+# Wrong: leaves every room unchanged.
+from collections import deque
+from math import inf
+
+
+class Solution:
+    def walls_and_gates(self, rooms: list[list[int]]) -> None:
+        rows, columns = len(rooms), len(rooms[0])
+        queue = deque((r, c) for r in range(rows) for c in range(columns) if rooms[r][c] == 0)
+        while queue:
+            row, column = queue.popleft()
+            for r, c in (row + 1, column), (row - 1, column), (row, column + 1), (row, column - 1):
+                if 0 <= r < rows and 0 <= c < columns and rooms[r][c] == inf:
+                    rooms[r][c] = rooms[row][column] + 1
+                    queue.append((r, c))
