@@ -23,6 +23,10 @@ record Behavior(List<String> results) {
     /// of the tests, because a second slip, or another language, often crashes on an edge case. Programs that only
     /// crash have to do so on exactly the same tests.
     boolean matches(Behavior known) {
+        // Any typo makes a program crash on nearly everything.
+        if (10 * results.stream().filter(Behavior::isAnswer).count() < results.size()) {
+            return false;
+        }
         int sameWrong = 0;
         int excused = 0;
         for (int i = 0; i < results.size(); i++) {
@@ -38,7 +42,7 @@ record Behavior(List<String> results) {
             }
         }
         if (sameWrong == 0) {
-            return excused == 0 && results.contains(CRASHED) && results.contains(RIGHT);
+            return excused == 0 && results.contains(CRASHED);
         }
         return excused <= results.size() / 10;
     }
