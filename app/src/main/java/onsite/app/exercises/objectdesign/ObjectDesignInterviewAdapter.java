@@ -9,6 +9,7 @@ import onsite.app.platform.lifecycle.InterviewAdapter;
 import onsite.app.platform.roundformats.EvidenceQuestion;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
+import onsite.exercise.Language;
 import onsite.interviewer.Agenda;
 import onsite.interviewer.Brief;
 import onsite.objectdesign.ObjectDesign;
@@ -26,6 +27,11 @@ final class ObjectDesignInterviewAdapter implements InterviewAdapter<ObjectDesig
                 "Go ahead and submit it.",
                 List.of(),
                 List.of("change", "alternative"));
+    }
+
+    @Override
+    public ObjectDesign wordedFor(ObjectDesign design, Language language) {
+        return design.in(language).orElse(design);
     }
 
     @Override

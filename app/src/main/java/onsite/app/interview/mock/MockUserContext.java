@@ -18,6 +18,7 @@ import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
 import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
@@ -82,17 +83,23 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
 
     /// Empty if the item's format has no script, or its exercise no longer exists.
     Optional<Brief> brief(RoundState round, RoundExerciseState item) {
-        return brief(item, workspace(round, item).map(Workspace::stage).orElse(1));
+        Optional<Workspace> work = workspace(round, item);
+        return brief(item, work.map(Workspace::stage).orElse(1), work.flatMap(Workspace::language));
+    }
+
+    Optional<Brief> brief(RoundState round, RoundExerciseState item, int stage) {
+        return brief(item, stage, workspace(round, item).flatMap(Workspace::language));
     }
 
     /// In rounds of earlier versions, only coding problems have a script.
-    Optional<Brief> brief(RoundExerciseState item, int stage) {
+    private Optional<Brief> brief(RoundExerciseState item, int stage, Optional<Language> language) {
         if (!item.isProblem() && !item.rules().converses()) {
             return Optional.empty();
         }
         return mocks.formats()
                 .script(item.plan())
-                .flatMap(script -> script.brief(item.exercise(), stage, app().content()))
+                .flatMap(
+                        script -> script.brief(item.exercise(), stage, language.orElse(Language.JAVA), app().content()))
                 .map(brief -> item.plan().traced() ? brief.withoutRuns() : brief);
     }
 
@@ -108,7 +115,7 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
         return round.runningSince().isPresent()
                 && round.current()
                         .filter(item -> !item.isProblem() && item.exercise().equals(exercise))
-                        .flatMap(item -> brief(item, 1))
+                        .flatMap(item -> brief(item, 1, Optional.empty()))
                         .isPresent();
     }
 

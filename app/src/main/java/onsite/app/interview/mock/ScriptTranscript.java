@@ -57,7 +57,9 @@ record ScriptTranscript(Brief brief, RoundExerciseState item, CandidateWork work
     }
 
     private Brief briefOf(int stage) {
-        return item.isProblem() ? brief : work.mock().brief(item, stage).orElse(brief);
+        return item.isProblem()
+                ? brief
+                : work.mock().brief(work.round(), item, stage).orElse(brief);
     }
 
     /// Finds a fact or a hint, which may belong to an earlier stage.

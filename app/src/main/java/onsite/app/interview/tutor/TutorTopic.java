@@ -16,7 +16,9 @@ import onsite.app.platform.web.HttpErrorException;
 import onsite.app.platform.web.HttpErrors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.exercise.Submission;
 import onsite.exercise.text.HumanFormat;
 import onsite.interviewer.Brief;
 
@@ -50,8 +52,10 @@ record TutorTopic(
         Optional<PracticeCode> work = features.stream()
                 .flatMap(feature -> feature.practiceCode(app, request, exercise).stream())
                 .findFirst();
-        Optional<Brief> brief = work.flatMap(
-                code -> script(features, id).flatMap(script -> script.brief(id, code.stage(), app.content())));
+        Language language =
+                work.flatMap(PracticeCode::code).map(Submission::language).orElse(Language.JAVA);
+        Optional<Brief> brief = work.flatMap(code ->
+                script(features, id).flatMap(script -> script.brief(id, code.stage(), language, app.content())));
         String statement = app.catalog()
                 .problem(id)
                 .map(Problem::statement)

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.platform.store.StoredSubmission;
+import onsite.exercise.Language;
 import onsite.exercise.Submission;
 
 /// The candidate's work during a mock round, on an exercise that has its own editor or page.
@@ -23,6 +24,11 @@ public interface Workspace {
     String text();
 
     Optional<Instant> editedAt();
+
+    /// The language that the candidate works in, if it's known.
+    default Optional<Language> language() {
+        return Optional.empty();
+    }
 
     /// Work in the shared editor, which the interviewer can have judged.
     interface InEditor extends Workspace {

@@ -17,6 +17,7 @@ import onsite.app.platform.store.StoredSubmission;
 import onsite.app.platform.submissions.InitialEditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.ExerciseInfo;
+import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
@@ -93,15 +94,22 @@ final class EditorWorkspace<E> implements Workspace.InEditor {
         return new StageDrafts<>(routes.task(), exercise, attempt, stage());
     }
 
-    /// Until they edit a new stage, their code is what they last submitted.
     @Override
     public String text() {
+        return latestCode().map(this::textOf).orElse("");
+    }
+
+    @Override
+    public Optional<Language> language() {
+        return latestCode().map(Submission::language).or(user::usualLanguage);
+    }
+
+    /// Until they edit a new stage, their code is what they last submitted.
+    private Optional<Submission> latestCode() {
         return current()
                 .or(() -> submissions.reversed().stream()
                         .map(StoredSubmission::submission)
-                        .findFirst())
-                .map(this::textOf)
-                .orElse("");
+                        .findFirst());
     }
 
     private String textOf(Submission code) {

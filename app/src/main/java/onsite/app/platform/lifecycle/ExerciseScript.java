@@ -21,6 +21,7 @@ import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
+import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.interviewer.Agenda;
@@ -43,7 +44,9 @@ final class ExerciseScript<E> implements InterviewScript {
     private final LazyContent<SequencedMap<Slug, E>> exercises;
 
     /// One brief for each stage.
-    private final LazyContent<Map<Slug, List<Brief>>> cache = new LazyContent<>(_ -> new ConcurrentHashMap<>());
+    private final LazyContent<Map<Wording, List<Brief>>> cache = new LazyContent<>(_ -> new ConcurrentHashMap<>());
+
+    private record Wording(Slug exercise, Language language) {}
 
     ExerciseScript(ExerciseType<E> type, InterviewAdapter<E> adapter, LazyContent<SequencedMap<Slug, E>> exercises) {
         this.type = type;
@@ -53,8 +56,16 @@ final class ExerciseScript<E> implements InterviewScript {
 
     @Override
     public Optional<Brief> brief(ExerciseId id, int stage, LoadedContent content) {
+        return brief(id, stage, Language.JAVA, content);
+    }
+
+    @Override
+    public Optional<Brief> brief(ExerciseId id, int stage, Language language, LoadedContent content) {
         return Optional.ofNullable(exercises.of(content).get(id.slug()))
-                .map(exercise -> cache.of(content).computeIfAbsent(id.slug(), _ -> briefs(exercise, content)))
+                .map(exercise -> cache.of(content)
+                        .computeIfAbsent(
+                                new Wording(id.slug(), language),
+                                _ -> briefs(adapter.wordedFor(exercise, language), content)))
                 .filter(briefs -> stage <= briefs.size())
                 .map(briefs -> briefs.get(stage - 1));
     }

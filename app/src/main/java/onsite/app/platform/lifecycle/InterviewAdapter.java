@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
+import onsite.exercise.Language;
 import onsite.interviewer.Agenda;
 
 /// The type-specific part of the interviewer's script. Texts are Markdown, and stages are 1-based.
@@ -16,6 +17,11 @@ public interface InterviewAdapter<E> {
 
     /// One for each stage, without reference code.
     List<String> statements(E exercise);
+
+    /// The exercise with its statements, questions and hints worded for a language.
+    default E wordedFor(E exercise, Language language) {
+        return exercise;
+    }
 
     /// Whatever else the candidate can read in every stage, such as a README; may be empty.
     default String background(E exercise) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
+import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.interviewer.Brief;
 import onsite.interviewer.WorkCheck;
@@ -14,6 +15,11 @@ public interface InterviewScript {
     /// @param stage the candidate's current one, 1-based
     /// @return empty if the exercise no longer exists
     Optional<Brief> brief(ExerciseId exercise, int stage, LoadedContent content);
+
+    /// The brief in the wording for the candidate's language. Hints have the same numbers in every language.
+    default Optional<Brief> brief(ExerciseId exercise, int stage, Language language, LoadedContent content) {
+        return brief(exercise, stage, content);
+    }
 
     /// Turns a failure into the interviewer's question. Not called for a compile error or a judge error.
     default WorkCheck.Fails describe(Submission work, Judgement failed, LoadedContent content) {
